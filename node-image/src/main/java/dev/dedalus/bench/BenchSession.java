@@ -6,7 +6,6 @@ import dev.dedalus.client.ReplyForm;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -37,8 +36,10 @@ final class BenchSession implements Link.Listener {
   private final Listener listener;
   private final Map<Long, Sent> open = new HashMap<>();
   private final Map<Long, Sent> timedOut = new HashMap<>();
-  private final BitSet answered = new BitSet();
   private long lastId;
+
+  /** All requests below have a reply, or a refusal for good. */
+  private long low = 1;
 
   BenchSession(Tally tally, ReplyCheck check, Listener listener) {
     this.tally = tally;
@@ -46,12 +47,11 @@ final class BenchSession implements Link.Listener {
     this.listener = listener;
   }
 
-  /** Sends a request that was due at a time, now or a little before. */
-  void send(Link link, int number, RequestForm form, Row fields, long dueNanos) {
-    long id = ++lastId;
+  /** Opens a request that was due at a time, now or a little before, and returns its id. */
+  long begin(RequestForm form, Row fields, long dueNanos) {
     tally.sent.increment();
-    open.put(id, new Sent(form, fields, dueNanos));
-    link.send(number, id, low(), fields);
+    open.put(++lastId, new Sent(form, fields, dueNanos));
+    return lastId;
   }
 
   /** Requests that have neither a reply nor a refusal. */
@@ -64,9 +64,12 @@ final class BenchSession implements Link.Listener {
     return open.size() + timedOut.size();
   }
 
-  private long low() {
-    int clear = answered.nextClearBit(1);
-    return Math.min(clear, lastId);
+  /** The least id that may still get a reply; if there is none, the next one. */
+  long low() {
+    while (low <= lastId && !open.containsKey(low) && !timedOut.containsKey(low)) {
+      low++;
+    }
+    return low;
   }
 
   @Override
@@ -77,20 +80,16 @@ final class BenchSession implements Link.Listener {
       tally.wrong.increment();
       return;
     }
-    if (answered.get((int) id)) {
-      tally.duplicated.increment();
-      return;
-    }
+
     Sent sent = open.remove(id);
     boolean inTime = sent != null;
     if (sent == null) {
       sent = timedOut.remove(id);
     }
     if (sent == null) {
-      tally.wrong.increment();
+      tally.duplicated.increment();
       return;
     }
-    answered.set((int) id);
     tally.replied.increment();
     if (!check.fits(sent.form(), sent.fields(), reply, row)) {
       tally.wrong.increment();
@@ -108,20 +107,15 @@ final class BenchSession implements Link.Listener {
     }
     switch (reason) {
       case TIME_OUT -> timedOut.put(id, sent);
-      case BUSY -> end(id, tally.rejected);
-      case UNREACHABLE, TOO_LARGE, MALFORMED, SESSION, STOPPING -> end(id, tally.failed);
+      case BUSY -> tally.rejected.increment();
+      case UNREACHABLE, TOO_LARGE, MALFORMED, SESSION, STOPPING -> tally.failed.increment();
     }
     listener.refused(this, reason, sent.dueNanos());
   }
 
-  private void end(long id, java.util.concurrent.atomic.LongAdder counter) {
-    answered.set((int) id);
-    counter.increment();
-  }
-
   @Override
   public void closed(String why) {
-    open.keySet().forEach(id -> end(id, tally.failed));
+    tally.failed.add(open.size());
     open.clear();
     listener.closed(this, why);
   }

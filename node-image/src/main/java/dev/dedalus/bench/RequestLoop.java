@@ -159,7 +159,8 @@ final class RequestLoop implements BenchSession.Listener {
     }
     int kind = mix.draw(random);
     Row fields = values.get(kind).of(forms.get(kind));
-    session.send(link, numbers[kind], forms.get(kind), fields, dueNanos);
+    long id = session.begin(forms.get(kind), fields, dueNanos);
+    link.send(numbers[kind], id, session.low(), fields);
     return true;
   }
 
