@@ -66,12 +66,15 @@ public final class FrameLayout {
     int start = in.readerIndex();
     check(in.getIntLE(start) == MAGIC, "the magic number is missing");
     int version = in.getUnsignedByte(start + 4);
-    check(version == VERSION, "version " + version + ", this process speaks " + VERSION);
+    if (version != VERSION) {
+      throw new MalformedFrameException("version " + version + ", this process speaks " + VERSION);
+    }
     check(in.getUnsignedShortLE(start + 6) == 0, "bytes 6 and 7 are not zero");
     long length = in.getUnsignedIntLE(start + BODY_LENGTH_AT);
-    check(
-        length <= BODY_BYTES_MAX,
-        "a body of " + length + " bytes, the limit is " + BODY_BYTES_MAX + " bytes");
+    if (length > BODY_BYTES_MAX) {
+      throw new MalformedFrameException(
+          "a body of " + length + " bytes, the limit is " + BODY_BYTES_MAX + " bytes");
+    }
     return in.readableBytes() >= HEADER_BYTES + length;
   }
 

@@ -219,12 +219,14 @@ final class Assembly {
    * @param taken gets those that nobody has sent
    */
   void send(@Nullable Connection connection, List<Message> taken) {
-    for (int i = 0; i < outgoing.rows.size; i++) {
+    for (int i = 0; i < outgoing.stores.size; i++) {
       int store = outgoing.stores.items[i];
       if (connection == null || connection.isSealed(store)) {
-        taken.add(message(store, outgoing.rows.items[i]));
+        for (int row = outgoing.firsts.items[i]; row < outgoing.ends.items[i]; row++) {
+          taken.add(message(store, row));
+        }
       } else {
-        connection.send(store, outgoing.rows.items[i]);
+        connection.send(store, outgoing.firsts.items[i], outgoing.ends.items[i]);
       }
     }
     outgoing.clear();

@@ -6,6 +6,7 @@ import static java.lang.constant.ConstantDescs.CD_long;
 import static java.lang.constant.ConstantDescs.CD_void;
 
 import dev.dedalus.evaluate.Instruction;
+import dev.dedalus.evaluate.Occurrence;
 import dev.dedalus.evaluate.Places;
 import dev.dedalus.value.Type;
 import java.lang.classfile.CodeBuilder;
@@ -16,6 +17,7 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /**
@@ -26,7 +28,7 @@ final class BodyWriter {
   private static final ClassDesc TABLE = desc(Table.class);
   private static final ClassDesc INDEX = desc(Index.class);
   private static final ClassDesc ROWS = desc(Rows.class);
-  private static final ClassDesc HEAD = desc(Head.class);
+
   private static final ClassDesc TURNS = desc(Turns.class);
   private static final ClassDesc CURSOR = desc(SetBytes.Cursor.class);
   private static final ClassDesc LONGS = CD_long.arrayType();
@@ -39,6 +41,7 @@ final class BodyWriter {
   private final Turns turns;
   private final TermWriter terms;
   private final FewWriter fewRows;
+  private final HeadWriter heads;
   private final Change change;
 
   BodyWriter(
@@ -55,14 +58,28 @@ final class BodyWriter {
     this.change = change;
     this.terms = new TermWriter(code, constants, codec);
     this.fewRows = new FewWriter(code, constants, terms);
+    this.heads = new HeadWriter(code, constants, terms, change);
   }
 
   static ClassDesc desc(Class<?> type) {
     return ClassDesc.ofDescriptor(type.descriptorString());
   }
 
+  /** Writes a body from one row of its first literal, whose number is in a local variable. */
+  void from(Joins.Start start, int row, Label fail) {
+    Occurrence join = start.occurrence();
+    if (!change.isMomentary()) {
+      heads.needs(stores.headOf(start.head()), fail);
+    }
+    read(start.store(), row, join.columns(), join.slots());
+    if (change.scope() == null) {
+      heads.read(stores.table(start.store()), row, terms.byColumn(join.columns(), join.slots()));
+    }
+    write(join.rest(), fail);
+  }
+
   /** Reads the columns of a store's row, whose number is in a local variable. */
-  void read(int store, int row, Places columns, Places slots) {
+  private void read(int store, int row, Places columns, Places slots) {
     if (columns.size() == 0) {
       return;
     }
@@ -151,7 +168,9 @@ final class BodyWriter {
     Index index = change.index(stores, lookup.store(), lookup.index());
     int row = code.allocateLocal(TypeKind.INT);
     terms.store(index.key, terms.slots(lookup.key()));
-    code.loadConstant(constants.of(index)).invokevirtual(INDEX, "first", TO_INT).istore(row);
+    code.loadConstant(constants.of(index))
+        .invokevirtual(INDEX, index.key.length == 0 ? "firstOfAll" : "first", TO_INT)
+        .istore(row);
     Label loop = code.newBoundLabel();
     Label next = code.newLabel();
     code.iload(row).iflt(fail);
@@ -162,6 +181,10 @@ final class BodyWriter {
       code.labelBinding(visible);
     }
     read(lookup.store(), row, lookup.columns(), lookup.slots());
+    SortedMap<Integer, Operand> values = terms.byColumn(lookup.columns(), lookup.slots());
+    values.putAll(
+        terms.byColumn(stores.indexColumns(lookup.store(), lookup.index()), lookup.key()));
+    heads.read(change.table(stores, lookup.store()), row, values);
     write(lookup.next(), next);
     code.labelBinding(next);
     code.loadConstant(constants.of(index))
@@ -270,30 +293,8 @@ final class BodyWriter {
   }
 
   private void write(Instruction.Emit emit, Label fail) {
-    Head head = change.head(stores, emit.head());
-    if (emit.copies() && head instanceof Heads.Next(Rows rows) && rows.equals(change.rows())) {
-      code.loadConstant(constants.of(rows)).iload(change.row());
-      sign();
-      code.invokevirtual(ROWS, "supportNext", MethodTypeDesc.of(CD_void, CD_int, CD_int));
-      return;
-    }
     List<Operand> columns = new ArrayList<>();
     emit.columns().forEach(column -> columns.add(terms.value(column, fail)));
-    terms.store(head.key(), columns);
-    code.loadConstant(constants.of(head));
-    if (change.isMomentary()) {
-      code.invokeinterface(HEAD, "derive", MethodTypeDesc.of(CD_void));
-      return;
-    }
-    sign();
-    code.invokeinterface(HEAD, "support", MethodTypeDesc.of(CD_void, CD_int));
-  }
-
-  /** Pushes whether derivations come or go. */
-  private void sign() {
-    code.iload(change.sign());
-    if (change.negated()) {
-      code.ineg();
-    }
+    heads.write(change.head(stores, emit.head()), columns);
   }
 }

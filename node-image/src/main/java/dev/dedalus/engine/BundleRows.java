@@ -95,10 +95,7 @@ final class BundleRows {
     } else {
       row = newRow();
     }
-    int to = row * width;
-    for (int i = 0; i < key.length; i++) {
-      cells[to + i] = key[i];
-    }
+    System.arraycopy(key, 0, cells, row * width, key.length);
     for (int leaf : handles[store]) {
       texts.use((int) key[leaf]);
     }

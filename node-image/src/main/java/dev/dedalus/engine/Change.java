@@ -8,15 +8,14 @@ import org.jspecify.annotations.Nullable;
  * @param row local variable with the changed row
  * @param sign local variable with its sign
  * @param negated whether derivations go when rows come
- * @param rows the store that changes, if one does
  * @param scope those that the rule is computed with, if it is
  */
-record Change(int row, int sign, boolean negated, @Nullable Head rows, @Nullable Scope scope) {
+record Change(int row, int sign, boolean negated, @Nullable Scope scope) {
   private static final int UNKNOWN = -1;
 
   /** Nothing changes: a rule is run on what there is, or what its scope has. */
   static Change in(@Nullable Scope scope) {
-    return new Change(UNKNOWN, UNKNOWN, false, null, scope);
+    return new Change(UNKNOWN, UNKNOWN, false, scope);
   }
 
   /** The rows of a store in a bundle; null: it has them elsewhere. */

@@ -122,6 +122,9 @@ public final class CompiledSteps {
     if (first) {
       parts.endStart(kept);
     }
+    if (connected != null) {
+      connected.inbox().hold();
+    }
     parts.sweep();
     return new Result(
         sends,

@@ -79,19 +79,21 @@ final class Connection {
     return sealed[store];
   }
 
-  /** Sends a row of a store; that of a node at a gate waits for {@link #send(int)}. */
-  void send(int store, int row) {
-    if (unsent.isPresent()) {
-      unsent.get().add(store, row);
-    } else {
-      Table table = stores.table(store);
-      send(store, table.cells, row * table.width);
+  /** Sends a run of rows of a store; those of a node at a gate wait for {@link #send(int)}. */
+  void send(int store, int first, int end) {
+    Table table = stores.table(store);
+    for (int row = first; row < end; row++) {
+      if (unsent.isPresent()) {
+        unsent.get().add(store, row);
+      } else {
+        send(store, table.cells, row * table.width, row > first);
+      }
     }
   }
 
-  private void send(int store, long[] cells, int from) {
+  private void send(int store, long[] cells, int from, boolean follows) {
     Mail to = mail[store];
-    if (to == null || !to.send(cells, from)) {
+    if (to == null || !to.send(cells, from, follows)) {
       unread++;
     }
   }

@@ -28,7 +28,7 @@ final class Counting {
   /** How a column of the head is made. */
   private sealed interface Numbered {
     /** These leaves of the body. */
-    record Copied(List<Integer> leaves) implements Numbered {}
+    record Copied(int first, int count) implements Numbered {}
 
     /** The number among all rows. */
     record OfAll() implements Numbered {}
@@ -68,7 +68,8 @@ final class Counting {
       made.add(
           !column.counts()
               ? new Numbered.Copied(
-                  IntStream.of(columns.leavesOf(column.columns())).boxed().toList())
+                  columns.starts().get(column.columns().getFirst()),
+                  columns.leavesOf(column.columns()).length)
               : column.columns().isEmpty()
                   ? new Numbered.OfAll()
                   : new Numbered.OfKey(column, new HashMap<>()));
@@ -94,8 +95,7 @@ final class Counting {
   void countMoment() {
     number();
     for (int i = 0; i < headCount; i++) {
-      System.arraycopy(heads, i * width, head.key(), 0, width);
-      head.derive();
+      head.derive(heads, i * width);
     }
     headCount = 0;
   }
@@ -128,10 +128,9 @@ final class Counting {
     int at = from;
     for (Numbered column : numbered) {
       switch (column) {
-        case Numbered.Copied(List<Integer> leaves) -> {
-          for (int leaf : leaves) {
-            heads[at++] = body.cells[row * body.width + leaf];
-          }
+        case Numbered.Copied(int first, int count) -> {
+          System.arraycopy(body.cells, row * body.width + first, heads, at, count);
+          at += count;
         }
         case Numbered.OfAll() -> heads[at++] = different;
         case Numbered.OfKey(NumberColumn keyed, var known) -> {

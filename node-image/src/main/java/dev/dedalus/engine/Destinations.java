@@ -14,9 +14,7 @@ import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,11 +34,23 @@ public final class Destinations {
   private final int[] routerNumbers = new int[HomeRouter.ROUTERS_MAX];
   private final List<String> names = new ArrayList<>();
   private final int[] numbers;
-  private final Map<Long, int[][]> byLocation = new HashMap<>();
-  private final Map<Long, KeyBytes> keys = new HashMap<>();
-  private long lastLocation = -1;
-  private int[][] last = {};
-  private @Nullable KeyBytes lastKey;
+
+  /** By {@link NodeCodes#component}; null: it does not read the relation. */
+  private final @Nullable Readers[] readers;
+
+  /** The nodes of a component that read the relation. */
+  private static final class Readers {
+    /** By instance and partition. */
+    private final int[][][] targets;
+
+    /** Null: all partitions get every row. */
+    private final @Nullable KeyBytes key;
+
+    Readers(int[][][] targets, @Nullable KeyBytes key) {
+      this.targets = targets;
+      this.key = key;
+    }
+  }
 
   /**
    * The destinations of a relation.
@@ -61,17 +71,21 @@ public final class Destinations {
     this.routers = routers;
     Arrays.fill(routerNumbers, UNKNOWN);
     Routing routing = new Routing(placement);
+    readers = new Readers[placement.program().components().size() + 1];
     for (Component component : placement.program().components()) {
       routing
           .reader(component.name(), relation)
           .ifPresent(reader -> {
-            for (NodeValue node : component.nodes()) {
-              byLocation.put(nodes.of(node), targets(reader, node, self, relation));
-              if (isByKey(reader, relation)) {
-                Key key = key(reader, relation);
-                keys.put(nodes.of(node), new KeyBytes(columns, key, codec, nodes));
-              }
-            }
+            int[][][] targets =
+                component.nodes().stream()
+                    .map(node -> targets(reader, node, self, relation))
+                    .toArray(int[][][]::new);
+            KeyBytes key =
+                isByKey(reader, relation)
+                    ? new KeyBytes(columns, key(reader, relation), codec, nodes)
+                    : null;
+            long first = nodes.of(new NodeValue(component.name(), 0));
+            readers[NodeCodes.component(first)] = new Readers(targets, key);
           });
     }
     numbers = new int[names.size()];
@@ -111,15 +125,14 @@ public final class Destinations {
 
   /** Who gets a row: {@link #SELF}, or numbers for {@link #peer}. */
   int[] of(long location, long[] cells, int from) {
-    if (location != lastLocation) {
-      lastLocation = location;
-      last = byLocation.getOrDefault(location, new int[][] {NOBODY});
-      lastKey = keys.get(location);
+    Readers found = readers[NodeCodes.component(location)];
+    if (found == null || Integer.compareUnsigned((int) location, found.targets.length) >= 0) {
+      return NOBODY;
     }
-    KeyBytes key = lastKey;
-    return key == null
-        ? last[0]
-        : last[CanonicalBytes.partition(key.slot(cells, from), last.length)];
+    int[][] partitions = found.targets[(int) location];
+    return found.key == null
+        ? partitions[0]
+        : partitions[CanonicalBytes.partition(found.key.slot(cells, from), partitions.length)];
   }
 
   /** The network's number of a peer, which it knows from the first message on. */
@@ -131,8 +144,8 @@ public final class Destinations {
   }
 
   /** The network's number of the router where a session is at home. */
-  int router(ClientValue session) {
-    int router = HomeRouter.of(session, routers);
+  int router(long high, long low) {
+    int router = HomeRouter.of(new ClientValue(high, low), routers);
     if (routerNumbers[router] == UNKNOWN) {
       routerNumbers[router] = network.number("router-" + router);
     }

@@ -28,6 +28,10 @@ final class Distinctness {
     joins.momentary().forEach(start -> probe(start.occurrence().rest()));
     joins.standing().forEach(start -> probe(start.occurrence().rest()));
     joins.growing().forEach(start -> probe(start.occurrence().rest()));
+    // What may be forgotten is mostly found by looking at all rows: once is enough.
+    joins.momentary().stream()
+        .filter(start -> catalog.shape(start.head()).role() == Role.FORGET)
+        .forEach(start -> distinct.add(start.store()));
     plan.aggregates().forEach(rule -> distinct.add(rule.body()));
     plan.numberings().forEach(rule -> distinct.add(rule.body()));
     for (PlainRule rule : plan.rules()) {
@@ -104,5 +108,20 @@ final class Distinctness {
     return catalog.shape(store).role() == Role.SEND
         ? !unique.contains(store)
         : distinct.contains(store);
+  }
+
+  /**
+   * Whether each row of a store has one derivation, and no text but those of the rows that this
+   * joins.
+   */
+  boolean isDerivedOnce(int store) {
+    return plan.rules().stream()
+        .anyMatch(rule ->
+            rule.head() == store
+                && isOnlyOne(rule)
+                && rule.columns().stream()
+                    .allMatch(
+                        term -> term instanceof Term.Variable || term instanceof Term.Arithmetic)
+                && rule.body().stream().allMatch(item -> isNamed(item, rule.columns())));
   }
 }

@@ -18,6 +18,8 @@ final class Engine {
   private final Stores stores;
   private final @Nullable Register[] registers;
   private final Handover handover;
+  private final Recursion[] recursions;
+  private final Bundles[] allBundles;
   private final long ticksMax;
   private long derived;
 
@@ -39,6 +41,8 @@ final class Engine {
     this.stores = stores;
     this.registers = registers;
     this.ticksMax = ticksMax;
+    this.recursions = stores.recursions().toArray(Recursion[]::new);
+    this.allBundles = stores.bundles().toArray(Bundles[]::new);
   }
 
   /**
@@ -58,7 +62,7 @@ final class Engine {
         throw StepException.ticks(ticksMax, names(changing));
       }
       for (int next = turns.take(0); next >= 0; next = turns.take(next)) {
-        stages[next].run();
+        run(stages[next]);
       }
       derived += turns.startTick();
       changing = endTick(ticks + 1 > ticksMax);
@@ -66,6 +70,17 @@ final class Engine {
     } while (!turns.isQuiet() || ticks <= input.last());
     handover.end();
     return ticks;
+  }
+
+  /** Nearly all stages are of two kinds, which are told apart sooner than a call finds its way. */
+  private static void run(Runnable stage) {
+    if (stage instanceof Rows rows) {
+      rows.run();
+    } else if (stage instanceof RuleCode.Stage rule) {
+      rule.run();
+    } else {
+      stage.run();
+    }
   }
 
   private List<Integer> endTick(boolean last) {
@@ -86,8 +101,10 @@ final class Engine {
         changing.add(store);
       }
     }
-    stores.recursions().forEach(Recursion::endTick);
-    for (Bundles bundles : stores.bundles()) {
+    for (Recursion recursion : recursions) {
+      recursion.endTick();
+    }
+    for (Bundles bundles : allBundles) {
       if (bundles.endTick() && last) {
         changing.addAll(bundles.plan().stores());
       }

@@ -77,9 +77,7 @@ final class Few implements Head {
     if (to + width > cells.length) {
       cells = Arrays.copyOf(cells, 2 * (to + width));
     }
-    for (int i = 0; i < width; i++) {
-      cells[to + i] = row[from + i];
-    }
+    System.arraycopy(row, from, cells, to, width);
   }
 
   @Override

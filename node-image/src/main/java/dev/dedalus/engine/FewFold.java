@@ -43,12 +43,9 @@ final class FewFold {
   void fold() {
     for (int row = 0; row < body.top; row++) {
       if (collect(row)) {
-        folds.make(body.cells, row * width, rows.size, body.cells, rows);
-        long[] key = head.key();
-        for (int i = 0; i < key.length; i++) {
-          key[i] = folds.made[i];
-        }
-        head.derive();
+        folds.shown(0, body.cells, rows);
+        folds.make(0, body.cells, row * width, rows.size, body.cells);
+        head.derive(folds.made, 0);
       }
       if (group.length == 0) {
         return;

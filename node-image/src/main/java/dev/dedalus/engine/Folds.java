@@ -5,6 +5,7 @@ import dev.dedalus.evaluate.RuleSet.AggregateRule;
 import dev.dedalus.syntax.Term.AggregateKind;
 import dev.dedalus.value.Row;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Makes the head of a folding rule from a group's rows. */
@@ -12,19 +13,23 @@ final class Folds {
   /** The row that was made last. */
   final long[] made;
 
-  /** Whether more counts than how many rows a group has. */
-  final boolean looksAtRows;
-
   private final Columns columns;
   private final Codec codec;
   private final Folded[] folds;
-  private final List<Integer> starts;
+  private final int[] starts;
+  private final List<Running> running = new ArrayList<>();
+  private final int width;
+  private boolean isBoxed;
+
+  /** For one group after the other, what is {@link Running}. */
+  private long[] numbers = {};
 
   /** The group that a head is made of. */
   private long[] cells = {};
 
   private int from;
   private int count;
+  private int group;
   private long[] body = {};
   private Numbers rows = new Numbers();
 
@@ -43,8 +48,8 @@ final class Folds {
     this.columns = columns;
     this.codec = codec;
     this.made = new long[head.width()];
-    this.starts = head.starts();
-    this.looksAtRows = looksAtRows(rule, columns);
+    this.starts = head.starts().stream().mapToInt(Integer::intValue).toArray();
+    this.width = columns.width();
     this.folds = rule.columns().stream().map(fold -> folded(rule, fold)).toArray(Folded[]::new);
   }
 
@@ -54,7 +59,8 @@ final class Folds {
         int[] leaves = columns.leavesOf(List.of(column));
         yield at -> copy(cells, from, leaves, at);
       }
-      case Fold.Over _ when countsRows(rule, columns, fold) -> at -> made[at] = count;
+      case Fold.Over(AggregateKind kind, List<Integer> over) when addsUp(rule, columns, fold) ->
+          kind == AggregateKind.COUNT ? at -> made[at] = count : sum(over.getFirst());
       case Fold.Over(AggregateKind kind, List<Integer> over)
           when kind == AggregateKind.MAX || kind == AggregateKind.MIN ->
           best(over, kind == AggregateKind.MAX ? 1 : -1, over.getFirst());
@@ -63,16 +69,17 @@ final class Folds {
     };
   }
 
-  private static boolean countsRows(AggregateRule rule, Columns columns, Fold fold) {
+  /** Whether a fold is a count or a sum to which every row of a group adds. */
+  private static boolean addsUp(AggregateRule rule, Columns columns, Fold fold) {
     return fold instanceof Fold.Over(AggregateKind kind, List<Integer> over)
-        && kind == AggregateKind.COUNT
+        && (kind == AggregateKind.COUNT || kind == AggregateKind.SUM)
         && over.stream().distinct().count() == columns.types().size() - rule.groupSize();
   }
 
-  /** Whether more counts than how many rows a group has: else the body needs no index for it. */
+  /** Whether the rows of a group may have to be looked at: else the body needs no index for it. */
   static boolean looksAtRows(AggregateRule rule, Columns columns) {
     return !rule.columns().stream()
-        .allMatch(fold -> fold instanceof Fold.Same || countsRows(rule, columns, fold));
+        .allMatch(fold -> fold instanceof Fold.Same || addsUp(rule, columns, fold));
   }
 
   private void copy(long[] cells, int from, int[] leaves, int at) {
@@ -83,23 +90,22 @@ final class Folds {
 
   /** A column of the row that is the greatest (1) or least (-1) in some. */
   private Folded best(List<Integer> by, int sign, int column) {
-    LeafOrder order = new LeafOrder(columns.leaves(), columns.leavesOf(by), codec);
     int[] leaves = columns.leavesOf(List.of(column));
-    int width = columns.width();
-    return at -> {
-      int best = rows.items[0] * width;
-      for (int i = 1; i < rows.size; i++) {
-        int row = rows.items[i] * width;
-        if (sign * order.compare(body, row, body, best) > 0) {
-          best = row;
-        }
-      }
-      copy(body, best, leaves, at);
-    };
+    int place = running.size();
+    running.add(
+        new Running.Best(new LeafOrder(columns.leaves(), columns.leavesOf(by), codec), sign));
+    return at -> copy(body, (int) numbers[group * running.size() + place] - 1, leaves, at);
+  }
+
+  private Folded sum(int column) {
+    int place = running.size();
+    running.add(new Running.Sum(columns.starts().get(column)));
+    return at -> made[at] = numbers[group * running.size() + place];
   }
 
   /** What is rare is left to the reference evaluator. */
   private Folded boxed(Fold fold) {
+    isBoxed = true;
     return at -> {
       List<Row> boxed = new ArrayList<>();
       for (int i = 0; i < rows.size; i++) {
@@ -110,22 +116,60 @@ final class Folds {
     };
   }
 
+  /** A group, given by its number, has no rows. */
+  void begin(int group) {
+    int end = (group + 1) * running.size();
+    if (end > numbers.length) {
+      numbers = Arrays.copyOf(numbers, 2 * end);
+    }
+    for (int at = group * running.size(); at < end; at++) {
+      numbers[at] = 0;
+    }
+  }
+
+  /** A row of a group comes (1) or goes (-1). */
+  void follow(int group, long[] body, int from, int sign) {
+    for (int i = 0; i < running.size(); i++) {
+      int at = group * running.size() + i;
+      numbers[at] = running.get(i).follow(numbers[at], body, from, sign);
+    }
+  }
+
+  /** Whether the rows of a group have to be {@link #shown} before its head is made. */
+  boolean needsRows(int group) {
+    for (int i = 0; i < running.size(); i++) {
+      if (running.get(i) instanceof Running.Best
+          && numbers[group * running.size() + i] == Running.Best.LOST) {
+        return true;
+      }
+    }
+    return isBoxed;
+  }
+
+  /** These are the numbers of all rows of a group. */
+  void shown(int group, long[] body, Numbers rows) {
+    this.rows = rows;
+    begin(group);
+    for (int i = 0; i < rows.size && !running.isEmpty(); i++) {
+      follow(group, body, rows.items[i] * width, 1);
+    }
+  }
+
   /**
-   * Makes the head of a
+   * Makes the head of a group.
    *
    * @param cells where its columns are, from a place on
    * @param count how many rows it has
    * @param body where its rows are
-   * @param rows their numbers, if they are looked at
    */
-  void make(long[] cells, int from, int count, long[] body, Numbers rows) {
+  void make(int group, long[] cells, int from, int count, long[] body) {
+    this.group = group;
     this.cells = cells;
     this.from = from;
     this.count = count;
     this.body = body;
-    this.rows = rows;
     for (int i = 0; i < folds.length; i++) {
-      folds[i].write(starts.get(i));
+      folds[i].write(starts[i]);
     }
   }
 }

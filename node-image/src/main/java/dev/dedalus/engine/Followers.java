@@ -50,29 +50,15 @@ final class Followers {
       if (stores.owner(store) instanceof Rows rows) {
         List<Follower> by = new ArrayList<>(schedule.marks(store));
         int number = store;
-        if (joins.standing().stream().anyMatch(start -> start.store() == number)) {
-          by.add((row, sign) -> code.follow(number, row, sign));
-        }
+        boolean isRead = joins.standing().stream().anyMatch(start -> start.store() == number);
         addOthers(store, rows, by);
-        rows.follow(all(by));
+        rows.follow(new Consequences(isRead ? code : null, store, by));
       } else if (stores.owner(store) instanceof Members members) {
-        members.follow(all(schedule.marks(store)));
+        members.follow(new Consequences(null, store, schedule.marks(store)));
       } else if (stores.owner(store) instanceof Sends once) {
         sent.add(once);
       }
     }
-  }
-
-  private static Follower all(List<Follower> by) {
-    if (by.size() == 1) {
-      return by.getFirst();
-    }
-    Follower[] each = by.toArray(Follower[]::new);
-    return (row, sign) -> {
-      for (Follower follower : each) {
-        follower.follow(row, sign);
-      }
-    };
   }
 
   private void addOthers(int store, Rows rows, List<Follower> by) {
@@ -134,10 +120,9 @@ final class Followers {
     seen.put(first.seen(), known);
     return (row, sign) -> {
       if (sign > 0) {
-        System.arraycopy(table.cells, row * table.width, known.key, 0, table.width);
-        if (!turns.isFirst() || known.find() == Table.NONE) {
-          System.arraycopy(known.key, 0, fresh.key(), 0, table.width);
-          fresh.derive();
+        int from = row * table.width;
+        if (!turns.isFirst() || known.find(table.cells, from) == Table.NONE) {
+          fresh.derive(table.cells, from);
         }
       }
     };

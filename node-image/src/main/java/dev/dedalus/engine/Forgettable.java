@@ -25,7 +25,11 @@ final class Forgettable {
 
   /** The row of the key may vanish. */
   void permit() {
-    int row = rows.find();
+    permit(rows.find());
+  }
+
+  /** A row that is there may vanish. */
+  void permit(int row) {
     if (row != Table.NONE && (rows.flags[row] & PERMITTED) == 0) {
       rows.flags[row] |= PERMITTED;
       permitted.add(row);

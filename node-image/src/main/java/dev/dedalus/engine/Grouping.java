@@ -54,14 +54,19 @@ final class Grouping {
 
   /** A row of the body comes (1) or goes (-1). */
   void mark(int row, int sign) {
-    System.arraycopy(body.cells, row * body.width, groups.key, 0, groups.width);
-    int group = groups.add();
+    mark(body.cells, row * body.width, sign);
+  }
+
+  /** The same for a row that lies elsewhere, where rows are only added up. */
+  void mark(long[] cells, int from, int sign) {
+    int group = groups.add(cells, from);
     if (group < 0) {
       group = ~group;
     } else {
       add(group);
     }
     counts[group] += sign;
+    folds.follow(group, cells, from, sign);
     if (!marked[group]) {
       marked[group] = true;
       touched.add(group);
@@ -78,6 +83,7 @@ final class Grouping {
       heads = Arrays.copyOf(heads, size * made.length);
     }
     counts[group] = 0;
+    folds.begin(group);
     marked[group] = false;
     hasHead[group] = false;
   }
@@ -128,8 +134,7 @@ final class Grouping {
     }
     for (int group = 0; group < groups.top; group++) {
       make(group);
-      System.arraycopy(made, 0, head.key(), 0, made.length);
-      head.derive();
+      head.derive(made, 0);
     }
     touched.clear();
     groups.clear();
@@ -141,13 +146,14 @@ final class Grouping {
 
   private void make(int group) {
     int from = group * groups.width;
-    rows.clear();
-    if (folds.looksAtRows) {
+    if (folds.needsRows(group)) {
+      rows.clear();
       System.arraycopy(groups.cells, from, byGroup.key, 0, groups.width);
       for (int row = byGroup.first(); row != Table.NONE; row = byGroup.next(row)) {
         rows.add(row);
       }
+      folds.shown(group, body.cells, rows);
     }
-    folds.make(groups.cells, from, counts[group], body.cells, rows);
+    folds.make(group, groups.cells, from, counts[group], body.cells);
   }
 }

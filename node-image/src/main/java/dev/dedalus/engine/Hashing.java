@@ -11,6 +11,9 @@ final class Hashing {
   private static final long MIX = 0x9E3779B97F4A7C15L;
   private static final long[] FACTORS = new SplittableRandom().longs(64).map(n -> n | 1).toArray();
 
+  /** The hash of no columns. */
+  static final int OF_NOTHING = of(0);
+
   private Hashing() {}
 
   /** What a column adds to the sum. */
@@ -18,11 +21,20 @@ final class Hashing {
     return (column + MIX) * FACTORS[place & (FACTORS.length - 1)];
   }
 
-  /** The hash of a whole row. */
-  static int of(long[] row) {
+  /** The hash of columns that stand one after the other. */
+  static int of(long[] cells, int from, int count) {
     long sum = 0;
-    for (int i = 0; i < row.length; i++) {
-      sum += part(i, row[i]);
+    for (int i = 0; i < count; i++) {
+      sum += part(i, cells[from + i]);
+    }
+    return of(sum);
+  }
+
+  /** The same of some columns of a row. */
+  static int of(long[] cells, int from, int[] columns) {
+    long sum = 0;
+    for (int i = 0; i < columns.length; i++) {
+      sum += part(i, cells[from + columns[i]]);
     }
     return of(sum);
   }

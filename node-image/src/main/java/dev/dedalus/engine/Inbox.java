@@ -3,6 +3,7 @@ package dev.dedalus.engine;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.transport.RowSink;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,10 @@ final class Inbox implements RowSink {
   private final Texts texts;
   private final RowQueue queue = new RowQueue();
   private int count;
+
+  /** So many of the first cells have outlasted a step, and are counted as uses of their texts. */
+  private int heldCells;
+
   private int beginCells;
   private int beginCount;
 
@@ -62,22 +67,14 @@ final class Inbox implements RowSink {
 
   private void keep(int relation, int width) {
     queue.cells[queue.tail] = relation;
-    for (int column : handles[relation]) {
-      texts.use((int) queue.cells[queue.tail + 1 + column]);
-    }
+
     queue.tail += width + 1;
     count++;
   }
 
   @Override
   public void drop() {
-    int begin = queue.head + beginCells;
-    for (int at = begin; at < queue.tail; ) {
-      int relation = (int) queue.cells[at];
-      leave(relation, at + 1);
-      at += columns[relation].width() + 1;
-    }
-    queue.tail = begin;
+    queue.tail = queue.head + beginCells;
     count = beginCount;
   }
 
@@ -103,21 +100,36 @@ final class Inbox implements RowSink {
    * @param counts gets one for each, by the relation's number
    */
   void take(int most, long[] counts) {
-    for (int taken = 0; taken < most && count > 0; taken++) {
-      int relation = (int) queue.cells[queue.head];
-      Head to = heads[relation];
-      int width = columns[relation].width();
-      if (to != null) {
-        System.arraycopy(queue.cells, queue.head + 1, to.key(), 0, width);
-        to.derive();
+    int taken = Math.clamp(most, 0, count);
+    long[] cells = queue.cells;
+    int at = queue.head;
+    int heldEnd = at + heldCells;
+    for (int i = 0; i < taken; i++) {
+      int relation = (int) cells[at];
+      Objects.requireNonNull(heads[relation]).derive(cells, at + 1);
+      if (at < heldEnd) {
+        leave(relation, at + 1);
       }
-      leave(relation, queue.head + 1);
       counts[relation]++;
-      queue.head += width + 1;
-      count--;
+      at += columns[relation].width() + 1;
     }
+    queue.head = at;
+    heldCells = Math.max(0, heldEnd - at);
+    count -= taken;
     if (count == 0) {
       queue.clear();
     }
+  }
+
+  /** Texts are about to be freed: those of messages that still wait are in use. */
+  void hold() {
+    for (int at = queue.head + heldCells; at < queue.tail; ) {
+      int relation = (int) queue.cells[at];
+      for (int column : handles[relation]) {
+        texts.use((int) queue.cells[at + 1 + column]);
+      }
+      at += columns[relation].width() + 1;
+    }
+    heldCells = queue.tail - queue.head;
   }
 }

@@ -3,47 +3,79 @@ package dev.dedalus.engine;
 import java.util.Arrays;
 
 /**
- * Finds rows of a table by some of its columns: those that are equal there are a ring, in the order
- * in which they came. What to look for is written to {@link #key} first.
+ * Finds rows of a table by some of its columns: those that are equal there are a list. What to look
+ * for is written to {@link #key} first.
+ *
+ * <p>Many indexes serve what is rare, such as an election. One that nobody has asked while its rows
+ * were replaced several times over rests: it only notes which rows there are, until it is asked
+ * again.
  */
 final class Index {
+  /** An index of more rows does not rest, as waking it would hold the node up. */
+  static final int RESTING_ROWS_MAX = 1 << 16;
+
+  /** It rests when so many times as many rows have gone as it has room for. */
+  private static final int REPLACEMENTS = 4;
+
+  private static final int ROWS_FIRST = 8;
+
   /** The columns of the rows that are meant. */
   final long[] key;
 
   private final Table table;
   private final int[] columns;
-  private long[] slots = new long[16];
-  private int[] next = new int[8];
-  private int[] previous = new int[8];
-  private int[] hashes = new int[8];
-  private int used;
+
+  /** The first row of each list. */
+  private final Chains firsts = new Chains();
+
+  private final Spread spread;
+
+  /** After the last row of a list comes the first, complemented. */
+  private int[] next = new int[ROWS_FIRST];
+
+  private int[] previous = new int[ROWS_FIRST];
+  private boolean[] present = new boolean[ROWS_FIRST];
+  private int goneUnasked;
+  private boolean rests;
 
   /** Without rows. */
   Index(Table table, int[] columns) {
     this.table = table;
     this.columns = columns;
     this.key = new long[columns.length];
+    this.spread = new Spread(table, columns, firsts);
   }
 
   /** The first row with these columns, or {@link Table#NONE}. */
   int first() {
-    return (int) slots[place(Hashing.of(key))] - 1;
-  }
-
-  /** The row after one of the same ring, or {@link Table#NONE} after the last. */
-  int next(int row) {
-    return next[row];
-  }
-
-  /** The place of the ring with these columns, or where it would be. */
-  private int place(int hash) {
-    int mask = slots.length - 1;
-    int at = hash & mask;
-    while (slots[at] != 0
-        && ((int) (slots[at] >>> Integer.SIZE) != hash || !isKey((int) slots[at] - 1))) {
-      at = (at + 1) & mask;
+    ask();
+    int hash = spread.ofKey(key, 0);
+    int row = firsts.first(hash);
+    while (row >= 0 && !(firsts.hash(row) == hash && isKey(row))) {
+      row = firsts.next(row);
     }
-    return at;
+    return row;
+  }
+
+  /** The same of an index without columns. */
+  int firstOfAll() {
+    ask();
+    return firsts.first(Hashing.OF_NOTHING);
+  }
+
+  private void ask() {
+    goneUnasked = 0;
+    if (rests) {
+      wake();
+    }
+  }
+
+  /**
+   * The row after one of the same list, or {@link Table#NONE} after the last. No row may have gone
+   * since {@link #first}.
+   */
+  int next(int row) {
+    return Math.max(next[row], Table.NONE);
   }
 
   private boolean isKey(int row) {
@@ -56,100 +88,98 @@ final class Index {
     return true;
   }
 
-  private int hashOf(int row) {
-    int from = row * table.width;
-    long sum = 0;
-    for (int i = 0; i < columns.length; i++) {
-      key[i] = table.cells[from + columns[i]];
-      sum += Hashing.part(i, key[i]);
+  private boolean isSame(int row, int other) {
+    for (int column : columns) {
+      if (table.cells[row * table.width + column] != table.cells[other * table.width + column]) {
+        return false;
+      }
     }
-    return Hashing.of(sum);
+    return true;
   }
 
   /** A row has come. */
   void add(int row) {
-    if (row >= next.length) {
-      int size = Math.max(row + 1, 2 * next.length);
-      next = Arrays.copyOf(next, size);
-      previous = Arrays.copyOf(previous, size);
-      hashes = Arrays.copyOf(hashes, size);
+    if (row >= present.length) {
+      makeRoom(row);
     }
-    int hash = hashOf(row);
-    hashes[row] = hash;
-    int at = place(hash);
-    next[row] = Table.NONE;
-    if (slots[at] == 0) {
-      previous[row] = row;
-      slots[at] = (long) hash << Integer.SIZE | (row + 1);
-      if (++used * 2 > slots.length) {
-        grow();
+    present[row] = true;
+    if (!rests) {
+      link(row);
+    }
+  }
+
+  private void makeRoom(int row) {
+    int size = 2 * Integer.highestOneBit(row);
+    next = Arrays.copyOf(next, size);
+    previous = Arrays.copyOf(previous, size);
+    present = Arrays.copyOf(present, size);
+    if (rests && size > RESTING_ROWS_MAX) {
+      wake();
+    }
+  }
+
+  private void link(int row) {
+    int hash = spread.ofRow(row);
+    int others = 0;
+    for (int first = firsts.first(hash); first >= 0; first = firsts.next(first)) {
+      if (firsts.hash(first) == hash && isSame(first, row)) {
+        int last = previous[first];
+        next[last] = row;
+        next[row] = ~first;
+        previous[row] = last;
+        previous[first] = row;
+        return;
       }
-      return;
+      others++;
     }
-    int first = (int) slots[at] - 1;
-    int last = previous[first];
-    next[last] = row;
-    previous[row] = last;
-    previous[first] = row;
+    next[row] = ~row;
+    previous[row] = row;
+    spread.add(row, hash, others);
   }
 
   /** A row goes. */
   void remove(int row) {
+    present[row] = false;
+    if (!rests) {
+      unlink(row);
+    }
+  }
+
+  private void unlink(int row) {
     int after = next[row];
     int before = previous[row];
-    if (next[before] != Table.NONE) {
+    if (next[before] >= 0) {
       next[before] = after;
-      if (after == Table.NONE) {
-        hashOf(row);
-        previous[(int) slots[place(hashes[row])] - 1] = before;
-      } else {
-        previous[after] = before;
-      }
-      return;
-    }
-    int hash = hashes[row];
-    int mask = slots.length - 1;
-    int at = hash & mask;
-    while ((int) slots[at] - 1 != row) {
-      at = (at + 1) & mask;
-    }
-    if (after == Table.NONE) {
-      Table.close(slots, at);
-      used--;
+      previous[after < 0 ? ~after : after] = before;
     } else {
-      previous[after] = before;
-      slots[at] = (long) hash << Integer.SIZE | (after + 1);
+      firsts.remove(row);
+      if (after >= 0) {
+        firsts.add(after, firsts.hash(row));
+        previous[after] = before;
+        next[before] = ~after;
+      }
     }
+    rests = present.length <= RESTING_ROWS_MAX && ++goneUnasked > REPLACEMENTS * present.length;
+  }
+
+  private void wake() {
+    rests = false;
+    firsts.clear(present.length);
+    for (int row = 0; row < present.length; row++) {
+      if (present[row]) {
+        link(row);
+      }
+    }
+  }
+
+  /** Whether it only notes which rows there are. */
+  boolean rests() {
+    return rests;
   }
 
   /** All rows of the table go. */
   void clear() {
-    if (used > slots.length / 8) {
-      Arrays.fill(slots, 0);
-    } else {
-      int mask = slots.length - 1;
-      for (int row = 0; row < table.top && used > 0; row++) {
-        for (int at = hashes[row] & mask; slots[at] != 0; at = (at + 1) & mask) {
-          slots[at] = 0;
-          used--;
-        }
-      }
-    }
-    used = 0;
-  }
-
-  private void grow() {
-    long[] old = slots;
-    slots = new long[2 * old.length];
-    int mask = slots.length - 1;
-    for (long slot : old) {
-      if (slot != 0) {
-        int at = (int) (slot >>> Integer.SIZE) & mask;
-        while (slots[at] != 0) {
-          at = (at + 1) & mask;
-        }
-        slots[at] = slot;
-      }
-    }
+    firsts.clear(table.top);
+    Arrays.fill(present, 0, Math.min(table.top, present.length), false);
   }
 }

@@ -94,15 +94,13 @@ final class Kept implements KeptSink {
 
   private static void copy(Table rows, Head to) {
     for (int row : rows.rows()) {
-      System.arraycopy(rows.cells, row * rows.width, to.key(), 0, rows.width);
-      to.derive();
+      to.derive(rows.cells, row * rows.width);
     }
   }
 
   private static void copy(Table rows, Table to) {
     for (int row : rows.rows()) {
-      System.arraycopy(rows.cells, row * rows.width, to.key, 0, rows.width);
-      to.add();
+      to.add(rows.cells, row * rows.width);
     }
   }
 

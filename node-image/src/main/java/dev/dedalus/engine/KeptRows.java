@@ -4,8 +4,7 @@ import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.log.Changes;
 import dev.dedalus.log.KeptSink;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
+import dev.dedalus.transport.RowBytes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +15,7 @@ final class KeptRows {
   private final int number;
   private final WireColumns columns;
   private final Changes changes;
+  private final RowBytes encoded = new RowBytes(WireColumns.ROW_BYTES_KEPT);
   private @Nullable Table before;
 
   /**
@@ -60,8 +60,7 @@ final class KeptRows {
   }
 
   private static boolean isKnown(Table rows, long[] cells, int from) {
-    System.arraycopy(cells, from, rows.key, 0, rows.width);
-    int found = rows.find();
+    int found = rows.find(cells, from);
     if (found != Table.NONE) {
       rows.remove(found);
     }
@@ -69,7 +68,9 @@ final class KeptRows {
   }
 
   private void write(long[] cells, int from, boolean comes) {
-    columns.write(changes.begin(number, comes), cells, from);
+    encoded.clear();
+    columns.write(encoded, cells, from);
+    encoded.write(changes.begin(number, comes));
     changes.end();
   }
 
@@ -86,8 +87,8 @@ final class KeptRows {
 
   /** Hands out a row. */
   void handOut(long[] cells, int from, KeptSink to) throws MalformedFrameException {
-    ByteBuf row = Unpooled.buffer();
+    RowBytes row = new RowBytes(0);
     columns.write(row, cells, from);
-    to.row(number, true, new WireInput(row.array(), row.arrayOffset(), row.writerIndex()));
+    to.row(number, true, new WireInput(row.array(), 0, row.size()));
   }
 }

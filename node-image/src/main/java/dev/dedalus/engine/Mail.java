@@ -2,22 +2,23 @@ package dev.dedalus.engine;
 
 import dev.dedalus.transport.Carrier;
 import dev.dedalus.transport.RowBytes;
-import dev.dedalus.value.Value.ClientValue;
-import io.netty.buffer.ByteBuf;
 
 /**
  * The messages of one relation that a node sends: each goes from the row that holds it to the
  * buffers of those who get it.
  */
-final class Mail implements RowBytes {
+final class Mail {
   private final int relation;
   private final boolean toClients;
   private final WireColumns columns;
   private final Destinations destinations;
   private final Carrier network;
   private final Inbox inbox;
-  private long[] cells = {};
-  private int from;
+  private final int width;
+  private final RowBytes encoded = new RowBytes(WireColumns.ROW_BYTES_KEPT);
+
+  /** Where the leaves of what is encoded begin. */
+  private int encodedFrom;
 
   Mail(
       int relation,
@@ -32,40 +33,50 @@ final class Mail implements RowBytes {
     this.destinations = destinations;
     this.network = network;
     this.inbox = inbox;
+    this.width = columns.width();
   }
 
   /**
-   * Sends a row, whose leaves are in these cells from one on.
+   * Sends a row, whose leaves are in these cells from one on. What goes to one node after the other
+   * is encoded once.
    *
+   * @param follows whether the row that was sent last is still in these cells
    * @return whether anybody reads it
    */
-  boolean send(long[] row, int first) {
-    cells = row;
-    from = first;
+  boolean send(long[] cells, int from, boolean follows) {
     if (toClients) {
-      ClientValue client = new ClientValue(cells[from], cells[from + 1]);
-      network.send(destinations.router(client), relation, this);
+      reply(cells, from);
       return true;
+    }
+    if (!follows || !isEncoded(cells, from + 1)) {
+      encoded.clear();
+      encodedFrom = from + 1;
+      columns.write(encoded, cells, from + 1);
     }
     int[] targets = destinations.of(cells[from], cells, from + 1);
     for (int target : targets) {
       if (target == Destinations.SELF) {
         inbox.add(relation, cells, from + 1);
       } else {
-        network.send(destinations.peer(target), relation, this);
+        network.send(destinations.peer(target), relation, encoded);
       }
     }
     return targets.length > 0;
   }
 
-  @Override
-  public void write(ByteBuf out) {
-    if (toClients) {
-      out.writeLong(cells[from]);
-      out.writeLong(cells[from + 1]);
-      columns.write(out, cells, from + 2);
-    } else {
-      columns.write(out, cells, from + 1);
+  private boolean isEncoded(long[] cells, int from) {
+    long differences = 0;
+    for (int i = 0; i < width; i++) {
+      differences |= cells[from + i] ^ cells[encodedFrom + i];
     }
+    return differences == 0;
+  }
+
+  private void reply(long[] cells, int from) {
+    encoded.clear();
+    encoded.writeLong(cells[from]);
+    encoded.writeLong(cells[from + 1]);
+    columns.write(encoded, cells, from + 2);
+    network.send(destinations.router(cells[from], cells[from + 1]), relation, encoded);
   }
 }

@@ -1,6 +1,7 @@
 package dev.dedalus.engine;
 
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The rows that a standing aggregate looks at, and nobody else: each while a derivation supports
@@ -12,7 +13,7 @@ final class Members implements Head {
   private final TextColumns texts;
   private final Turns turns;
   private final int number;
-  private Follower follower = (row, sign) -> {};
+  private Consequences follower = new Consequences(null, 0, List.of());
   private int[] support = new int[8];
 
   Members(Table table, Index[] indexes, TextColumns texts, Turns turns, int number) {
@@ -24,7 +25,7 @@ final class Members implements Head {
   }
 
   /** Says what follows from changes. */
-  void follow(Follower by) {
+  void follow(Consequences by) {
     follower = by;
   }
 

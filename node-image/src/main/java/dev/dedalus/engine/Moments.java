@@ -42,15 +42,19 @@ final class Moments implements Heads.Later {
 
   @Override
   public void derive() {
+    derive(table.key, 0);
+  }
+
+  @Override
+  public void derive(long[] cells, int from) {
     turns.count(number);
-    add();
+    add(cells, from);
   }
 
   @Override
   public void deriveNext() {
     turns.count(number);
-    System.arraycopy(table.key, 0, later.key, 0, table.width);
-    var _ = later.add();
+    var _ = later.add(table.key, 0);
     end();
   }
 
@@ -61,8 +65,8 @@ final class Moments implements Heads.Later {
     }
   }
 
-  private void add() {
-    int row = distinct ? table.add() : table.append();
+  private void add(long[] cells, int from) {
+    int row = distinct ? table.add(cells, from) : table.append(cells, from);
     if (row < 0) {
       return;
     }
@@ -97,17 +101,12 @@ final class Moments implements Heads.Later {
     for (Index index : indexes) {
       index.clear();
     }
-    if (distinct) {
-      table.clear();
-    } else {
-      table.forget();
-    }
+    table.clear();
     if (later.size() == 0) {
       return false;
     }
     for (int row = 0; row < later.top; row++) {
-      System.arraycopy(later.cells, row * later.width, table.key, 0, later.width);
-      add();
+      add(later.cells, row * later.width);
     }
     later.clear();
     return true;

@@ -1,7 +1,7 @@
 package dev.dedalus.engine;
 
+import dev.dedalus.frame.Bytes;
 import dev.dedalus.frame.MalformedFrameException;
-import dev.dedalus.frame.WireInput;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.value.Value.NodeValue;
@@ -43,7 +43,7 @@ final class NodeCodes {
       Component component = program.components().get(position);
       firstOfPosition[position] = of(new NodeValue(component.name(), 0));
       instancesOfPosition[position] = component.instances();
-      positions[(int) (firstOfPosition[position] >>> Integer.SIZE)] = position;
+      positions[component(firstOfPosition[position])] = position;
     }
   }
 
@@ -63,11 +63,14 @@ final class NodeCodes {
     return first + node.ordinal();
   }
 
+  /** The place of a node's component by name, from 1; of {@code nobody} 0. */
+  static int component(long code) {
+    return (int) (code >>> Integer.SIZE);
+  }
+
   /** The node of a number. */
   NodeValue node(long code) {
-    return code == NOBODY
-        ? NodeValue.NOBODY
-        : nodes.get((int) (code >>> Integer.SIZE)).get((int) code);
+    return code == NOBODY ? NodeValue.NOBODY : nodes.get(component(code)).get((int) code);
   }
 
   /**
@@ -75,9 +78,9 @@ final class NodeCodes {
    *
    * @throws MalformedFrameException if the program has no such node
    */
-  long read(WireInput in) throws MalformedFrameException {
-    int position = in.readUnsignedShortLe();
-    int ordinal = in.readIntLe();
+  long read(byte[] in, int at) throws MalformedFrameException {
+    int position = Short.toUnsignedInt((short) Bytes.LITTLE_SHORT.get(in, at));
+    int ordinal = (int) Bytes.LITTLE_INT.get(in, at + Short.BYTES);
     if (position == NOBODY_ON_WIRE && ordinal == -1) {
       return NOBODY;
     }
@@ -89,14 +92,10 @@ final class NodeCodes {
     return firstOfPosition[position] + ordinal;
   }
 
-  /** Appends a node as it travels. */
-  void write(WireOutput out, long code) {
-    if (code == NOBODY) {
-      out.writeShortLe(NOBODY_ON_WIRE);
-      out.writeIntLe(-1);
-    } else {
-      out.writeShortLe(positions[(int) (code >>> Integer.SIZE)]);
-      out.writeIntLe((int) code);
-    }
+  /** Writes a node as it travels. */
+  void write(byte[] out, int at, long code) {
+    Bytes.LITTLE_SHORT.set(
+        out, at, (short) (code == NOBODY ? NOBODY_ON_WIRE : positions[component(code)]));
+    Bytes.LITTLE_INT.set(out, at + Short.BYTES, code == NOBODY ? -1 : (int) code);
   }
 }

@@ -30,6 +30,10 @@ final class RowSort {
   }
 
   private void merge(int[] rows, int from, int middle, int end) {
+    if (middle == end || compare(rows[middle - 1], rows[middle]) <= 0) {
+      System.arraycopy(rows, from, merged, from, end - from);
+      return;
+    }
     int left = from;
     int right = middle;
     for (int at = from; at < end; at++) {

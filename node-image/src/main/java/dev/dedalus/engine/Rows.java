@@ -1,6 +1,7 @@
 package dev.dedalus.engine;
 
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The rows of a relation that may stand from tick to tick. A row is there while a standing
@@ -8,7 +9,7 @@ import java.util.Arrays;
  * Changes are collected, and followed when the relation's turn in the tick comes; so joins see it
  * as it was before or after one row's change.
  */
-final class Rows implements Heads.Later {
+final class Rows implements Heads.Later, Runnable {
   /** It is there, as joins see it. */
   static final int PRESENT = 1;
 
@@ -40,7 +41,7 @@ final class Rows implements Heads.Later {
   private final Turns turns;
   private final int number;
   private final boolean stays;
-  private Follower follower = (row, sign) -> {};
+  private Consequences follower = new Consequences(null, 0, List.of());
   private final Numbers momentary = new Numbers();
   private final Pending touched = new Pending();
   private final Pending touchedNext = new Pending();
@@ -68,7 +69,7 @@ final class Rows implements Heads.Later {
   }
 
   /** Says what follows from changes. */
-  void follow(Follower by) {
+  void follow(Consequences by) {
     follower = by;
   }
 
@@ -79,7 +80,7 @@ final class Rows implements Heads.Later {
 
   /** The row that the key holds, if it is there; else {@link Table#NONE}. */
   int find() {
-    int row = table.find();
+    int row = present == 0 ? Table.NONE : table.find();
     return row != Table.NONE && (flags[row] & PRESENT) != 0 ? row : Table.NONE;
   }
 
@@ -198,7 +199,8 @@ final class Rows implements Heads.Later {
   }
 
   /** Follows what has changed. */
-  void settle() {
+  @Override
+  public void run() {
     Numbers changed = touched.take();
     for (int i = 0; i < changed.size; i++) {
       int row = changed.items[i];

@@ -2,6 +2,14 @@ package dev.dedalus.engine;
 
 /** What is generated for the rules of a node. */
 abstract class RuleCode {
+  /** The stage of a momentary rule. */
+  record Stage(RuleCode code, int rule) implements Runnable {
+    @Override
+    public void run() {
+      code.run(rule);
+    }
+  }
+
   /** Runs a momentary rule on all rows of its first literal. */
   abstract void run(int rule);
 

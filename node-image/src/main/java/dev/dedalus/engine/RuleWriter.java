@@ -215,8 +215,7 @@ final class RuleWriter {
         .loadConstant(constants.of(from))
         .getfield(BodyWriter.desc(from.getClass()), "top", CD_int)
         .if_icmpge(end);
-    body.read(start.store(), row, join.columns(), join.slots());
-    body.write(join.rest(), next);
+    body.from(start, row, next);
     code.labelBinding(next).iinc(row, 1).goto_(loop);
     code.labelBinding(end).return_();
   }
@@ -228,8 +227,7 @@ final class RuleWriter {
     BodyWriter body = new BodyWriter(code, stores, constants, codec, turns, change);
     Label end = code.newLabel();
     body.needs(join.joined(), end);
-    body.read(start.store(), 0, join.columns(), join.slots());
-    body.write(join.rest(), end);
+    body.from(start, 0, end);
     code.labelBinding(end).return_();
   }
 
@@ -238,16 +236,10 @@ final class RuleWriter {
     Occurrence join = start.occurrence();
     BodyWriter body =
         new BodyWriter(
-            code,
-            stores,
-            constants,
-            codec,
-            turns,
-            new Change(0, 1, join.negated(), stores.owner(start.store()), null));
+            code, stores, constants, codec, turns, new Change(0, 1, join.negated(), null));
     Label end = code.newLabel();
     body.needs(join.joined(), end);
-    body.read(start.store(), 0, join.columns(), join.slots());
-    body.write(join.rest(), end);
+    body.from(start, 0, end);
     code.labelBinding(end).return_();
   }
 
@@ -257,8 +249,7 @@ final class RuleWriter {
     int sign = code.allocateLocal(TypeKind.INT);
     code.loadConstant(Table.NONE).istore(none).iconst_1().istore(sign);
     BodyWriter body =
-        new BodyWriter(
-            code, stores, constants, codec, turns, new Change(none, sign, false, null, null));
+        new BodyWriter(code, stores, constants, codec, turns, new Change(none, sign, false, null));
     Label end = code.newLabel();
     body.write(rule, end);
     code.labelBinding(end).return_();

@@ -64,7 +64,7 @@ final class Schedule {
       given.registers().stream().filter(each -> each.top() == store).forEach(this::refill);
       if (stores.owner(store) instanceof Rows rows) {
         stageOf[store] = stages.size();
-        stages.add(rows::settle);
+        stages.add(rows);
       }
     }
     readers.forEach((store, by) -> {
@@ -109,9 +109,8 @@ final class Schedule {
   private void addMomentary(int store, Joins joins, RuleCode code) {
     for (int i = 0; i < joins.momentary().size(); i++) {
       if (joins.momentary().get(i).head() == store) {
-        int rule = i;
         reads(joins.momentary().get(i).store());
-        stages.add(() -> code.run(rule));
+        stages.add(new RuleCode.Stage(code, i));
       }
     }
   }
@@ -139,6 +138,9 @@ final class Schedule {
     if (plan.isMomentary(rule.body())) {
       reads(rule.body());
       stages.add(grouping::foldMoment);
+    } else if (stores.owner(rule.body()) instanceof Counted counted) {
+      counted.by(grouping, stages.size());
+      stages.add(grouping::fold);
     } else {
       int stage = stages.size();
       mark(

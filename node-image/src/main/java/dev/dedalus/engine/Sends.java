@@ -38,7 +38,7 @@ final class Sends implements Head {
   public void derive() {
     turns.count(number);
     if (!Outgoing.vanishes(table.key, 0, toClients)) {
-      int row = distinct ? table.add() : table.append();
+      int row = distinct ? table.add() : table.append(table.key, 0);
       if (row >= 0) {
         outgoing.add(number, row);
       }
@@ -52,10 +52,6 @@ final class Sends implements Head {
 
   /** The messages of the step have left. */
   void clear() {
-    if (distinct) {
-      table.clear();
-    } else {
-      table.forget();
-    }
+    table.clear();
   }
 }

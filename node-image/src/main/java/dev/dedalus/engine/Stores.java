@@ -145,6 +145,9 @@ final class Stores {
               || plan.aggregates().stream()
                   .anyMatch(
                       rule -> rule.body() == store && Folds.looksAtRows(rule, columns.get(store)));
+      if (!found && distinctness.isDerivedOnce(store)) {
+        return new Counted(tables[store].width, turns, store);
+      }
       return new Members(tables[store], found ? indexes[store] : new Index[0], texts, turns, store);
     }
     return new Rows(tables[store], indexes[store], texts, turns, store, plan.stays(store));
@@ -236,9 +239,14 @@ final class Stores {
     return tables[store];
   }
 
+  /** The columns of an index of a store. */
+  Places indexColumns(int store, int number) {
+    return given.catalog().indexes(store).get(number);
+  }
+
   /** The leaves of an index of a store. */
   int[] indexed(int store, int number) {
-    Places places = given.catalog().indexes(store).get(number);
+    Places places = indexColumns(store, number);
     return columns
         .get(store)
         .leavesOf(IntStream.range(0, places.size()).mapToObj(places::at).toList());

@@ -20,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The code of terms: values are computed into local variables, leaf by leaf. */
 final class TermWriter {
@@ -49,6 +51,15 @@ final class TermWriter {
     List<Operand> values = new ArrayList<>();
     for (int i = 0; i < places.size(); i++) {
       values.add(slot(places.at(i)));
+    }
+    return values;
+  }
+
+  /** The values of some variables, by the columns that they stand in. */
+  SortedMap<Integer, Operand> byColumn(Places columns, Places places) {
+    SortedMap<Integer, Operand> values = new TreeMap<>();
+    for (int i = 0; i < columns.size(); i++) {
+      values.put(columns.at(i), slot(places.at(i)));
     }
     return values;
   }

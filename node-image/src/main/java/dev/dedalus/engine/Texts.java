@@ -4,50 +4,52 @@ import dev.dedalus.frame.Bytes;
 import java.util.Arrays;
 
 /**
- * Strings of bytes, each once, as handles from 1 on. Rows that stay count how often they use one;
- * what nobody uses is freed by {@link #sweep}, between steps. The bytes lie in pages, in blocks of
- * few sizes, so that a node in steady state makes no garbage.
+ * Strings of bytes, each once, as handles. Rows that stay count how often they use one; what nobody
+ * uses is freed by {@link #sweep}, between steps. The bytes lie in pages, in blocks of few sizes,
+ * so that a node in steady state makes no garbage.
  */
 final class Texts {
   /** As many bytes as all texts of a node may take, rounded up to blocks: 32 GiB. */
   private static final int UNITS_MAX = Integer.MAX_VALUE;
 
+  /** The text without bytes, which is never freed. */
+  private static final int EMPTY = 0;
+
   private final Blocks blocks = new Blocks(UNITS_MAX);
   private int[] address = new int[64];
   private int[] length = new int[64];
-  private int[] hashes = new int[64];
+
   private int[] uses = new int[64];
-  private int[] slots = new int[128];
-  private int[] idle = new int[64];
-  private int idleCount;
+  private final Chains chains = new Chains();
+  private final Numbers idle = new Numbers();
   private int top = 1;
   private int free;
-  private int count;
 
   /** The handle of some bytes. */
   int of(byte[] bytes, int from, int size) {
+    if (size == 0) {
+      return EMPTY;
+    }
     int hash = hash(bytes, from, size);
-    int mask = slots.length - 1;
-    int at = hash & mask;
-    while (slots[at] != 0) {
-      int found = slots[at];
-      if (hashes[found] == hash && isEqual(found, bytes, from, size)) {
+    for (int found = chains.first(hash); found >= 0; found = chains.next(found)) {
+      if (chains.hash(found) == hash && isEqual(found, bytes, from, size)) {
         return found;
       }
-      at = (at + 1) & mask;
     }
+    return add(bytes, from, size, hash);
+  }
+
+  private int add(byte[] bytes, int from, int size, int hash) {
     int handle = newHandle();
-    address[handle] = blocks.take(size);
-    System.arraycopy(
-        bytes, from, blocks.page(address[handle]), Blocks.offset(address[handle]), size);
+    int block = blocks.take(size);
+    System.arraycopy(bytes, from, blocks.page(block), Blocks.offset(block), size);
+    address[handle] = block;
     length[handle] = size;
-    hashes[handle] = hash;
-    uses[handle] = 0;
-    slots[at] = handle;
-    if (++count * 2 > slots.length) {
-      grow();
+    chains.add(handle, hash);
+    if (chains.isFull()) {
+      chains.arrange(chains.all(), chains::hash);
     }
-    idle(handle);
+    idle.add(handle);
     return handle;
   }
 
@@ -64,19 +66,19 @@ final class Texts {
   /** A row that stayed has gone. */
   void leave(int handle) {
     if (--uses[handle] == 0) {
-      idle(handle);
+      idle.add(handle);
     }
   }
 
   /** Frees what no row uses. No row of a tick may be there any more. */
   void sweep() {
-    for (int i = 0; i < idleCount; i++) {
-      int handle = idle[i];
-      if (uses[handle] == 0 && length[handle] >= 0) {
+    for (int i = 0; i < idle.size; i++) {
+      int handle = idle.items[i];
+      if (uses[handle] == 0 && length[handle] > 0) {
         free(handle);
       }
     }
-    idleCount = 0;
+    idle.clear();
   }
 
   /** The array that holds a text's bytes, from {@link #offset} on. */
@@ -115,7 +117,7 @@ final class Texts {
 
   /** How many texts there are. */
   int size() {
-    return count;
+    return chains.size();
   }
 
   private boolean isEqual(int handle, byte[] bytes, int from, int size) {
@@ -149,52 +151,17 @@ final class Texts {
       int size = 2 * top;
       address = Arrays.copyOf(address, size);
       length = Arrays.copyOf(length, size);
-      hashes = Arrays.copyOf(hashes, size);
+
       uses = Arrays.copyOf(uses, size);
     }
     return top++;
   }
 
-  private void idle(int handle) {
-    if (idleCount == idle.length) {
-      idle = Arrays.copyOf(idle, 2 * idleCount);
-    }
-    idle[idleCount++] = handle;
-  }
-
   private void free(int handle) {
-    int mask = slots.length - 1;
-    int at = hashes[handle] & mask;
-    while (slots[at] != handle) {
-      at = (at + 1) & mask;
-    }
-    for (int next = (at + 1) & mask; slots[next] != 0; next = (next + 1) & mask) {
-      int home = hashes[slots[next]] & mask;
-      if (((next - home) & mask) >= ((next - at) & mask)) {
-        slots[at] = slots[next];
-        at = next;
-      }
-    }
-    slots[at] = 0;
-    count--;
+    chains.remove(handle);
     blocks.give(address[handle], length[handle]);
     length[handle] = -1;
     address[handle] = free;
     free = handle;
-  }
-
-  private void grow() {
-    int[] old = slots;
-    slots = new int[2 * old.length];
-    int mask = slots.length - 1;
-    for (int handle : old) {
-      if (handle != 0) {
-        int at = hashes[handle] & mask;
-        while (slots[at] != 0) {
-          at = (at + 1) & mask;
-        }
-        slots[at] = handle;
-      }
-    }
   }
 }

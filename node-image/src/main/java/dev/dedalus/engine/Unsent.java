@@ -4,8 +4,8 @@ package dev.dedalus.engine;
 final class Unsent {
   /** Sends a message. */
   interface Sender {
-    /** Sends what is in these cells, from one on. */
-    void send(int store, long[] cells, int from);
+    /** Sends what is in these cells, from one on: {@link Mail#send}. */
+    void send(int store, long[] cells, int from, boolean follows);
   }
 
   private final Stores stores;
@@ -44,10 +44,12 @@ final class Unsent {
 
   /** Lets the first messages go. */
   void send(int most, Sender sender) {
+    int before = Table.NONE;
     for (int sent = 0; sent < most && count > 0; sent++) {
       int store = (int) queue.cells[queue.head];
       int from = queue.head + 1;
-      sender.send(store, queue.cells, from);
+      sender.send(store, queue.cells, from, store == before);
+      before = store;
       for (int column : handles[store]) {
         texts.leave((int) queue.cells[from + column]);
       }

@@ -1,25 +1,63 @@
 package dev.dedalus.engine;
 
+import dev.dedalus.frame.Bytes;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.RowCodec;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.transport.RowBytes;
 import dev.dedalus.value.Type;
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.List;
 
 /** The rows of a relation between leaves and the bytes that travel (docs/wire.md). */
 final class WireColumns {
+  /** Whoever encodes one row after the other keeps room for so large a one. */
+  static final int ROW_BYTES_KEPT = 64 * 1024;
+
   private final Columns columns;
-  private final Leaf[] leaves;
+  private final Form[] forms;
+  private final int[] handles;
+  private final Texts texts;
+
+  /** Of a row whose texts are empty. */
+  private final int bytesMin;
+
   private final boolean hasSets;
   private final RowCodec rows;
   private final Codec codec;
   private final NodeCodes nodes;
-  private final WireOutput output = new WireOutput();
+
+  /** How a leaf travels, and in how many bytes; those of a text follow its length. */
+  private enum Form {
+    INT(8),
+    HALF_CLIENT(8),
+    NODE(6),
+    BOOL(1),
+    STRING(4),
+    BYTES(4);
+
+    private final int bytes;
+
+    Form(int bytes) {
+      this.bytes = bytes;
+    }
+
+    static Form of(Leaf leaf) {
+      return switch (leaf.type()) {
+        case Type.Basic.INT -> INT;
+        case Type.Basic.CLIENT -> HALF_CLIENT;
+        case Type.Basic.NODE -> NODE;
+        case Type.Basic.BOOL -> BOOL;
+        case Type.Basic.STRING -> STRING;
+        case Type.Basic.BYTES -> BYTES;
+        case Type.SetOf _, Type.Tuple _ -> BYTES;
+      };
+    }
+  }
 
   /**
    * An encoding.
@@ -29,7 +67,10 @@ final class WireColumns {
   WireColumns(Relation relation, RowCodec rows, Codec codec, NodeCodes nodes) {
     List<Type> types = relation.columns().stream().map(Relation.Column::type).toList();
     this.columns = Columns.of(types);
-    this.leaves = columns.leaves().toArray(Leaf[]::new);
+    this.forms = columns.leaves().stream().map(Form::of).toArray(Form[]::new);
+    this.handles = columns.handles();
+    this.texts = codec.texts();
+    this.bytesMin = Arrays.stream(forms).mapToInt(form -> form.bytes).sum();
     this.hasSets = columns.leaves().stream().anyMatch(leaf -> leaf.kind() == Leaf.Kind.SET);
     this.rows = rows;
     this.codec = codec;
@@ -38,22 +79,41 @@ final class WireColumns {
 
   /** How many leaves a row has. */
   int width() {
-    return leaves.length;
+    return forms.length;
   }
 
   /** The leaves that are handles. */
   int[] handles() {
-    return columns.handles();
+    return handles;
   }
 
   /** Reads a row. */
+  @SuppressWarnings("IfChainToSwitch") // a switch would be an indirect jump for each leaf
   void read(WireInput in, long[] out, int from) throws MalformedFrameException {
     if (hasSets) {
       readObjects(in, out, from);
       return;
     }
-    for (int i = 0; i < leaves.length; i++) {
-      out[from + i] = read(leaves[i], in);
+    byte[] bytes = in.array();
+    int at = in.position();
+    in.skip(bytesMin);
+
+    for (int i = 0; i < forms.length; i++) {
+      Form form = forms[i];
+      if (form == Form.INT) {
+        out[from + i] = (long) Bytes.LITTLE_LONG.get(bytes, at);
+      } else if (form == Form.HALF_CLIENT) {
+        out[from + i] = (long) Bytes.BIG_LONG.get(bytes, at);
+      } else if (form == Form.NODE) {
+        out[from + i] = nodes.read(bytes, at);
+      } else if (form == Form.BOOL) {
+        out[from + i] = bool(Byte.toUnsignedInt(bytes[at]));
+      } else {
+        int length = (int) Bytes.LITTLE_INT.get(bytes, at);
+        out[from + i] = readText(in, at + Integer.BYTES, length, form == Form.STRING);
+        at += length;
+      }
+      at += form.bytes;
     }
   }
 
@@ -61,46 +121,37 @@ final class WireColumns {
     codec.write(rows.read(in), out, from);
   }
 
-  private long read(Leaf leaf, WireInput in) throws MalformedFrameException {
-    return switch (leaf.kind()) {
-      case HALF_CLIENT -> in.readLong();
-      case TEXT -> readText(in, leaf.type() == Type.Basic.STRING);
-      case NUMBER ->
-          leaf.type() == Type.Basic.INT
-              ? in.readLongLe()
-              : leaf.type() == Type.Basic.NODE ? nodes.read(in) : readBool(in);
-      case SET -> throw new IllegalStateException("a set is no single leaf here");
-    };
-  }
-
-  private static long readBool(WireInput in) throws MalformedFrameException {
-    int read = in.readUnsignedByte();
+  private static long bool(int read) throws MalformedFrameException {
     if (read > 1) {
       throw new MalformedFrameException("a bool is 0 or 1, not " + read);
     }
     return read;
   }
 
-  private int readText(WireInput in, boolean isString) throws MalformedFrameException {
-    int length = in.readIntLe();
+  private int readText(WireInput in, int from, int length, boolean isString)
+      throws MalformedFrameException {
     if (length < 0 || length > in.left()) {
       throw new MalformedFrameException(
           "a length of " + Integer.toUnsignedString(length) + " with " + in.left() + " bytes left");
     }
-    int from = in.position();
+
     in.skip(length);
     if (isString && !isAscii(in.array(), from, length) && !isUtf8(in.array(), from, length)) {
       throw new MalformedFrameException("a string is not UTF-8");
     }
-    return codec.texts().of(in.array(), from, length);
+    return texts.of(in.array(), from, length);
   }
 
   private static boolean isAscii(byte[] bytes, int from, int length) {
-    int all = 0;
-    for (int i = from; i < from + length; i++) {
-      all |= bytes[i];
+    long all = 0;
+    int at = from;
+    for (; at + Long.BYTES <= from + length; at += Long.BYTES) {
+      all |= (long) Bytes.LITTLE_LONG.get(bytes, at);
     }
-    return all >= 0;
+    for (; at < from + length; at++) {
+      all |= bytes[at];
+    }
+    return (all & 0x8080808080808080L) == 0;
   }
 
   private static boolean isUtf8(byte[] bytes, int from, int length) {
@@ -109,37 +160,41 @@ final class WireColumns {
   }
 
   /** Appends a row. */
-  void write(ByteBuf out, long[] in, int from) {
+  @SuppressWarnings("IfChainToSwitch") // a switch would be an indirect jump for each leaf
+  void write(RowBytes out, long[] in, int from) {
     if (hasSets) {
-      rows.write(out, codec.row(columns, 0, columns.types().size(), in, from));
+      writeObjects(out, in, from);
       return;
     }
-    for (int i = 0; i < leaves.length; i++) {
-      write(leaves[i], in[from + i]);
+    int size = bytesMin;
+    for (int leaf : handles) {
+      size += texts.length((int) in[from + leaf]);
     }
-    output.flush(out);
+    int at = out.reserve(size);
+    byte[] bytes = out.array();
+    for (int i = 0; i < forms.length; i++) {
+      Form form = forms[i];
+      long value = in[from + i];
+      if (form == Form.INT) {
+        Bytes.LITTLE_LONG.set(bytes, at, value);
+      } else if (form == Form.HALF_CLIENT) {
+        Bytes.BIG_LONG.set(bytes, at, value);
+      } else if (form == Form.NODE) {
+        nodes.write(bytes, at, value);
+      } else if (form == Form.BOOL) {
+        bytes[at] = (byte) value;
+      } else {
+        int text = (int) value;
+        int length = texts.length(text);
+        Bytes.LITTLE_INT.set(bytes, at, length);
+        System.arraycopy(texts.page(text), texts.offset(text), bytes, at + Integer.BYTES, length);
+        at += length;
+      }
+      at += form.bytes;
+    }
   }
 
-  private void write(Leaf leaf, long value) {
-    switch (leaf.kind()) {
-      case HALF_CLIENT -> output.writeLong(value);
-      case TEXT -> {
-        Texts texts = codec.texts();
-        int handle = (int) value;
-        int length = texts.length(handle);
-        output.writeIntLe(length);
-        output.write(texts.page(handle), texts.offset(handle), length);
-      }
-      case NUMBER -> {
-        if (leaf.type() == Type.Basic.INT) {
-          output.writeLongLe(value);
-        } else if (leaf.type() == Type.Basic.NODE) {
-          nodes.write(output, value);
-        } else {
-          output.writeByte((int) value);
-        }
-      }
-      case SET -> throw new IllegalStateException("a set is no single leaf here");
-    }
+  private void writeObjects(RowBytes out, long[] in, int from) {
+    out.writeWith(to -> rows.write(to, codec.row(columns, 0, columns.types().size(), in, from)));
   }
 }

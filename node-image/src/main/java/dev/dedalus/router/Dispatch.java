@@ -24,12 +24,20 @@ final class Dispatch {
     EntryPoint entry = request.entry();
     for (int i = 0; entry.hasChoice() && i < entry.instances(); i++) {
       int instance = (first + i) % entry.instances();
-      List<NodePort.Way> ways = ways(request, instance);
-      if (!ways.isEmpty() && ways.stream().allMatch(NodePort.Way::isOpen)) {
+      if (areOpen(ways(request, instance))) {
         return instance;
       }
     }
     return first;
+  }
+
+  private static boolean areOpen(List<NodePort.Way> ways) {
+    for (int i = 0; i < ways.size(); i++) {
+      if (!ways.get(i).isOpen()) {
+        return false;
+      }
+    }
+    return !ways.isEmpty();
   }
 
   /** Sends a request, again if it was sent before. */
@@ -48,7 +56,7 @@ final class Dispatch {
   private void sendTo(OpenRequest request, int instance) {
     List<NodePort.Way> ways = ways(request, instance);
     for (int i = 0; i < ways.size(); i++) {
-      ways.get(i).send(request);
+      ways.get(i).send(request.row());
     }
   }
 

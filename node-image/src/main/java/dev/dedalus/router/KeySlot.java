@@ -4,9 +4,8 @@ import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Computation;
 import dev.dedalus.placement.Key;
+import dev.dedalus.transport.RowBytes;
 import dev.dedalus.value.Type;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 
 /**
  * The slot of a request's key, read from the row as it travels. Keys that are columns of simple
@@ -14,10 +13,12 @@ import io.netty.buffer.Unpooled;
  * the values.
  */
 final class KeySlot {
+  private static final int KEY_BYTES_KEPT = 4096;
+
   private final RequestRows rows;
   private final Key key;
   private final boolean isPlain;
-  private final ByteBuf canonical = Unpooled.buffer();
+  private final RowBytes canonical = new RowBytes(KEY_BYTES_KEPT);
 
   /** The slots of the rows of a request. */
   KeySlot(RequestRows rows, Key key) {
@@ -31,12 +32,8 @@ final class KeySlot {
                     && basic != Type.Basic.NODE);
   }
 
-  /**
-   * The slot of a row that has been checked.
-   *
-   * @param row lies in an array, from its start
-   */
-  int of(ByteBuf row) {
+  /** The slot of a row that has been checked. */
+  int of(RowBytes row) {
     if (!isPlain) {
       return CanonicalBytes.slot(key.of(rows.whole().row(input(row))));
     }
@@ -49,11 +46,11 @@ final class KeySlot {
         append(type, in);
       }
     }
-    return CanonicalBytes.slot(canonical.array(), canonical.writerIndex());
+    return CanonicalBytes.slot(canonical.array(), canonical.size());
   }
 
-  private static WireInput input(ByteBuf row) {
-    return new WireInput(row.array(), row.readerIndex(), row.writerIndex());
+  private static WireInput input(RowBytes row) {
+    return new WireInput(row.array(), 0, row.size());
   }
 
   /** Appends the length of a value, and the value. */

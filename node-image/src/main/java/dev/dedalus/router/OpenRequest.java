@@ -1,8 +1,6 @@
 package dev.dedalus.router;
 
 import dev.dedalus.transport.RowBytes;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -10,7 +8,7 @@ import java.util.List;
  * A request sent and not yet answered or given up, with everybody who waits for its answer. Once
  * that is over it is used again for another request.
  */
-final class OpenRequest implements RowBytes {
+final class OpenRequest {
   private static final int DOUBLINGS_MAX = 6;
 
   /** Room for so large a row is kept for the next one. */
@@ -25,7 +23,7 @@ final class OpenRequest implements RowBytes {
   private long id;
   private EntryPoint entry;
   private int place;
-  private ByteBuf row = Unpooled.buffer();
+  private final RowBytes row = new RowBytes(ROW_BYTES_KEPT);
   private final List<Waiting> waiting = new ArrayList<>(1);
   private int instance;
   private int repeats;
@@ -68,17 +66,12 @@ final class OpenRequest implements RowBytes {
   /** It is over: what it holds is not needed any more. */
   void release() {
     waiting.clear();
-    if (row.capacity() > ROW_BYTES_KEPT) {
-      row = Unpooled.buffer();
-    }
+    row.clear();
   }
 
   /** Takes what the client sent. */
   void fill(Submission submission) {
-    int size = entry.rows().size(submission.fields());
-    if (size > row.capacity()) {
-      row = Unpooled.buffer(size);
-    }
+
     row.clear();
     entry.rows().write(row, session.client(), id, submission.low(), submission.fields());
   }
@@ -105,13 +98,8 @@ final class OpenRequest implements RowBytes {
   }
 
   /** The row that nodes read, as it travels. */
-  ByteBuf row() {
+  RowBytes row() {
     return row;
-  }
-
-  @Override
-  public void write(ByteBuf out) {
-    out.writeBytes(row, 0, row.writerIndex());
   }
 
   /** The instance it was sent to last, for requests to any instance. */

@@ -84,9 +84,13 @@ final class Repeats {
   }
 
   private Instance instance(OpenRequest request, int number) {
-    return instances
-        .computeIfAbsent(request.entry().part(), part -> unknown(request.entry().instances()))[
-        number];
+    EntryPoint entry = request.entry();
+    Instance[] known = instances.get(entry.part());
+    if (known == null) {
+      known = unknown(entry.instances());
+      instances.put(entry.part(), known);
+    }
+    return known[number];
   }
 
   private static Instance[] unknown(int count) {

@@ -4,9 +4,9 @@ import dev.dedalus.client.Catalogue;
 import dev.dedalus.frame.RowCodec;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.transport.RowBytes;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value.ClientValue;
-import io.netty.buffer.ByteBuf;
 import java.util.List;
 
 /**
@@ -68,24 +68,18 @@ final class RequestRows {
     return types;
   }
 
-  /** How many bytes the row of some fields has. */
-  int size(WireInput given) {
-    int filled = types.size() - 1 - fields.arity();
-    return 2 * Long.BYTES + filled * Long.BYTES + given.left();
-  }
-
   /**
    * Appends a row.
    *
    * @param given the client's fields, checked
    */
-  void write(ByteBuf out, ClientValue client, long id, long low, WireInput given) {
+  void write(RowBytes out, ClientValue client, long id, long low, WireInput given) {
     out.writeLong(client.high());
     out.writeLong(client.low());
     int field = 0;
     for (int run : runs) {
       if (run < 0) {
-        out.writeLongLE(run == ID ? id : low);
+        out.writeLongLe(run == ID ? id : low);
       } else {
         int from = given.position();
         fields.skip(given, field, field + run);

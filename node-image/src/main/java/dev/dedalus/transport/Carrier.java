@@ -20,7 +20,7 @@ public interface Carrier {
   int number(String peer);
 
   /**
-   * Stages a message that writes itself; as {@link #send(String, int, ClientValue, Row)}.
+   * Stages a copy of a message that is encoded; as {@link #send(String, int, ClientValue, Row)}.
    *
    * @param to the receiver's number
    */

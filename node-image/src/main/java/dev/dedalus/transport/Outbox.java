@@ -20,7 +20,13 @@ final class Outbox {
   /** A batch that has grown past this is sealed, so that a receiver need not wait for its end. */
   static final int BATCH_BYTES = 256 * 1024;
 
-  private static final int FIRST_BYTES = 1024;
+  /** Room for so large a batch is kept for the next one. */
+  private static final int BYTES_KEPT = 64 * 1024;
+
+  /** A batch takes no less, so that the limit of a channel bounds their number, too. */
+  private static final int FRAME_BYTES_MIN = 1024;
+
+  private static final int MESSAGES_BYTES_MAX = FrameLayout.BODY_BYTES_MAX - Batch.PREFIX_BYTES;
 
   /** A sealed batch. */
   private record Sealed(long last, int count, ByteBuf frame) {}
@@ -29,9 +35,9 @@ final class Outbox {
   private final ByteBufAllocator allocator;
   private final Deque<Sealed> written = new ArrayDeque<>();
   private final Deque<Sealed> waiting = new ArrayDeque<>();
-  private @Nullable ByteBuf open;
+  private final RowBytes open = new RowBytes(BYTES_KEPT);
   private int openCount;
-  private int sizeHint = FIRST_BYTES;
+
   private long next = 1;
   private long confirmed;
   private long ended;
@@ -49,7 +55,9 @@ final class Outbox {
    * @return whether it fits into a frame; if not, it is left out
    */
   boolean append(int relation, @Nullable ClientValue client, Row row) {
-    return append(relation, out -> relations.writeRow(out, relation, client, row));
+    RowBytes encoded = new RowBytes(0);
+    encoded.writeWith(out -> relations.writeRow(out, relation, client, row));
+    return append(relation, encoded);
   }
 
   /**
@@ -58,49 +66,36 @@ final class Outbox {
    * @return whether it fits into a frame; if not, it is left out
    */
   boolean append(int relation, RowBytes row) {
-    ByteBuf out = openBatch();
-    int before = out.writerIndex();
-    int capacity = out.capacity();
-    out.writeShortLE(relation);
-    row.write(out);
-    bytes += out.capacity() - capacity;
-    if (out.writerIndex() - FrameLayout.HEADER_BYTES > FrameLayout.BODY_BYTES_MAX) {
-      out.writerIndex(before);
-      if (openCount == 0) {
+    int size = Short.BYTES + row.size();
+    if (size > MESSAGES_BYTES_MAX - open.size()) {
+      seal();
+      if (size > MESSAGES_BYTES_MAX) {
         return false;
       }
-      seal();
-      return append(relation, row);
     }
+    open.writeShortLe(relation);
+    open.writeBytes(row.array(), 0, row.size());
     openCount++;
-    if (out.writerIndex() > BATCH_BYTES) {
+    if (open.size() > BATCH_BYTES) {
       seal();
     }
     return true;
   }
 
-  private ByteBuf openBatch() {
-    ByteBuf out = open;
-    if (out == null) {
-      out = allocator.ioBuffer(sizeHint);
-      bytes += out.capacity();
-      Batch.begin(out);
-      open = out;
-    }
-    return out;
-  }
-
   /** Ends the batch that is being filled, if it has messages. */
   void seal() {
-    ByteBuf out = open;
-    if (out == null || openCount == 0) {
+    if (openCount == 0) {
       return;
     }
+    int size = FrameLayout.HEADER_BYTES + Batch.PREFIX_BYTES + open.size();
+    ByteBuf out = allocator.ioBuffer(Math.max(FRAME_BYTES_MIN, size));
+    bytes += out.capacity();
+    Batch.begin(out);
+    open.write(out);
     Batch.end(out, 0, next, openCount);
     next += openCount;
     waiting.add(new Sealed(next - 1, openCount, out));
-    sizeHint = Math.max(FIRST_BYTES, out.writerIndex());
-    open = null;
+    open.clear();
     openCount = 0;
   }
 
@@ -169,10 +164,7 @@ final class Outbox {
     waiting.forEach(batch -> batch.frame().release());
     written.clear();
     waiting.clear();
-    if (open != null) {
-      open.release();
-      open = null;
-    }
+    open.clear();
     openCount = 0;
     bytes = 0;
   }
@@ -194,7 +186,7 @@ final class Outbox {
 
   /** Bytes of memory that hold what is not confirmed. */
   long bytes() {
-    return bytes;
+    return bytes + (openCount == 0 ? 0 : open.array().length);
   }
 
   /** From 1. */

@@ -29,6 +29,34 @@ class CompiledConstructsTest {
     assertTrue(compared > SEEDS * 3 / 4, compared + " programs compared");
   }
 
+  /** Groups lose their greatest and least rows as well as others. */
+  @Test
+  void foldsGroupsWhoseRowsComeAndGo() {
+    CheckedProgram program =
+        program(
+                """
+                program folds;
+                request add(g: int, x: int, name: string);
+                request drop(x: int);
+                reply total(g: int, n: int);
+                component a {
+                  table held(g: int, x: int, name: string) until drop(_, x);
+                  held(g % 2, x, n)          :- add(_, g, x, n).
+                  sums(g, sum(x; n))         :- held(g, x, n).
+                  different(g, sum(x))       :- held(g, x, _).
+                  rows(n, x / 2, count(*))   :- held(g, x, n).
+                  ends(g, min(x), max(n))    :- held(g, x, n).
+                  one(choose(n), choose(x))  :- held(_, x, n).
+                  total@c(g, s + d + k + x + y) :~ drop(c, _), sums(g, s), different(g, d), rows(_, _, k),
+                                                ends(g, x, _), one(_, y).
+                }
+                """)
+            .orElseThrow();
+    for (long seed = 0; seed < 10; seed++) {
+      assertTrue(CompiledLibraryTest.run(Placement.asWritten(program), seed) > 0);
+    }
+  }
+
   private static Optional<CheckedProgram> program(String text) {
     return Parser.parse("random.ded", text)
         .program()

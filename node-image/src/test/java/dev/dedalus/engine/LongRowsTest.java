@@ -2,15 +2,20 @@ package dev.dedalus.engine;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.encoding.CanonicalBytes;
+import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.RowCodec;
+import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Key;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Checker;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.Parser;
+import dev.dedalus.transport.RowBytes;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -46,6 +51,11 @@ class LongRowsTest {
       program.relation(program.component("store"), "all").orElseThrow();
   private final NodeCodes nodes = new NodeCodes(program);
   private final Codec codec = new Codec(nodes, new Texts());
+  private final RowCodec rows =
+      new RowCodec(
+          relation.columns().stream().map(Relation.Column::type).toList(),
+          WireRelations.instances(program));
+  private final WireColumns columns = new WireColumns(relation, rows, codec, nodes);
 
   private static Row row(int length, int other) {
     String text = "t".repeat(length);
@@ -61,11 +71,8 @@ class LongRowsTest {
   }
 
   @Test
-  void travelAsTheirValuesDo() {
-    RowCodec rows =
-        new RowCodec(
-            relation.columns().stream().map(Relation.Column::type).toList(),
-            WireRelations.instances(program));
+  void travelAsTheirValuesDo() throws MalformedFrameException {
+
     for (int length = 0; length <= LENGTH_MAX; length++) {
       Row row = row(length, length % 7);
       long[] cells = new long[16];
@@ -73,7 +80,14 @@ class LongRowsTest {
       var expected = Unpooled.buffer();
       rows.write(expected, row);
       var found = Unpooled.buffer();
-      new WireColumns(relation, rows, codec, nodes).write(found, cells, 0);
+      RowBytes encoded = new RowBytes(0);
+      columns.write(encoded, cells, 0);
+      encoded.write(found);
+      long[] read = new long[cells.length];
+      WireInput in = rows.bytes(row);
+      columns.read(in, read, 0);
+      assertArrayEquals(cells, read);
+      assertEquals(0, in.left());
       assertArrayEquals(ByteBufUtil.getBytes(expected), ByteBufUtil.getBytes(found), "" + length);
     }
   }
@@ -91,5 +105,61 @@ class LongRowsTest {
           new KeyBytes(columns, key, codec, nodes).slot(cells, 0),
           "" + length);
     }
+  }
+
+  @Test
+  void areRefusedWhereverTheyAreCut() {
+    WireInput whole = rows.bytes(row(9, 3));
+    for (int end = 0; end < whole.left(); end++) {
+      WireInput cut = new WireInput(whole.array(), 0, end);
+      Exception refused = assertThrows(Exception.class, () -> columns.read(cut, new long[16], 0));
+      assertTrue(
+          refused instanceof MalformedFrameException
+              || refused instanceof IndexOutOfBoundsException);
+    }
+  }
+
+  @Test
+  void areRefusedWhereverAStringIsNotUtf8() {
+    for (int at = 0; at < 19; at++) {
+      WireInput in = rows.bytes(row(19, 0));
+      in.array()[Integer.BYTES + at] = (byte) 0xff;
+      assertThrows(MalformedFrameException.class, () -> columns.read(in, new long[16], 0));
+    }
+  }
+
+  @Test
+  void keepTheirTextsWhileTheyWaitForLaterStepsAndNoLonger() throws MalformedFrameException {
+    Table table = new Table(columns.width());
+    Moments arrivals =
+        new Moments(
+            table,
+            new Index[0],
+            new Turns(new int[1], 1, List.of("all"), Long.MAX_VALUE),
+            0,
+            false);
+    Inbox inbox = new Inbox(new WireColumns[] {columns}, new Head[] {arrivals}, codec.texts());
+    Columns types = Columns.of(relation.columns().stream().map(Relation.Column::type).toList());
+    for (int sent = 0, taken = 0; taken < LENGTH_MAX; ) {
+      for (int i = 0; i < 3 && sent < LENGTH_MAX; i++, sent++) {
+        inbox.begin();
+        inbox.read(0, rows.bytes(row(sent, sent)), true);
+        inbox.end();
+      }
+      inbox.begin();
+      inbox.read(0, rows.bytes(row(sent + 1, taken)), true);
+      inbox.drop();
+      inbox.take(2, new long[1]);
+      assertEquals(2, table.size());
+      for (int i = 0; i < 2; i++, taken++) {
+        assertEquals(
+            row(taken, taken),
+            codec.row(types, 0, types.types().size(), table.cells, i * table.width));
+      }
+      var _ = arrivals.clear();
+      inbox.hold();
+      codec.texts().sweep();
+    }
+    assertEquals(0, codec.texts().size());
   }
 }

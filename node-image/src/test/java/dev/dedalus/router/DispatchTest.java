@@ -145,9 +145,7 @@ class DispatchTest {
         Row.of(row.get(1), row.get(2), row.get(4), row.get(5), row.get(7), row.get(8), row.get(9));
     OpenRequest request = new OpenRequest(new Session(client), id, entry, 0);
     WireInput given = entry.rows().fields().bytes(fields);
-    int size = entry.rows().size(given);
     request.fill(new Submission(id, low, given, 0, (ended, answer) -> {}));
-    assertEquals(size, request.row().writerIndex(), row::toString);
     return request;
   }
 
