@@ -29,10 +29,16 @@ final class Arrivals implements RowSink {
   }
 
   private static final int SESSION_BYTES = 2 * Long.BYTES;
+  private static final int SESSIONS_KEPT = 256;
 
   private final WireRelations relations;
   private final @Nullable ReplyPoint[] replies;
   private final Taker taker;
+
+  /** What was handed on last, by relation and by the last bits of a session: it is used again. */
+  private final Answer.@Nullable Replied[] answers;
+
+  private final @Nullable ClientValue[] sessions = new ClientValue[SESSIONS_KEPT];
 
   /** For each message its relation, where it begins and ends, and the id in it. */
   private long[] found = new long[1024];
@@ -43,6 +49,7 @@ final class Arrivals implements RowSink {
   Arrivals(WireRelations relations, List<ReplyPoint> points, Taker taker) {
     this.relations = relations;
     this.taker = taker;
+    this.answers = new Answer.Replied[relations.size()];
     this.replies = new ReplyPoint[relations.size()];
     for (ReplyPoint reply : points) {
       replies[relations.number(reply.name())] = reply;
@@ -109,9 +116,28 @@ final class Arrivals implements RowSink {
       if (reply == null) {
         taker.arrived(relations.relation(relation).name(), relations.rows(relation).row(in));
       } else {
-        ClientValue client = new ClientValue(in.readLong(), in.readLong());
-        taker.replied(client, found[at + 3], new Answer.Replied(reply, in));
+        ClientValue client = session(in.readLong(), in.readLong());
+        taker.replied(client, found[at + 3], answer(relation, reply, in));
       }
     }
+  }
+
+  private ClientValue session(long high, long low) {
+    int place = (int) low & (SESSIONS_KEPT - 1);
+    ClientValue known = sessions[place];
+    if (known == null || known.high() != high || known.low() != low) {
+      known = new ClientValue(high, low);
+      sessions[place] = known;
+    }
+    return known;
+  }
+
+  private Answer.Replied answer(int relation, ReplyPoint reply, WireInput in) {
+    Answer.Replied known = answers[relation];
+    if (known == null || !known.row().equals(in)) {
+      known = new Answer.Replied(reply, in);
+      answers[relation] = known;
+    }
+    return known;
   }
 }

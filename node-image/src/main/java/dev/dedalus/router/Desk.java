@@ -211,7 +211,7 @@ final class Desk {
 
   private void await(OpenRequest request, Submission submission) {
     long wait = Math.min(submission.timeoutMillis(), limits.timeoutMillisMax());
-    request.await(new OpenRequest.Waiting(submission.waiter(), tickAfter(wait), wait));
+    request.await(open.waiting(submission.waiter(), tickAfter(wait), wait));
   }
 
   private long tickAfter(long millis) {

@@ -18,6 +18,7 @@ final class OpenRequests {
   private final Table places = new Table(3);
   private final Deque<OpenRequest> spare = new ArrayDeque<>();
   private @Nullable OpenRequest[] requests = new OpenRequest[16];
+  private OpenRequest.@Nullable Waiting latest;
 
   /** The open request of a session with this id. */
   @Nullable OpenRequest find(ClientValue client, long id) {
@@ -40,6 +41,19 @@ final class OpenRequests {
     }
     used.begin(session, id, entry, nowMillis);
     return used;
+  }
+
+  /** Somebody who waits; the requests of one frame share that. */
+  OpenRequest.Waiting waiting(Waiter waiter, long untilTick, long waitMillis) {
+    OpenRequest.Waiting known = latest;
+    if (known == null
+        || !known.waiter().equals(waiter)
+        || known.untilTick() != untilTick
+        || known.waitMillis() != waitMillis) {
+      known = new OpenRequest.Waiting(waiter, untilTick, waitMillis);
+      latest = known;
+    }
+    return known;
   }
 
   /** From now on it is open; there is no other one of this session and id. */

@@ -87,4 +87,18 @@ class ArrivalsTest {
     arrivals.end();
     assertEquals(List.of(), taken);
   }
+
+  @Test
+  void sessionsWhoseNumbersEndAlikeGetTheirOwnReplies() throws MalformedFrameException {
+    var failed = relations.relation(relations.number("failed"));
+    List<String> expected = new ArrayList<>();
+    for (ClientValue client :
+        List.of(ANNA, new ClientValue(-2, 1), new ClientValue(-2, 1 + (1L << 32)), ANNA)) {
+      int id = expected.size();
+      read(0, WireMessage.toClient(failed, client, Row.of(Value.of(id))));
+      arrivals.end();
+      expected.add(client + " " + id + " failed(" + id + ")");
+    }
+    assertEquals(expected, taken);
+  }
 }
