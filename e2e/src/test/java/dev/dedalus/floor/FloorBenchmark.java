@@ -3,6 +3,7 @@ package dev.dedalus.floor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.cli.Main;
@@ -17,8 +18,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Protocols of the library beside leaders that are written by hand, and beside other systems, on
@@ -33,7 +34,8 @@ class FloorBenchmark {
       Path.of("src/test/resources/dev/dedalus/floor/floor-benchmark.json");
   private static final double DEARER_MAX = 1.1;
   private static final int ROUNDS = Integer.getInteger("rounds", 3);
-  private static final int OUTSTANDING = Integer.getInteger("outstanding", 300);
+  private static final int STORED_OUTSTANDING = 300;
+  private static final int OUTSTANDING = Integer.getInteger("outstanding", STORED_OUTSTANDING);
 
   /** As many as {@code dedalus bench} has. */
   private static final int CONNECTIONS = 6;
@@ -54,6 +56,13 @@ class FloorBenchmark {
   }
 
   private final Map<String, List<Figures>> found = new LinkedHashMap<>();
+  private final Map<String, List<Double>> ratios = new LinkedHashMap<>();
+
+  private final Path folder;
+
+  FloorBenchmark(@TempDir Path folder) {
+    this.folder = folder;
+  }
 
   @Test
   void libraryCostsNoMoreThanItDid() throws Exception {
@@ -70,7 +79,7 @@ class FloorBenchmark {
       runs.put("etcd", () -> Etcd.run(false, OUTSTANDING, CONNECTIONS, TIME, TIME));
       runs.put("etcd" + FORCED, () -> Etcd.run(true, OUTSTANDING, CONNECTIONS, TIME, TIME));
     }
-    samples.forEach((sample, _) -> runs.put(sample, () -> library(sample)));
+    samples.forEach((sample, floor) -> runs.put(sample, () -> beside(sample, floor)));
     for (int round = 0; round < ROUNDS; round++) {
       for (Map.Entry<String, Run> run : runs.entrySet()) {
         found.computeIfAbsent(run.getKey(), none -> new ArrayList<>()).add(run.getValue().once());
@@ -80,7 +89,7 @@ class FloorBenchmark {
     found.forEach((who, figures) -> table.append(median(figures, Figures::busiestMicros).row(who)));
     List<String> dearer = new ArrayList<>();
     for (Map.Entry<String, String> sample : samples.entrySet()) {
-      double ratio = ratio(sample.getKey(), sample.getValue());
+      double ratio = median(ratios.getOrDefault(sample.getKey(), List.of()), Double::doubleValue);
       double stored = stored(sample.getKey(), ratio);
       table.append(
           String.format(
@@ -127,22 +136,24 @@ class FloorBenchmark {
     return of.stream().sorted(Comparator.comparingDouble(by)).toList().get(of.size() / 2);
   }
 
-  /** The median of what the rounds say: what stands side by side has run in the same minutes. */
-  private double ratio(String sample, String floor) {
-    List<Figures> own = found.getOrDefault(sample, List.of());
-    List<Figures> units = found.getOrDefault(floor + BY_HAND, List.of());
-    return median(
-        IntStream.range(0, ROUNDS)
-            .mapToObj(round -> own.get(round).busiestMicros() / units.get(round).busiestMicros())
-            .toList(),
-        Double::doubleValue);
+  /**
+   * Runs a sample, and its hand-written leader right after it: a machine's speed changes by the
+   * minute.
+   */
+  private Figures beside(String sample, String floor) throws IOException, InterruptedException {
+    Figures own = library(sample);
+    Figures unit = byHand(Processes.java(LeaderMain.class, floor));
+    ratios
+        .computeIfAbsent(sample, none -> new ArrayList<>())
+        .add(own.busiestMicros() / unit.busiestMicros());
+    return own;
   }
 
   private static Figures byHand(List<String> leader) throws IOException {
     return HandWritten.run(leader, OUTSTANDING, CONNECTIONS, TIME, TIME);
   }
 
-  private static Figures library(String sample) throws IOException, InterruptedException {
+  private Figures library(String sample) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED"));
@@ -153,16 +164,26 @@ class FloorBenchmark {
       command.add("--ephemeral");
     }
     command.addAll(List.of("--seconds", "" + TIME.toSeconds(), "--outstanding", "" + OUTSTANDING));
-    command.add("../crds/samples/" + sample.replace(FORCED, "") + ".yaml");
+    Path given = Path.of("../crds/samples", sample.replace(FORCED, "") + ".yaml");
+    String durable = Files.readString(given).replace("durability: {mode: Ephemeral}", "");
+    command.add(Files.writeString(folder.resolve(given.getFileName()), durable).toString());
     Process bench =
         new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
     byte[] report = bench.getInputStream().readAllBytes();
     assertEquals(0, bench.waitFor());
-    return Figures.of(new JsonMapper().readTree(report));
+    JsonNode measured = new JsonMapper().readTree(report);
+    assertEquals(
+        sample.endsWith(FORCED),
+        measured.findValues("forces").stream().anyMatch(forces -> forces.asDouble() > 0),
+        "whether " + sample + " has forced anything to disk");
+    return Figures.of(measured);
   }
 
   /** The stored ratio; 0 where there is none. */
   private static double stored(String sample, double ratio) throws IOException {
+    if (OUTSTANDING != STORED_OUTSTANDING) {
+      return 0;
+    }
     JsonMapper mapper = new JsonMapper();
     ObjectNode stored =
         Files.exists(STORED)

@@ -41,7 +41,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 @Fork(
     value = 1,
     jvmArgs = {"-XX:+UseSerialGC", "-Xmx1g"})
-@Warmup(iterations = 5, time = 3)
+@Warmup(iterations = 4, time = 2)
 @Measurement(iterations = 3, time = 1)
 public class EngineBenchmark {
   private static final int OUTSTANDING = 64;
