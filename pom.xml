@@ -31,6 +31,7 @@
 
   <properties>
     <accept>false</accept>
+    <argLine/>
     <!-- Of one test; continuous integration allows less. -->
     <test.timeout>2h</test.timeout>
     <jib.skip>true</jib.skip>
@@ -257,6 +258,8 @@
           <artifactId>maven-failsafe-plugin</artifactId>
           <version>3.6.1</version>
           <configuration>
+            <!-- These tests wait for processes, which need the cores more than Java's slower compiler does. -->
+            <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
             <systemPropertyVariables>
               <accept>${accept}</accept>
               <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
@@ -335,6 +338,10 @@
         <version>3.6.1</version>
         <configuration>
           <argLine>-XX:+UseSerialGC</argLine>
+          <excludes>
+            <exclude>**/*$*</exclude>
+            <exclude>**/*IT.java</exclude>
+          </excludes>
           <systemPropertyVariables>
             <accept>${accept}</accept>
             <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>

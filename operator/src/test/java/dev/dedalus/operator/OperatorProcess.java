@@ -57,6 +57,7 @@ final class OperatorProcess implements AutoCloseable {
         .filter(line -> !line.startsWith("-XX:MaxRAMPercentage"))
         .forEach(words::add);
     words.add("-Xmx" + heapMebibytes + "m");
+    words.add("-XX:TieredStopAtLevel=1"); // it ends before better code would pay
     words.add("-Dkubernetes.user.agent=" + USER_AGENT);
     words.add("-Dquarkus.http.port=0");
     words.addAll(List.of("-jar", JAR.toString()));
