@@ -109,6 +109,8 @@ public final class BenchJson {
     put(json, "rows", work.rows());
     put(json, "forces", work.forces());
     put(json, "logBytes", work.logBytes());
+    put(json, "allocatedBytes", work.allocatedBytes());
+    json.put("collections", work.collections());
     return json;
   }
 

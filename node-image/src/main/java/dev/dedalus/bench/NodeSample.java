@@ -43,7 +43,9 @@ record NodeSample(BenchTarget.Member process, long replies, MetricsText page) {
             / requests,
         grown(before, "dedalus_rows_derived_total") / requests,
         grown(before, "dedalus_log_forces_total") / requests,
-        grown(before, "dedalus_log_bytes_total") / requests);
+        grown(before, "dedalus_log_bytes_total") / requests,
+        grown(before, "process_allocated_bytes_total") / requests,
+        Math.round(grown(before, "process_collections_total")));
   }
 
   /** What to say of those that gave no metrics; empty if all gave them. */

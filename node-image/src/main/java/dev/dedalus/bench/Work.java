@@ -11,6 +11,8 @@ package dev.dedalus.bench;
  * @param rows that rules derived
  * @param forces writes to the log, each forced to disk
  * @param logBytes written to the log
+ * @param allocatedBytes of objects that were made
+ * @param collections of garbage, in the whole time
  */
 public record Work(
     double cpuMicros,
@@ -20,7 +22,9 @@ public record Work(
     double bytes,
     double rows,
     double forces,
-    double logBytes) {
+    double logBytes,
+    double allocatedBytes,
+    long collections) {
   /** Nothing. */
-  public static final Work NONE = new Work(0, 0, 0, 0, 0, 0, 0, 0);
+  public static final Work NONE = new Work(0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
 }

@@ -172,7 +172,7 @@ final class Assembly {
 
   /** Has the node start with what is handed to the result, and write down changes. */
   Kept keep(List<KeptRelation> relations, Changes changes) {
-    return new Kept(relations, changes, stores, catalog, codec, nodes);
+    return new Kept(relations, changes, stores, catalog, codec);
   }
 
   /** A fact of the next tick; one that no rule reads does nothing. */

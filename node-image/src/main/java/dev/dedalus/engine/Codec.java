@@ -15,10 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Values to leaves and back. A set's handle is that of its elements' leaves, 8 bytes each, texts
- * with their length before them; elements in canonical order.
- */
+/** Values to leaves and back. */
 final class Codec {
   private final NodeCodes nodes;
   private final Texts texts;
@@ -31,6 +28,22 @@ final class Codec {
   /** The texts that handles stand for. */
   Texts texts() {
     return texts;
+  }
+
+  /** The numbers that nodes have. */
+  NodeCodes nodes() {
+    return nodes;
+  }
+
+  /** The leaves of a value that is needed as long as the node runs. */
+  long[] constant(Value value) {
+    Columns type = Columns.of(List.of(ColumnTypes.of(value)));
+    long[] leaves = new long[type.width()];
+    write(value, leaves, 0);
+    for (int leaf : type.handles()) {
+      texts.use((int) leaves[leaf]);
+    }
+    return leaves;
   }
 
   /** Writes a row's columns one after the other. */
@@ -70,9 +83,23 @@ final class Codec {
         }
         return next;
       }
-      case SetValue(List<Value> elements) -> out[at] = texts.of(SetBytes.of(elements, this));
+      case SetValue(List<Value> elements) -> out[at] = set(elements);
     }
     return at + 1;
+  }
+
+  private int set(List<Value> elements) {
+    if (elements.isEmpty()) {
+      return Texts.EMPTY;
+    }
+    List<Leaf> type = Leaf.of(ColumnTypes.of(elements.getFirst()));
+    SetBytes.Builder set = new SetBytes.Builder(type, texts);
+    long[] leaves = new long[type.size()];
+    for (Value element : elements) {
+      write(element, leaves, 0);
+      set.add(leaves, 0);
+    }
+    return set.handle();
   }
 
   /** The row whose columns' leaves stand one after the other. */

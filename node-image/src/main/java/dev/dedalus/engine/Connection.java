@@ -24,7 +24,7 @@ final class Connection {
     @Nullable Head[] heads = new Head[count];
     for (int number = 0; number < count; number++) {
       Relation relation = wire.relations().relation(number);
-      columns[number] = new WireColumns(relation, wire.relations().rows(number), codec, nodes);
+      columns[number] = new WireColumns(relation, codec);
       heads[number] = parts.arrivals(relation.name());
     }
     this.taken = new long[count];

@@ -2,22 +2,18 @@ package dev.dedalus.engine;
 
 import dev.dedalus.evaluate.RuleSet.NumberColumn;
 import dev.dedalus.evaluate.RuleSet.NumberingRule;
-import dev.dedalus.value.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.IntStream;
 
 /** A rule that numbers rows: all are numbered anew when one changes. */
 final class Counting {
-  private final Columns columns;
+
   private final Table body;
   private final Index all;
   private final Head head;
   private final RowSort sort;
-  private final Codec codec;
+
   private final int othersWidth;
   private final int width;
   private final Numbered[] numbered;
@@ -34,7 +30,7 @@ final class Counting {
     record OfAll() implements Numbered {}
 
     /** The number among the rows with equal keys. */
-    record OfKey(NumberColumn column, Map<Row, Map<Integer, Integer>> known) implements Numbered {}
+    record OfKey(KeyedNumbers numbers) implements Numbered {}
   }
 
   /**
@@ -52,17 +48,14 @@ final class Counting {
       Head head,
       int width,
       Codec codec) {
-    this.columns = columns;
+
     this.body = body;
     this.all = all;
     this.head = head;
-    this.codec = codec;
+
     this.width = width;
     this.othersWidth = columns.starts().get(rule.others());
-    this.sort =
-        new RowSort(
-            body,
-            new LeafOrder(columns.leaves(), IntStream.range(0, columns.width()).toArray(), codec));
+    this.sort = new RowSort(body, LeafOrder.of(columns, codec));
     List<Numbered> made = new ArrayList<>();
     for (NumberColumn column : rule.columns()) {
       made.add(
@@ -72,7 +65,7 @@ final class Counting {
                   columns.leavesOf(column.columns()).length)
               : column.columns().isEmpty()
                   ? new Numbered.OfAll()
-                  : new Numbered.OfKey(column, new HashMap<>()));
+                  : new Numbered.OfKey(new KeyedNumbers(columns.leavesOf(column.columns()))));
     }
     this.numbered = made.toArray(Numbered[]::new);
   }
@@ -118,8 +111,8 @@ final class Counting {
       make(rows.items[i], different, i * width);
     }
     for (Numbered column : numbered) {
-      if (column instanceof Numbered.OfKey(NumberColumn _, var known)) {
-        known.clear();
+      if (column instanceof Numbered.OfKey(KeyedNumbers numbers)) {
+        numbers.clear();
       }
     }
   }
@@ -133,24 +126,10 @@ final class Counting {
           at += count;
         }
         case Numbered.OfAll() -> heads[at++] = different;
-        case Numbered.OfKey(NumberColumn keyed, var known) -> {
-          Map<Integer, Integer> numbers =
-              known.computeIfAbsent(key(keyed, row), none -> new HashMap<>());
-          heads[at++] = numbers.computeIfAbsent(different, none -> numbers.size());
-        }
+        case Numbered.OfKey(KeyedNumbers numbers) ->
+            heads[at++] = numbers.of(body.cells, row * body.width, different);
       }
     }
-  }
-
-  private Row key(NumberColumn column, int row) {
-    return Row.of(
-        column.columns().stream()
-            .map(at ->
-                codec.read(
-                    columns.types().get(at),
-                    body.cells,
-                    row * body.width + columns.starts().get(at)))
-            .toList());
   }
 
   private boolean isSame(int row, int other) {

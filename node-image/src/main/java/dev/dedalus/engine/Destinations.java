@@ -15,6 +15,7 @@ import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,7 +83,7 @@ public final class Destinations {
                     .toArray(int[][][]::new);
             KeyBytes key =
                 isByKey(reader, relation)
-                    ? new KeyBytes(columns, key(reader, relation), codec, nodes)
+                    ? new KeyBytes(columns, key(reader, relation, columns.types().size()), codec)
                     : null;
             long first = nodes.of(new NodeValue(component.name(), 0));
             readers[NodeCodes.component(first)] = new Readers(targets, key);
@@ -116,11 +117,12 @@ public final class Destinations {
         };
   }
 
-  /** What decides the partition of a row that goes to one; null: the whole row. */
-  public static @Nullable Key key(Part reader, String relation) {
+  /** What decides the partition of a row of so many columns that goes to one. */
+  public static Key key(Part reader, String relation, int columns) {
+    Key whole = Key.ofColumns(IntStream.range(0, columns).boxed().toList());
     return reader.distribution() instanceof Distribution.ByKey byKey
-        ? byKey.keys().get(relation)
-        : null;
+        ? byKey.keys().getOrDefault(relation, whole)
+        : whole;
   }
 
   /** Who gets a row: {@link #SELF}, or numbers for {@link #peer}. */

@@ -3,7 +3,6 @@ package dev.dedalus.engine;
 import dev.dedalus.evaluate.Fold;
 import dev.dedalus.evaluate.RuleSet.AggregateRule;
 import dev.dedalus.syntax.Term.AggregateKind;
-import dev.dedalus.value.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,7 +18,7 @@ final class Folds {
   private final int[] starts;
   private final List<Running> running = new ArrayList<>();
   private final int width;
-  private boolean isBoxed;
+  private boolean readsAllRows;
 
   /** For one group after the other, what is {@link Running}. */
   private long[] numbers = {};
@@ -64,7 +63,7 @@ final class Folds {
       case Fold.Over(AggregateKind kind, List<Integer> over)
           when kind == AggregateKind.MAX || kind == AggregateKind.MIN ->
           best(over, kind == AggregateKind.MAX ? 1 : -1, over.getFirst());
-      case Fold.Over _ -> boxed(fold);
+      case Fold.Over(AggregateKind kind, List<Integer> over) -> different(kind, over);
       case Fold.Choose(int column, List<Integer> order) -> best(order, -1, column);
     };
   }
@@ -103,16 +102,17 @@ final class Folds {
     return at -> made[at] = numbers[group * running.size() + place];
   }
 
-  /** What is rare is left to the reference evaluator. */
-  private Folded boxed(Fold fold) {
-    isBoxed = true;
-    return at -> {
-      List<Row> boxed = new ArrayList<>();
-      for (int i = 0; i < rows.size; i++) {
-        boxed.add(
-            codec.row(columns, 0, columns.types().size(), body, rows.items[i] * columns.width()));
-      }
-      codec.write(fold.of(boxed), made, at);
+  /** A fold of values that several rows of a group may share. */
+  private Folded different(AggregateKind kind, List<Integer> over) {
+    readsAllRows = true;
+    DifferentValues values =
+        new DifferentValues(
+            columns, kind == AggregateKind.COLLECT ? over.subList(0, 1) : over, codec);
+    return switch (kind) {
+      case COUNT -> at -> made[at] = values.of(body, rows).count();
+      case SUM -> at -> made[at] = values.of(body, rows).sum();
+      case COLLECT -> at -> made[at] = values.of(body, rows).set();
+      case MIN, MAX, CHOOSE, INDEX -> throw new IllegalArgumentException("not of values: " + kind);
     };
   }
 
@@ -143,7 +143,7 @@ final class Folds {
         return true;
       }
     }
-    return isBoxed;
+    return readsAllRows;
   }
 
   /** These are the numbers of all rows of a group. */

@@ -22,21 +22,14 @@ final class Kept implements KeptSink {
   private final int[] numbers;
 
   /** Of a node that has not started. */
-  Kept(
-      List<KeptRelation> relations,
-      Changes changes,
-      Stores stores,
-      Catalog catalog,
-      Codec codec,
-      NodeCodes nodes) {
+  Kept(List<KeptRelation> relations, Changes changes, Stores stores, Catalog catalog, Codec codec) {
     this.relations = relations;
     this.stores = stores;
     this.numbers = new int[relations.size()];
     for (int i = 0; i < numbers.length; i++) {
       KeptRelation kept = relations.get(i);
       int store = Objects.requireNonNull(catalog.known(kept.relation().name()));
-      KeptRows of =
-          new KeptRows(i, new WireColumns(kept.relation(), kept.rows(), codec, nodes), changes);
+      KeptRows of = new KeptRows(i, new WireColumns(kept.relation(), codec), changes);
       numbers[i] = store;
       rows.add(of);
       Register register = stores.registerOf(store);

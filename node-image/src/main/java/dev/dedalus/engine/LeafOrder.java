@@ -1,6 +1,7 @@
 package dev.dedalus.engine;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** The order of values, on some leaves of rows. */
 final class LeafOrder {
@@ -20,6 +21,11 @@ final class LeafOrder {
     for (int i = 0; i < columns.length; i++) {
       leaves[i] = row.get(columns[i]);
     }
+  }
+
+  /** The order of whole rows. */
+  static LeafOrder of(Columns columns, Codec codec) {
+    return new LeafOrder(columns.leaves(), IntStream.range(0, columns.width()).toArray(), codec);
   }
 
   /** Compares two rows, each given by where its leaves begin. */

@@ -4,7 +4,9 @@ import dev.dedalus.frame.Bytes;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
+import dev.dedalus.transport.RowBytes;
 import dev.dedalus.value.Value.NodeValue;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -25,15 +27,21 @@ final class NodeCodes {
   private final long[] firstOfPosition;
   private final int[] instancesOfPosition;
   private final int[] positions;
+
+  /** The names of components in UTF-8, by their places. */
+  private final List<byte[]> names = new ArrayList<>();
+
   private final List<List<NodeValue>> nodes = new ArrayList<>();
 
   NodeCodes(CheckedProgram program) {
     nodes.add(List.of());
+    names.add(NodeValue.NOBODY.component().getBytes(StandardCharsets.UTF_8));
     program.components().stream()
         .sorted(Comparator.comparing(Component::name))
         .forEach(component -> {
           firsts.put(component.name(), (long) nodes.size() << Integer.SIZE);
           nodes.add(component.nodes());
+          names.add(component.name().getBytes(StandardCharsets.UTF_8));
         });
     int count = program.components().size();
     firstOfPosition = new long[count];
@@ -97,5 +105,13 @@ final class NodeCodes {
     Bytes.LITTLE_SHORT.set(
         out, at, (short) (code == NOBODY ? NOBODY_ON_WIRE : positions[component(code)]));
     Bytes.LITTLE_INT.set(out, at + Short.BYTES, code == NOBODY ? -1 : (int) code);
+  }
+
+  /** Appends a node as keys and hashes have it. */
+  void writeCanonical(RowBytes out, long code) {
+    byte[] name = names.get(component(code));
+    out.writeBytes(name, 0, name.length);
+    out.writeByte(0);
+    out.writeLong(node(code).ordinal() ^ Long.MIN_VALUE);
   }
 }

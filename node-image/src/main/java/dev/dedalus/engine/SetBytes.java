@@ -1,49 +1,51 @@
 package dev.dedalus.engine;
 
 import dev.dedalus.frame.Bytes;
+import dev.dedalus.transport.RowBytes;
 import dev.dedalus.value.Type;
-import dev.dedalus.value.Value;
-import java.io.ByteArrayOutputStream;
 import java.util.List;
 
-/** The bytes that a set is kept as: its elements' leaves, texts inside. */
+/**
+ * The bytes that a set is kept as: its elements in canonical order, 8 bytes for each leaf; for a
+ * handle these are a length, and its bytes follow.
+ */
 final class SetBytes {
 
   private SetBytes() {}
 
-  /** The bytes of a set with these elements, in canonical order, each once. */
-  static byte[] of(List<Value> elements, Codec codec) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    for (Value element : elements) {
-      write(element, out, codec);
-    }
-    return out.toByteArray();
-  }
+  /** Puts sets together. */
+  static final class Builder {
+    private final Leaf[] leaves;
+    private final Texts texts;
+    private final RowBytes bytes = new RowBytes(WireColumns.ROW_BYTES_KEPT);
 
-  private static void write(Value value, ByteArrayOutputStream out, Codec codec) {
-    long[] leaf = new long[2];
-    switch (value) {
-      case Value.TupleValue(List<Value> elements) ->
-          elements.forEach(element -> write(element, out, codec));
-      case Value.StringValue _, Value.BytesValue _, Value.SetValue _ -> {
-        codec.write(value, leaf, 0);
-        byte[] bytes = codec.texts().bytes((int) leaf[0]);
-        write(bytes.length, out);
-        out.writeBytes(bytes);
-      }
-      case Value.IntValue _, Value.BoolValue _, Value.NodeValue _, Value.ClientValue _ -> {
-        int size = codec.write(value, leaf, 0);
-        for (int i = 0; i < size; i++) {
-          write(leaf[i], out);
+    Builder(List<Leaf> element, Texts texts) {
+      this.leaves = element.toArray(Leaf[]::new);
+      this.texts = texts;
+    }
+
+    /** Begins another set. */
+    void clear() {
+      bytes.clear();
+    }
+
+    /** Adds an element that is greater than all before it. */
+    void add(long[] cells, int from) {
+      for (int i = 0; i < leaves.length; i++) {
+        long leaf = cells[from + i];
+        if (leaves[i].isHandle()) {
+          bytes.writeLongLe(texts.length((int) leaf));
+          texts.write((int) leaf, bytes);
+        } else {
+          bytes.writeLongLe(leaf);
         }
       }
     }
-  }
 
-  private static void write(long number, ByteArrayOutputStream out) {
-    byte[] bytes = new byte[Long.BYTES];
-    Bytes.LITTLE_LONG.set(bytes, 0, number);
-    out.writeBytes(bytes);
+    /** The set of what has been added. */
+    int handle() {
+      return texts.of(bytes.array(), 0, bytes.size());
+    }
   }
 
   /** Goes through the elements of a set. */
@@ -55,6 +57,7 @@ final class SetBytes {
     private final Texts texts;
     private byte[] bytes = {};
     private int at;
+    private int end;
 
     Cursor(Type type, Texts texts) {
       this.leaves = Leaf.of(type);
@@ -64,13 +67,14 @@ final class SetBytes {
 
     /** Begins before the first element. */
     void open(int set) {
-      bytes = texts.bytes(set);
-      at = 0;
+      bytes = texts.page(set);
+      at = texts.offset(set);
+      end = at + texts.length(set);
     }
 
     /** Goes to the next element, if there is one. */
     boolean next() {
-      if (at == bytes.length) {
+      if (at == end) {
         return false;
       }
       for (int i = 0; i < element.length; i++) {

@@ -16,6 +16,7 @@ import java.lang.classfile.Label;
 import java.lang.classfile.TypeKind;
 import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -121,18 +122,11 @@ final class TermWriter {
   }
 
   private Operand constant(Value value) {
-    Type type = ColumnTypes.of(value);
-    List<Leaf> leaves = Leaf.of(type);
-    long[] numbers = new long[leaves.size()];
-    codec.write(value, numbers, 0);
-    List<Operand.Piece> pieces = new ArrayList<>();
-    for (int i = 0; i < numbers.length; i++) {
-      if (leaves.get(i).isHandle()) {
-        codec.texts().use((int) numbers[i]);
-      }
-      pieces.add(new Operand.Piece.Fixed(numbers[i]));
-    }
-    return new Operand(type, pieces);
+    return new Operand(
+        ColumnTypes.of(value),
+        Arrays.stream(codec.constant(value))
+            .<Operand.Piece>mapToObj(Operand.Piece.Fixed::new)
+            .toList());
   }
 
   private Operand compute(Expression.Arithmetic arithmetic, Label fail) {

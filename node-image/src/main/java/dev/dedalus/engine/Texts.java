@@ -1,6 +1,7 @@
 package dev.dedalus.engine;
 
 import dev.dedalus.frame.Bytes;
+import dev.dedalus.transport.RowBytes;
 import java.util.Arrays;
 
 /**
@@ -13,7 +14,7 @@ final class Texts {
   private static final int UNITS_MAX = Integer.MAX_VALUE;
 
   /** The text without bytes, which is never freed. */
-  private static final int EMPTY = 0;
+  static final int EMPTY = 0;
 
   private final Blocks blocks = new Blocks(UNITS_MAX);
   private int[] address = new int[64];
@@ -94,6 +95,11 @@ final class Texts {
   /** A text's length in bytes. */
   int length(int handle) {
     return length[handle];
+  }
+
+  /** Appends a text's bytes. */
+  void write(int handle, RowBytes out) {
+    out.writeBytes(page(handle), offset(handle), length[handle]);
   }
 
   /** A copy of a text's bytes. */

@@ -2,7 +2,6 @@ package dev.dedalus.engine;
 
 import dev.dedalus.frame.Bytes;
 import dev.dedalus.frame.MalformedFrameException;
-import dev.dedalus.frame.RowCodec;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.transport.RowBytes;
@@ -11,24 +10,25 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The rows of a relation between leaves and the bytes that travel (docs/wire.md). */
 final class WireColumns {
   /** Whoever encodes one row after the other keeps room for so large a one. */
   static final int ROW_BYTES_KEPT = 64 * 1024;
 
-  private final Columns columns;
   private final Form[] forms;
   private final int[] handles;
+  private final int[] textLeaves;
   private final Texts texts;
 
   /** Of a row whose texts are empty. */
   private final int bytesMin;
 
-  private final boolean hasSets;
-  private final RowCodec rows;
-  private final Codec codec;
+  /** By leaf; null where it is no set. */
+  private final @Nullable WireSet[] sets;
+
   private final NodeCodes nodes;
 
   /** How a leaf travels, and in how many bytes; those of a text follow its length. */
@@ -38,7 +38,8 @@ final class WireColumns {
     NODE(6),
     BOOL(1),
     STRING(4),
-    BYTES(4);
+    BYTES(4),
+    SET(4);
 
     private final int bytes;
 
@@ -54,27 +55,30 @@ final class WireColumns {
         case Type.Basic.BOOL -> BOOL;
         case Type.Basic.STRING -> STRING;
         case Type.Basic.BYTES -> BYTES;
-        case Type.SetOf _, Type.Tuple _ -> BYTES;
+        case Type.SetOf _, Type.Tuple _ -> SET;
       };
     }
   }
 
-  /**
-   * An encoding.
-   *
-   * @param rows that of rows as objects, for those that hold sets
-   */
-  WireColumns(Relation relation, RowCodec rows, Codec codec, NodeCodes nodes) {
-    List<Type> types = relation.columns().stream().map(Relation.Column::type).toList();
-    this.columns = Columns.of(types);
+  /** The encoding of a relation's rows. */
+  WireColumns(Relation relation, Codec codec) {
+    this(Columns.of(relation.columns().stream().map(Relation.Column::type).toList()), codec);
+  }
+
+  /** The encoding of some columns. */
+  WireColumns(Columns columns, Codec codec) {
     this.forms = columns.leaves().stream().map(Form::of).toArray(Form[]::new);
     this.handles = columns.handles();
+    this.textLeaves = Arrays.stream(handles).filter(leaf -> forms[leaf] != Form.SET).toArray();
     this.texts = codec.texts();
     this.bytesMin = Arrays.stream(forms).mapToInt(form -> form.bytes).sum();
-    this.hasSets = columns.leaves().stream().anyMatch(leaf -> leaf.kind() == Leaf.Kind.SET);
-    this.rows = rows;
-    this.codec = codec;
-    this.nodes = nodes;
+    this.nodes = codec.nodes();
+    this.sets = new WireSet[forms.length];
+    for (int leaf : handles) {
+      if (columns.leaves().get(leaf).type() instanceof Type.SetOf(Type element)) {
+        sets[leaf] = new WireSet(element, codec);
+      }
+    }
   }
 
   /** How many leaves a row has. */
@@ -88,14 +92,18 @@ final class WireColumns {
   }
 
   /** Reads a row. */
-  @SuppressWarnings("IfChainToSwitch") // a switch would be an indirect jump for each leaf
   void read(WireInput in, long[] out, int from) throws MalformedFrameException {
-    if (hasSets) {
-      readObjects(in, out, from);
-      return;
-    }
+    read(in, in.position(), out, from);
+  }
+
+  /**
+   * Reads columns at a place of the input's array, and returns where they end. The input goes on by
+   * as many bytes: it is ahead by what the rest of the row takes at least.
+   */
+  @SuppressWarnings("IfChainToSwitch") // a switch would be an indirect jump for each leaf
+  int read(WireInput in, int start, long[] out, int from) throws MalformedFrameException {
     byte[] bytes = in.array();
-    int at = in.position();
+    int at = start;
     in.skip(bytesMin);
 
     for (int i = 0; i < forms.length; i++) {
@@ -108,6 +116,9 @@ final class WireColumns {
         out[from + i] = nodes.read(bytes, at);
       } else if (form == Form.BOOL) {
         out[from + i] = bool(Byte.toUnsignedInt(bytes[at]));
+      } else if (form == Form.SET) {
+        at = Objects.requireNonNull(sets[i]).read(in, at, out, from + i);
+        continue;
       } else {
         int length = (int) Bytes.LITTLE_INT.get(bytes, at);
         out[from + i] = readText(in, at + Integer.BYTES, length, form == Form.STRING);
@@ -115,10 +126,7 @@ final class WireColumns {
       }
       at += form.bytes;
     }
-  }
-
-  private void readObjects(WireInput in, long[] out, int from) throws MalformedFrameException {
-    codec.write(rows.read(in), out, from);
+    return at;
   }
 
   private static long bool(int read) throws MalformedFrameException {
@@ -130,16 +138,21 @@ final class WireColumns {
 
   private int readText(WireInput in, int from, int length, boolean isString)
       throws MalformedFrameException {
-    if (length < 0 || length > in.left()) {
-      throw new MalformedFrameException(
-          "a length of " + Integer.toUnsignedString(length) + " with " + in.left() + " bytes left");
-    }
+    checkLength(in, length);
 
     in.skip(length);
     if (isString && !isAscii(in.array(), from, length) && !isUtf8(in.array(), from, length)) {
       throw new MalformedFrameException("a string is not UTF-8");
     }
     return texts.of(in.array(), from, length);
+  }
+
+  /** Refuses a length or a count for which too few bytes are left. */
+  static void checkLength(WireInput in, int length) throws MalformedFrameException {
+    if (length < 0 || length > in.left()) {
+      throw new MalformedFrameException(
+          "a length of " + Integer.toUnsignedString(length) + " with " + in.left() + " bytes left");
+    }
   }
 
   private static boolean isAscii(byte[] bytes, int from, int length) {
@@ -160,17 +173,19 @@ final class WireColumns {
   }
 
   /** Appends a row. */
-  @SuppressWarnings("IfChainToSwitch") // a switch would be an indirect jump for each leaf
   void write(RowBytes out, long[] in, int from) {
-    if (hasSets) {
-      writeObjects(out, in, from);
-      return;
-    }
+    write(out, out.size(), in, from);
+  }
+
+  /** Makes room for columns, writes them at a place, and returns where they end. */
+  @SuppressWarnings("IfChainToSwitch") // a switch would be an indirect jump for each leaf
+  int write(RowBytes out, int start, long[] in, int from) {
     int size = bytesMin;
-    for (int leaf : handles) {
+    for (int leaf : textLeaves) {
       size += texts.length((int) in[from + leaf]);
     }
-    int at = out.reserve(size);
+    out.reserve(size);
+    int at = start;
     byte[] bytes = out.array();
     for (int i = 0; i < forms.length; i++) {
       Form form = forms[i];
@@ -183,6 +198,10 @@ final class WireColumns {
         nodes.write(bytes, at, value);
       } else if (form == Form.BOOL) {
         bytes[at] = (byte) value;
+      } else if (form == Form.SET) {
+        at = Objects.requireNonNull(sets[i]).write(out, at, (int) value);
+        bytes = out.array();
+        continue;
       } else {
         int text = (int) value;
         int length = texts.length(text);
@@ -192,9 +211,6 @@ final class WireColumns {
       }
       at += form.bytes;
     }
-  }
-
-  private void writeObjects(RowBytes out, long[] in, int from) {
-    out.writeWith(to -> rows.write(to, codec.row(columns, 0, columns.types().size(), in, from)));
+    return at;
   }
 }

@@ -111,6 +111,10 @@ public enum Metric {
   PROCESS_CPU_SECONDS("process.cpu.seconds", "User and system CPU time of the process"),
   /** Time that the JVM's compilers have spent. */
   PROCESS_COMPILE_SECONDS("process.compile.seconds", "Time spent compiling bytecode"),
+  /** Bytes of all objects that the process has made. */
+  PROCESS_ALLOCATED_BYTES("process.allocated.bytes", "Bytes of all objects that were made"),
+  /** Garbage collections. */
+  PROCESS_COLLECTIONS("process.collections", "Garbage collections"),
   /** Resident memory of the process. */
   PROCESS_RESIDENT_BYTES("process.resident.memory.bytes", "Resident memory of the process");
 

@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.lang.management.CompilationMXBean;
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.nio.file.Files;
@@ -22,6 +23,8 @@ public final class ProcessMetrics {
     Metric.PROCESS_START_SECONDS.gauge(registry, ProcessMetrics::startSeconds);
     Metric.PROCESS_CPU_SECONDS.count(registry, ProcessMetrics::cpuSeconds);
     Metric.PROCESS_COMPILE_SECONDS.count(registry, ProcessMetrics::compileSeconds);
+    Metric.PROCESS_ALLOCATED_BYTES.count(registry, ProcessMetrics::allocatedBytes);
+    Metric.PROCESS_COLLECTIONS.count(registry, ProcessMetrics::collections);
     Metric.PROCESS_RESIDENT_BYTES.gauge(registry, ProcessMetrics::residentBytes);
   }
 
@@ -57,6 +60,18 @@ public final class ProcessMetrics {
     return compilation != null && compilation.isCompilationTimeMonitoringSupported()
         ? (double) compilation.getTotalCompilationTime() / TimeUnit.SECONDS.toMillis(1)
         : 0;
+  }
+
+  private static double allocatedBytes() {
+    return ManagementFactory.getThreadMXBean() instanceof com.sun.management.ThreadMXBean threads
+        ? (double) threads.getTotalThreadAllocatedBytes()
+        : Double.NaN;
+  }
+
+  private static double collections() {
+    return ManagementFactory.getGarbageCollectorMXBeans().stream()
+        .mapToDouble(GarbageCollectorMXBean::getCollectionCount)
+        .sum();
   }
 
   /** Resident memory; not a number where {@code /proc} does not tell. */

@@ -2,14 +2,12 @@ package dev.dedalus.router;
 
 import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.engine.Destinations;
-import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Routing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,14 +41,11 @@ final class Route {
       single.add(all.stream().map(List::of).toList());
     }
     boolean isByKey = reader.isPresent() && Destinations.isByKey(reader.get(), relation);
-    this.key = isByKey ? new KeySlot(entry.rows(), key(entry, reader.get())) : null;
-  }
-
-  private static Key key(EntryPoint entry, Part reader) {
-    Key key = Destinations.key(reader, entry.request().relation());
-    return key == null
-        ? Key.ofColumns(IntStream.range(0, entry.rows().types().size()).boxed().toList())
-        : key;
+    this.key =
+        isByKey
+            ? new KeySlot(
+                entry.rows(), Destinations.key(reader.get(), relation, entry.rows().types().size()))
+            : null;
   }
 
   /** The ways to the nodes of an instance that get a request; none if nobody reads it. */

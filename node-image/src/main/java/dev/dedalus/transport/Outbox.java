@@ -6,6 +6,7 @@ import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
@@ -36,6 +37,7 @@ final class Outbox {
   private final Deque<Sealed> written = new ArrayDeque<>();
   private final Deque<Sealed> waiting = new ArrayDeque<>();
   private final RowBytes open = new RowBytes(BYTES_KEPT);
+  private ByteBuf encoded = Unpooled.buffer(0);
   private int openCount;
 
   private long next = 1;
@@ -55,9 +57,12 @@ final class Outbox {
    * @return whether it fits into a frame; if not, it is left out
    */
   boolean append(int relation, @Nullable ClientValue client, Row row) {
-    RowBytes encoded = new RowBytes(0);
-    encoded.writeWith(out -> relations.writeRow(out, relation, client, row));
-    return append(relation, encoded);
+    relations.writeRow(encoded.clear(), relation, client, row);
+    boolean fits = append(relation, encoded.array(), encoded.writerIndex());
+    if (encoded.capacity() > FRAME_BYTES_MIN) {
+      encoded = Unpooled.buffer(0);
+    }
+    return fits;
   }
 
   /**
@@ -66,7 +71,11 @@ final class Outbox {
    * @return whether it fits into a frame; if not, it is left out
    */
   boolean append(int relation, RowBytes row) {
-    int size = Short.BYTES + row.size();
+    return append(relation, row.array(), row.size());
+  }
+
+  private boolean append(int relation, byte[] row, int length) {
+    int size = Short.BYTES + length;
     if (size > MESSAGES_BYTES_MAX - open.size()) {
       seal();
       if (size > MESSAGES_BYTES_MAX) {
@@ -74,7 +83,7 @@ final class Outbox {
       }
     }
     open.writeShortLe(relation);
-    open.writeBytes(row.array(), 0, row.size());
+    open.writeBytes(row, 0, length);
     openCount++;
     if (open.size() > BATCH_BYTES) {
       seal();

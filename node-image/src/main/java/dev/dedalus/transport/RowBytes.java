@@ -2,9 +2,7 @@ package dev.dedalus.transport;
 
 import dev.dedalus.frame.Bytes;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import java.util.Arrays;
-import java.util.function.Consumer;
 
 /**
  * Rows as they travel, for a reply the session first. They are put together in an array, which is
@@ -63,13 +61,6 @@ public final class RowBytes {
   public void writeBytes(byte[] from, int at, int count) {
     int to = reserve(count);
     System.arraycopy(from, at, bytes, to, count);
-  }
-
-  /** What somebody writes to a buffer: the way of rows that are objects. */
-  public void writeWith(Consumer<ByteBuf> writer) {
-    ByteBuf out = Unpooled.buffer();
-    writer.accept(out);
-    writeBytes(out.array(), out.arrayOffset(), out.writerIndex());
   }
 
   /** Appends all bytes to a buffer. */

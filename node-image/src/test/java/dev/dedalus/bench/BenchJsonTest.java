@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class BenchJsonTest {
   private static final String NO_WORK =
       ",\"work\":{\"cpuMicros\":0.0,\"steps\":0.0,\"received\":0.0,\"sent\":0.0,\"bytes\":0.0,"
-          + "\"rows\":0.0,\"forces\":0.0,\"logBytes\":0.0}";
+          + "\"rows\":0.0,\"forces\":0.0,\"logBytes\":0.0,\"allocatedBytes\":0.0,\"collections\":0}";
 
   private static BenchReport report(String plan, double cpuMicros) {
     return new BenchReport(

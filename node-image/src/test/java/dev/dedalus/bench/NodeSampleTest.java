@@ -23,6 +23,8 @@ class NodeSampleTest {
             100,
             """
             process_cpu_seconds_total 1.0
+            process_allocated_bytes_total 1000
+            process_collections_total 4
             dedalus_steps_total 10
             dedalus_requests_taken_total 100
             process_resident_memory_bytes 1048576
@@ -32,6 +34,8 @@ class NodeSampleTest {
             300,
             """
             process_cpu_seconds_total 1.5
+            process_allocated_bytes_total 7000
+            process_collections_total 7
             dedalus_steps_total 30
             dedalus_requests_taken_total 300
             process_resident_memory_bytes 2097152
@@ -40,6 +44,8 @@ class NodeSampleTest {
     assertEquals(2500, node.cpuMicrosPerRequest());
     assertEquals(10, node.requestsPerStep());
     assertEquals(2, node.residentMiB());
+    assertEquals(30, node.work().allocatedBytes());
+    assertEquals(3, node.work().collections());
   }
 
   @Test

@@ -35,21 +35,27 @@ class CompiledConstructsTest {
     CheckedProgram program =
         program(
                 """
-                program folds;
-                request add(g: int, x: int, name: string);
-                request drop(x: int);
-                reply total(g: int, n: int);
-                component a {
-                  table held(g: int, x: int, name: string) until drop(_, x);
-                  held(g % 2, x, n)          :- add(_, g, x, n).
-                  sums(g, sum(x; n))         :- held(g, x, n).
-                  different(g, sum(x))       :- held(g, x, _).
-                  rows(n, x / 2, count(*))   :- held(g, x, n).
-                  ends(g, min(x), max(n))    :- held(g, x, n).
-                  one(choose(n), choose(x))  :- held(_, x, n).
-                  total@c(g, s + d + k + x + y) :~ drop(c, _), sums(g, s), different(g, d), rows(_, _, k),
-                                                ends(g, x, _), one(_, y).
-                }
+                  program folds;
+                  request add(g: int, x: int, name: string);
+                  request drop(x: int);
+                  reply total(g: int, n: int);
+                  reply named(sets: set<set<(string, int)>>);
+                  component a {
+                    table held(g: int, x: int, name: string) until drop(_, x);
+                    held(g % 2, x, n)          :- add(_, g, x, n).
+                    sums(g, sum(x; n))         :- held(g, x, n).
+                    different(g, sum(x))       :- held(g, x, _).
+                    rows(n, x / 2, count(*))   :- held(g, x, n).
+                    ends(g, min(x), max(n))    :- held(g, x, n).
+                    one(choose(n), choose(x))  :- held(_, x, n).
+                    names(g, collect((n, x / 2))) :- held(g, x, n).
+                    nested(collect(some)) :- names(_, some).
+                    ranks(g, n, x, index(; g), index(; n)) :- held(g, x, n).
+                    total@c(i, j) :~ drop(c, x), ranks(_, _, x, i, j).
+                    named@c(sets) :~ drop(c, _), nested(sets).
+                    total@c(g, s + d + k + x + y) :~ drop(c, _), sums(g, s), different(g, d), rows(_, _, k),
+                                                  ends(g, x, _), one(_, y).
+                  }
                 """)
             .orElseThrow();
     for (long seed = 0; seed < 10; seed++) {

@@ -55,7 +55,7 @@ class LongRowsTest {
       new RowCodec(
           relation.columns().stream().map(Relation.Column::type).toList(),
           WireRelations.instances(program));
-  private final WireColumns columns = new WireColumns(relation, rows, codec, nodes);
+  private final WireColumns columns = new WireColumns(relation, codec);
 
   private static Row row(int length, int other) {
     String text = "t".repeat(length);
@@ -102,7 +102,7 @@ class LongRowsTest {
       codec.write(row, cells);
       assertEquals(
           CanonicalBytes.slot(key.of(row)),
-          new KeyBytes(columns, key, codec, nodes).slot(cells, 0),
+          new KeyBytes(columns, key, codec).slot(cells, 0),
           "" + length);
     }
   }

@@ -35,6 +35,7 @@ final class RandomConstructs {
   static String of(long seed) {
     RandomConstructs program = new RandomConstructs(new SplittableRandom(seed));
     program.generate();
+    program.groups();
     return "program random;\n"
         + String.join("\n", program.globals)
         + "\ncomponent a[2] {\n  "
@@ -92,6 +93,21 @@ final class RandomConstructs {
               + ", _".repeat(read.getFirst().types.size() - 1)
               + ").");
     }
+  }
+
+  /** Sets that are made and sent, numbers within groups, and picks from them. */
+  private void groups() {
+    String type = any(TYPES);
+    List<Bound> bound = new ArrayList<>();
+    String body = body(bound, List.of("int g", "string x"));
+    String element = column(type, bound, false);
+    globals.add("channel sets(g: int, some: set<(" + type + ", string)>);");
+    lines.add("member(g, " + element + ", x) :- " + body + ".");
+    lines.add("sets@n(g, collect((e, x))) :~ member(g, e, x), a(n).");
+    lines.add("ranked(g, e, x, index(; " + any(List.of("g", "e", "x")) + ")) :- member(g, e, x).");
+    lines.add("picked(count(some), \"\") :- sets(_, some).");
+    lines.add("picked(i, " + any(List.of("min", "choose")) + "(x)) :- ranked(_, _, x, i).");
+    lines.add("many@n(0 | i, x) :~ picked(i, x), self(n).");
   }
 
   private List<String> types(int least, int most) {

@@ -72,6 +72,8 @@ class HealthServerIT {
     assertTrue(metrics.contains("\nprocess_start_time_seconds "), metrics);
     assertTrue(metrics.contains("\nprocess_cpu_seconds_total "), metrics);
     assertTrue(metrics.contains("\nprocess_compile_seconds_total "), metrics);
+    assertTrue(MetricsText.read(metrics).sum("process_allocated_bytes_total") > 0, metrics);
+    assertTrue(metrics.contains("\nprocess_collections_total "), metrics);
     assertTrue(metrics.contains("\nprocess_resident_memory_bytes "), metrics);
   }
 

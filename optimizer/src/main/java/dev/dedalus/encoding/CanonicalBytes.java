@@ -62,11 +62,21 @@ public final class CanonicalBytes {
     return out.hash(HASH);
   }
 
+  /** The same of canonical bytes that stand at the beginning of an array. */
+  public static long hash(byte[] value, int size) {
+    return HASH.hashBytesToLong(value, 0, size);
+  }
+
   /** The function {@code mix}: XXH3 (64 bits) of canonical bytes with seed 0x6d69786d69786d69. */
   public static long mix(Value value) {
     Output out = new Output();
     out.write(value);
     return out.hash(MIX);
+  }
+
+  /** The same of canonical bytes that stand at the beginning of an array. */
+  public static long mix(byte[] value, int size) {
+    return MIX.hashBytesToLong(value, 0, size);
   }
 
   /** The slot of a key, 0 to 4,095: XXH3 (seed 0) of the key's canonical bytes modulo 4,096. */
@@ -78,7 +88,7 @@ public final class CanonicalBytes {
 
   /** The slot of a key whose canonical bytes stand at the beginning of an array. */
   public static int slot(byte[] key, int size) {
-    return (int) (HASH.hashBytesToLong(key, 0, size) & (SLOTS - 1));
+    return (int) (hash(key, size) & (SLOTS - 1));
   }
 
   /** The partition, from 0, that holds a slot. */

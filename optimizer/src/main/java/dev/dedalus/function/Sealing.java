@@ -5,17 +5,18 @@ import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.BytesValue;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
 
 /**
  * {@code encrypt(key: bytes, plain: bytes) -> (sealed: bytes)} and {@code decrypt(key: bytes,
  * sealed: bytes) -> (plain: bytes)}.
- *
- * @param operation of key and text, as {@link SyntheticIv} has it
  */
-record Sealing(String name, BiFunction<byte[], byte[], Optional<byte[]>> operation)
-    implements ProgramFunction {
-  /** What a call takes: four codes, and the text itself. */
+record Sealing(String name, Operation operation) implements BytesFunction {
+  /** What is done with a part of an array. */
+  interface Operation {
+    Optional<byte[]> on(SyntheticIv keyed, byte[] bytes, int from, int end);
+  }
+
+  /** What a call takes at most, with another key than the call before it. */
   private static final double HASHES = 5;
 
   @Override
@@ -32,11 +33,27 @@ record Sealing(String name, BiFunction<byte[], byte[], Optional<byte[]>> operati
   public Optional<List<Value>> apply(List<Value> arguments) {
     byte[] key = ((BytesValue) arguments.getFirst()).array();
     byte[] text = ((BytesValue) arguments.get(1)).array();
-    return operation.apply(key, text).map(bytes -> List.of(BytesValue.wrap(bytes)));
+    SyntheticIv keyed = new SyntheticIv();
+    return keyed.use(key, key.length)
+        ? operation.on(keyed, text, 0, text.length).map(bytes -> List.of(BytesValue.wrap(bytes)))
+        : Optional.empty();
   }
 
   @Override
   public double cost() {
     return HASHES * KeyedHash.COST;
+  }
+
+  @Override
+  public Site site() {
+    SyntheticIv keyed = new SyntheticIv();
+    return (bytes, ends, result) -> {
+      if (!keyed.use(bytes, ends[0])) {
+        return false;
+      }
+      Optional<byte[]> found = operation.on(keyed, bytes, ends[0], ends[1]);
+      found.ifPresent(result::bytes);
+      return found.isPresent();
+    };
   }
 }

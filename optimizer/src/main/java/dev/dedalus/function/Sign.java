@@ -12,7 +12,7 @@ import java.util.Optional;
  * of any type. Who can verify can also sign: the key is shared. No value for a key that has not 32
  * bytes.
  */
-record Sign() implements ProgramFunction {
+record Sign() implements BytesFunction {
   @Override
   public String name() {
     return "sign";
@@ -38,5 +38,17 @@ record Sign() implements ProgramFunction {
   @Override
   public double cost() {
     return KeyedHash.COST;
+  }
+
+  @Override
+  public Site site() {
+    KeyedHash hash = new KeyedHash();
+    return (bytes, ends, result) -> {
+      if (!hash.use(bytes, ends[0])) {
+        return false;
+      }
+      result.bytes(hash.of(bytes, ends[0], ends[1]));
+      return true;
+    };
   }
 }

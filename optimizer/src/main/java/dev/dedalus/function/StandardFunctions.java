@@ -10,8 +10,8 @@ final class StandardFunctions {
   /** The functions that every program may declare. */
   static List<ProgramFunction> all() {
     return List.of(
-        new HashFunction("hash", CanonicalBytes::hash), // any value to an int
-        new HashFunction("mix", CanonicalBytes::mix), // the same, independent of hash
+        new HashFunction("hash", CanonicalBytes::hash, CanonicalBytes::hash), // to an int
+        new HashFunction("mix", CanonicalBytes::mix, CanonicalBytes::mix), // independent of hash
         new Upper(), // text in capital letters
         new Sign(), // a code that only who has the key can make
         new Verify(), // whether a code is that of a key and a value

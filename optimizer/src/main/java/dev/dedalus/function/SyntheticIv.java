@@ -2,12 +2,12 @@ package dev.dedalus.function;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
-import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.spec.IvParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encryption that always gives the same for the same, and notices changes: the SIV construction
@@ -24,47 +24,59 @@ final class SyntheticIv {
   private static final byte[] AUTHENTICATE = "authenticate".getBytes(StandardCharsets.US_ASCII);
   private static final byte[] ENCRYPT = "encrypt".getBytes(StandardCharsets.US_ASCII);
 
-  private SyntheticIv() {}
+  private final KeyedHash keys = new KeyedHash();
+  private final KeyedHash authentication = new KeyedHash();
+  private final Cipher cipher;
+  private @Nullable SecretKeySpec encryption;
 
-  /** Sixteen bytes more than the plain ones; absent if the key has not 32 bytes. */
-  static Optional<byte[]> seal(byte[] key, byte[] plain) {
-    return KeyedHash.of(key, ENCRYPT)
-        .map(encryption -> {
-          byte[] iv = iv(key, plain);
-          byte[] sealed = Arrays.copyOf(iv, IV_BYTES + plain.length);
-          byte[] hidden = counterMode(encryption, iv, plain);
-          System.arraycopy(hidden, 0, sealed, IV_BYTES, hidden.length);
-          return sealed;
-        });
+  /** Without a key; for one thread. */
+  SyntheticIv() {
+    try {
+      cipher = Cipher.getInstance("AES/CTR/NoPadding");
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("every Java has AES", e);
+    }
+  }
+
+  /** Uses the key that an array begins with from now on; false if it has not 32 bytes. */
+  boolean use(byte[] bytes, int size) {
+    if (keys.uses(bytes, size)) {
+      return true;
+    }
+    if (!keys.use(bytes, size)) {
+      return false;
+    }
+    encryption = new SecretKeySpec(keys.of(ENCRYPT, 0, ENCRYPT.length), "AES");
+    return authentication.use(keys.of(AUTHENTICATE, 0, AUTHENTICATE.length), KeyedHash.KEY_BYTES);
+  }
+
+  /** Sixteen bytes more than the plain ones, which are a part of an array. */
+  Optional<byte[]> seal(byte[] bytes, int from, int end) {
+    byte[] sealed = Arrays.copyOf(authentication.of(bytes, from, end), IV_BYTES + end - from);
+    counterMode(new IvParameterSpec(sealed, 0, IV_BYTES), bytes, from, sealed, IV_BYTES);
+    return Optional.of(sealed);
   }
 
   /** What was sealed; absent if the key is another one, or a single bit was changed. */
-  static Optional<byte[]> open(byte[] key, byte[] sealed) {
-    if (sealed.length < IV_BYTES) {
+  Optional<byte[]> open(byte[] bytes, int from, int end) {
+    if (end - from < IV_BYTES) {
       return Optional.empty();
     }
-    byte[] iv = Arrays.copyOf(sealed, IV_BYTES);
-    return KeyedHash.of(key, ENCRYPT)
-        .map(encryption ->
-            counterMode(encryption, iv, Arrays.copyOfRange(sealed, IV_BYTES, sealed.length)))
-        .filter(plain -> MessageDigest.isEqual(iv, iv(key, plain)));
+    byte[] plain = new byte[end - from - IV_BYTES];
+    counterMode(new IvParameterSpec(bytes, from, IV_BYTES), bytes, from + IV_BYTES, plain, 0);
+    byte[] iv = Arrays.copyOf(authentication.of(plain, 0, plain.length), IV_BYTES);
+    return KeyedHash.isSame(iv, bytes, from, from + IV_BYTES)
+        ? Optional.of(plain)
+        : Optional.empty();
   }
 
-  private static byte[] iv(byte[] key, byte[] plain) {
-    return KeyedHash.of(key, AUTHENTICATE)
-        .flatMap(authentication -> KeyedHash.of(authentication, plain))
-        .map(code -> Arrays.copyOf(code, IV_BYTES))
-        .orElseThrow();
-  }
-
-  /** The same operation hides and shows. */
-  private static byte[] counterMode(byte[] key, byte[] iv, byte[] text) {
+  /** The same operation hides and shows; it fills an array from a place on. */
+  private void counterMode(IvParameterSpec iv, byte[] in, int from, byte[] out, int at) {
     try {
-      Cipher cipher = Cipher.getInstance("AES/CTR/NoPadding");
-      cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"), new IvParameterSpec(iv));
-      return cipher.doFinal(text);
+      cipher.init(Cipher.ENCRYPT_MODE, encryption, iv);
+      cipher.doFinal(in, from, out.length - at, out, at);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("every Java has AES", e);
+      throw new IllegalStateException("AES takes any key of 32 bytes", e);
     }
   }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
  * signature. False, too, for a signature of another length; no value for a key that has not 32
  * bytes.
  */
-record Verify() implements ProgramFunction {
+record Verify() implements BytesFunction {
   @Override
   public String name() {
     return "verify";
@@ -40,5 +40,18 @@ record Verify() implements ProgramFunction {
   @Override
   public double cost() {
     return KeyedHash.COST;
+  }
+
+  @Override
+  public Site site() {
+    KeyedHash hash = new KeyedHash();
+    return (bytes, ends, result) -> {
+      if (!hash.use(bytes, ends[0])) {
+        return false;
+      }
+      byte[] code = hash.of(bytes, ends[0], ends[1]);
+      result.number(KeyedHash.isSame(code, bytes, ends[1], ends[2]) ? 1 : 0);
+      return true;
+    };
   }
 }

@@ -14,7 +14,7 @@ import java.util.List;
  */
 public record Key(List<Computation> terms) {
   /** What counts for a term that has no value: such facts, too, have one partition. */
-  private static final Value NONE = Value.of(false);
+  public static final Value NONE = Value.of(false);
 
   public Key {
     terms = List.copyOf(terms);

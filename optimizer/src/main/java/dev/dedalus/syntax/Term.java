@@ -81,12 +81,22 @@ public sealed interface Term {
 
     /** The result, which wraps; null for a division by 0. */
     public @Nullable Value apply(long a, long b) {
+      return takes(b) ? Value.of(of(a, b)) : null;
+    }
+
+    /** Whether there is a result with this on the right. */
+    public boolean takes(long b) {
+      return b != 0 || (this != DIVIDE && this != REMAINDER);
+    }
+
+    /** The result where there is one. */
+    public long of(long a, long b) {
       return switch (this) {
-        case ADD -> Value.of(a + b);
-        case SUBTRACT -> Value.of(a - b);
-        case MULTIPLY -> Value.of(a * b);
-        case DIVIDE -> b == 0 ? null : Value.of(a / b);
-        case REMAINDER -> b == 0 ? null : Value.of(a % b);
+        case ADD -> a + b;
+        case SUBTRACT -> a - b;
+        case MULTIPLY -> a * b;
+        case DIVIDE -> a / b;
+        case REMAINDER -> a % b;
       };
     }
   }
