@@ -31,11 +31,6 @@ public final class ReplyBatch {
     count++;
   }
 
-  /** How many bytes the frame has so far. */
-  public int bytes() {
-    return out.writerIndex() - start;
-  }
-
   /** Ends the frame. */
   public void end() {
     out.setIntLE(start + FrameLayout.HEADER_BYTES, count);

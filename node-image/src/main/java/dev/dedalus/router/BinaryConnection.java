@@ -109,14 +109,10 @@ final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
       return;
     }
     if (batch == null) {
-      staged = ctx.alloc().ioBuffer(FIRST_BYTES);
-      batch = new ReplyBatch(staged);
-      pass.add(this);
+      batch = new ReplyBatch(staged(ctx));
     }
     batch.add(answer.reply().number(), answer.row());
-    if (batch.bytes() > BATCH_BYTES) {
-      write(ctx);
-    }
+    writeIfFull(ctx);
   }
 
   private void refuse(Refused refused) {
@@ -124,11 +120,31 @@ final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     if (ctx == null || !ctx.channel().isActive()) {
       return;
     }
-    write(ctx);
-    ByteBuf out = ctx.alloc().ioBuffer();
-    refused.write(out);
-    var _ = ctx.write(out);
-    pass.add(this);
+    endReplies();
+    refused.write(staged(ctx));
+    writeIfFull(ctx);
+  }
+
+  /** What leaves after this pass. Refusals share it: under overload they are most of all frames. */
+  private ByteBuf staged(ChannelHandlerContext ctx) {
+    if (staged == null) {
+      staged = ctx.alloc().ioBuffer(FIRST_BYTES);
+      pass.add(this);
+    }
+    return staged;
+  }
+
+  private void endReplies() {
+    if (batch != null) {
+      batch.end();
+      batch = null;
+    }
+  }
+
+  private void writeIfFull(ChannelHandlerContext ctx) {
+    if (staged != null && staged.readableBytes() > BATCH_BYTES) {
+      write(ctx);
+    }
   }
 
   @Override
@@ -146,10 +162,9 @@ final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
   }
 
   private void write(ChannelHandlerContext ctx) {
-    if (batch != null && staged != null) {
-      batch.end();
+    endReplies();
+    if (staged != null) {
       var _ = ctx.write(staged);
-      batch = null;
       staged = null;
     }
   }
@@ -187,7 +202,8 @@ final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     end(ctx, new Refused(0, RefusalReason.MALFORMED, String.valueOf(reason.getMessage())));
   }
 
-  private static void end(ChannelHandlerContext ctx, Refused refused) {
+  private void end(ChannelHandlerContext ctx, Refused refused) {
+    write(ctx);
     ByteBuf out = ctx.alloc().ioBuffer();
     refused.write(out);
     ctx.writeAndFlush(out).addListener(ChannelFutureListener.CLOSE);

@@ -256,11 +256,7 @@ final class Desk {
   private void refuseBusy(Session session, long id, EntryPoint entry, Waiter waiter) {
     sessions.closeIfUnused(session);
     counters.refused.increment();
-    waiter.ended(
-        id,
-        new Refused(
-            RefusalReason.BUSY,
-            "too many requests wait for " + entry.part() + "; try again later"));
+    waiter.ended(id, windows.refusal(entry.part()));
   }
 
   /** Does what is due for a request. */

@@ -1,5 +1,6 @@
 package dev.dedalus.router;
 
+import dev.dedalus.client.RefusalReason;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -7,6 +8,7 @@ import java.util.Map;
 final class Windows {
   private final int requestsMax;
   private final Map<String, int[]> unanswered = new HashMap<>();
+  private final Map<String, Answer.Refused> refusals = new HashMap<>();
 
   Windows(int requestsMax) {
     this.requestsMax = requestsMax;
@@ -20,6 +22,15 @@ final class Windows {
     }
     now[0]++;
     return true;
+  }
+
+  /** What a request is told for which a part has no room. */
+  Answer.Refused refusal(String part) {
+    return refusals.computeIfAbsent(
+        part,
+        full ->
+            new Answer.Refused(
+                RefusalReason.BUSY, "too many requests wait for " + full + "; try again later"));
   }
 
   /** One request less. */

@@ -318,6 +318,28 @@ class ClientPortIT {
   }
 
   @Test
+  void repliesAndRefusalsShareAConnection() {
+    ClientOptions many =
+        new ClientOptions(ClientOptions.newSession().session(), 1, Duration.ofMinutes(1), 20_000);
+    try (DedalusClient client = connect(many)) {
+      for (int i = 0; i < 199; i++) {
+        var _ = client.send("command", SILENCE);
+      }
+      List<CompletableFuture<Reply>> futures = new ArrayList<>();
+      for (int i = 0; i < 5_000; i++) {
+        futures.add(client.send("command", Value.bytes("p" + i)));
+      }
+      for (int i = 0; i < futures.size(); i++) {
+        if (i > 0 && futures.get(i).handle((reply, failure) -> failure != null).join()) {
+          assertEquals(RefusalReason.BUSY, refusal(futures.get(i)));
+        } else {
+          assertEquals(Value.bytes("p" + i), futures.get(i).join().value("payload"));
+        }
+      }
+    }
+  }
+
+  @Test
   void sessionGoesOnAfterAReconnect() {
     ClientOptions first = ClientOptions.newSession();
     DedalusClient before = connect(first);
