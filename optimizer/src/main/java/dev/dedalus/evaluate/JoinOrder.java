@@ -24,6 +24,9 @@ import java.util.function.UnaryOperator;
  * that never change, ranges, relations that are not carried, the rest.
  */
 final class JoinOrder {
+  /** One row each: what is computed from it is computed once for all who get a message. */
+  private static final Set<String> SINGLE = Set.of("self", "ordinal");
+
   private final Catalog catalog;
   private final PlainRule rule;
   private final boolean recursive;
@@ -168,7 +171,10 @@ final class JoinOrder {
 
   /** Of rows that nothing selects there are few, mostly, where none is carried. */
   private int unselected(Catalog.Shape shape) {
-    return shape.constant() ? 7 : catalog.carried(shape.relation()) == null ? 4 : 2;
+    if (shape.constant()) {
+      return SINGLE.contains(shape.relation()) ? 9 : 7;
+    }
+    return catalog.carried(shape.relation()) == null ? 4 : 2;
   }
 
   private boolean isBound(Term term) {

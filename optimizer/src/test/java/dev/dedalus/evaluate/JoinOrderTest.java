@@ -1,0 +1,47 @@
+package dev.dedalus.evaluate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.dedalus.placement.Placement;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class JoinOrderTest {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "n(r), self(me), ordinal(i)",
+        "self(me), n(r), ordinal(i)",
+        "ordinal(i), n(r), self(me)"
+      })
+  void callsFunctionOnceForAllReceivers(String literals) {
+    Placement placement =
+        Placement.asWritten(
+            ProgramReader.read(
+                """
+                channel a(x: int);
+                channel out(h: int);
+                function hash(v: (int, node, int)) -> (h: int) pure;
+                component n[4] { out@r(h) :~ a(x), hash((x, me, i), h), %s. }
+                """
+                    .formatted(literals)));
+    StepRules rules = StepRules.of(placement, placement.nodes().getFirst(), StepSettings.STANDARD);
+
+    List<String> order = new ArrayList<>();
+    Instruction step = rules.from(rules.rules().getFirst(), 0).rest();
+    while (!(step instanceof Instruction.Emit)) {
+      if (step instanceof Instruction.Lookup lookup) {
+        order.add(rules.catalog().shape(lookup.store()).relation());
+        step = lookup.next();
+      } else {
+        Instruction.Invoke call = (Instruction.Invoke) step;
+        order.add(call.function().name());
+        step = call.next();
+      }
+    }
+
+    assertEquals(List.of("hash", "n"), order.subList(2, order.size()));
+  }
+}
