@@ -8,6 +8,7 @@ import dev.dedalus.evaluate.PlainRule;
 import dev.dedalus.evaluate.StepRules;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The bodies of all rules, joined: of a momentary rule from one of its momentary literals, of a
@@ -30,8 +31,9 @@ record Joins(
    *
    * @param head store of the rule's head
    * @param store whose rows it starts with
+   * @param threshold present if one of them derives all that the others do
    */
-  record Start(int head, int store, Occurrence occurrence) {}
+  record Start(int head, int store, Occurrence occurrence, Optional<Threshold> threshold) {}
 
   static Joins of(StepRules given, RulePlan plan) {
     Joins joins =
@@ -102,7 +104,11 @@ record Joins(
   }
 
   private static Start start(StepRules given, PlainRule rule, int literal) {
-    return new Start(rule.head(), storeOf(rule.body().get(literal)), given.from(rule, literal));
+    return new Start(
+        rule.head(),
+        storeOf(rule.body().get(literal)),
+        given.from(rule, literal),
+        Threshold.of(rule, literal));
   }
 
   /** The momentary literal that fixes most. */

@@ -206,6 +206,21 @@ final class RuleWriter {
     Label end = code.newLabel();
     body.needs(join.joined(), end);
     int row = code.allocateLocal(TypeKind.INT);
+    if (bundles == null && start.threshold().isPresent()) {
+      Threshold.Search search =
+          start
+              .threshold()
+              .get()
+              .in(stores.table(start.store()), stores.columns(start.store()), codec);
+      code.loadConstant(constants.of(search))
+          .invokevirtual(BodyWriter.desc(Threshold.Search.class), "row", MethodTypeDesc.of(CD_int))
+          .istore(row)
+          .iload(row)
+          .iflt(end);
+      body.from(start, row, end);
+      code.labelBinding(end).return_();
+      return;
+    }
     code.iconst_0().istore(row);
     Label loop = code.newBoundLabel();
     Label next = code.newLabel();

@@ -63,7 +63,7 @@ class CompiledConstructsTest {
     }
   }
 
-  private static Optional<CheckedProgram> program(String text) {
+  static Optional<CheckedProgram> program(String text) {
     return Parser.parse("random.ded", text)
         .program()
         .flatMap(parsed -> Checker.check(parsed, Map.of(), new LibraryFiles()).program());
