@@ -257,10 +257,10 @@ public sealed interface ValueCodec {
   }
 
   private static int length(WireInput in) throws MalformedFrameException {
-    return length(Integer.toUnsignedLong(in.readIntLe()), in.left());
+    return in.fitting(in.readIntLe());
   }
 
-  private static int length(long length, int left) throws MalformedFrameException {
+  static int length(long length, int left) throws MalformedFrameException {
     if (length > left) {
       throw new MalformedFrameException("a length of " + length + " with " + left + " bytes left");
     }

@@ -53,6 +53,11 @@ public final class WireInput {
     return end - at;
   }
 
+  /** A length or count as it was read, unless too few bytes are left for it. */
+  public int fitting(int length) throws MalformedFrameException {
+    return ValueCodec.length(Integer.toUnsignedLong(length), left());
+  }
+
   /** Goes to a part of the array; what is left ends with it. */
   public void between(int from, int to) {
     at = from;

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 final class Assembly {
   private final StepRules given;
   private final Catalog catalog;
-  private final NodeCodes nodes;
   private final Codec codec;
   private final Turns turns;
   private final Stores stores;
@@ -42,8 +41,7 @@ final class Assembly {
     this.given = given;
     this.limits = settings.limits();
     this.catalog = given.catalog();
-    this.nodes = new NodeCodes(placement.program());
-    this.codec = new Codec(nodes, new Texts());
+    this.codec = new Codec(new NodeCodes(placement.program()), new Texts());
     RulePlan plan = RulePlan.of(given);
     Joins joins = Joins.of(given, plan);
     prepareIndexes();
@@ -209,7 +207,7 @@ final class Assembly {
 
   /** Connects the stores with the network. */
   Connection connect(Wire wire) {
-    return new Connection(wire, this, catalog, codec, nodes);
+    return new Connection(wire, this, catalog, codec);
   }
 
   /**

@@ -18,7 +18,7 @@ final class Connection {
   private final boolean[] sealed;
   private long unread;
 
-  Connection(Wire wire, Assembly parts, Catalog catalog, Codec codec, NodeCodes nodes) {
+  Connection(Wire wire, Assembly parts, Catalog catalog, Codec codec) {
     int count = wire.relations().size();
     WireColumns[] columns = new WireColumns[count];
     @Nullable Head[] heads = new Head[count];
@@ -56,8 +56,7 @@ final class Connection {
                 row,
                 wire.routers(),
                 wire.network(),
-                codec,
-                nodes);
+                codec);
         mail[store] =
             new Mail(
                 number,

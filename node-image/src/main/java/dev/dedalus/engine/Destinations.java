@@ -66,8 +66,7 @@ public final class Destinations {
       Columns columns,
       int routers,
       Carrier network,
-      Codec codec,
-      NodeCodes nodes) {
+      Codec codec) {
     this.network = network;
     this.routers = routers;
     Arrays.fill(routerNumbers, UNKNOWN);
@@ -85,7 +84,7 @@ public final class Destinations {
                 isByKey(reader, relation)
                     ? new KeyBytes(columns, key(reader, relation, columns.types().size()), codec)
                     : null;
-            long first = nodes.of(new NodeValue(component.name(), 0));
+            long first = codec.nodes().of(new NodeValue(component.name(), 0));
             readers[NodeCodes.component(first)] = new Readers(targets, key);
           });
     }

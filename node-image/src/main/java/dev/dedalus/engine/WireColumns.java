@@ -138,21 +138,11 @@ final class WireColumns {
 
   private int readText(WireInput in, int from, int length, boolean isString)
       throws MalformedFrameException {
-    checkLength(in, length);
-
-    in.skip(length);
+    in.skip(in.fitting(length));
     if (isString && !isAscii(in.array(), from, length) && !isUtf8(in.array(), from, length)) {
       throw new MalformedFrameException("a string is not UTF-8");
     }
     return texts.of(in.array(), from, length);
-  }
-
-  /** Refuses a length or a count for which too few bytes are left. */
-  static void checkLength(WireInput in, int length) throws MalformedFrameException {
-    if (length < 0 || length > in.left()) {
-      throw new MalformedFrameException(
-          "a length of " + Integer.toUnsignedString(length) + " with " + in.left() + " bytes left");
-    }
   }
 
   private static boolean isAscii(byte[] bytes, int from, int length) {

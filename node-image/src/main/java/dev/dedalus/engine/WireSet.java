@@ -28,8 +28,7 @@ final class WireSet {
 
   /** Reads the set whose count stands at a place, and returns where it ends. */
   int read(WireInput in, int start, long[] out, int leaf) throws MalformedFrameException {
-    int count = (int) Bytes.LITTLE_INT.get(in.array(), start);
-    WireColumns.checkLength(in, count);
+    int count = in.fitting((int) Bytes.LITTLE_INT.get(in.array(), start));
     int at = start + Integer.BYTES;
     builder.clear();
     for (int i = 0; i < count; i++) {

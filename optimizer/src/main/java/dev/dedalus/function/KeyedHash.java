@@ -1,6 +1,7 @@
 package dev.dedalus.function;
 
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.Optional;
 import javax.crypto.Mac;
@@ -78,13 +79,6 @@ final class KeyedHash {
    * Whether a part of an array is a secret; how long that takes does not tell where they differ.
    */
   static boolean isSame(byte[] secret, byte[] bytes, int from, int end) {
-    if (secret.length != end - from) {
-      return false;
-    }
-    int differences = 0;
-    for (int i = 0; i < secret.length; i++) {
-      differences |= secret[i] ^ bytes[from + i];
-    }
-    return differences == 0;
+    return MessageDigest.isEqual(secret, Arrays.copyOfRange(bytes, from, end));
   }
 }
