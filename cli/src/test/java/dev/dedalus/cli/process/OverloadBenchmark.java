@@ -1,0 +1,166 @@
+package dev.dedalus.cli.process;
+
+import static org.junit.jupiter.api.Assertions.assertAll;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.bench.Bench;
+import dev.dedalus.bench.BenchOptions;
+import dev.dedalus.bench.BenchReport;
+import dev.dedalus.bench.RequestMix;
+import dev.dedalus.cli.input.InputReader;
+import dev.dedalus.cli.running.LoadRun;
+import dev.dedalus.cli.running.LocalProtocol;
+import dev.dedalus.cli.terminal.CommandException;
+import dev.dedalus.cli.terminal.StopSignal;
+import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.health.MetricsText;
+import dev.dedalus.inputs.Inputs;
+import dev.dedalus.inputs.Planning;
+import dev.dedalus.inputs.Reading;
+import dev.dedalus.local.ExitStatus;
+import dev.dedalus.local.SmallMachines;
+import dev.dedalus.plan.Plan;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Protocols on small machines: at their best, asked for three times as much, and afterwards. A twin
+ * that is never asked too much runs beside each, as a host's speed changes by the minute. Needs
+ * root on Linux; {@code -Dsamples=kv,log} chooses some.
+ */
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+class OverloadBenchmark {
+  private static final double CORES = 0.05;
+  private static final int TIMES = 3;
+
+  /** Less is a collapse. Twins differ by more than a tenth under the same load, too. */
+  private static final double KEPT_MIN = 2.0 / 3;
+
+  private static final int OUTSTANDING = 1_200;
+
+  /** More than a router lets wait: it has to refuse. */
+  private static final int OUTSTANDING_OPEN = 20_000;
+
+  private static final Duration SETTLING = Duration.ofSeconds(60);
+  private static final Duration USUAL = Duration.ofSeconds(10);
+  private static final Duration OVERLOADED = Duration.ofSeconds(60);
+  private static final Duration RECOVERY = Duration.ofSeconds(5);
+  private static final int METRICS_MILLIS_MAX = 5_000;
+
+  private static final Terminal TERMINAL = new Terminal(System.out, System.err, false, "dedalus");
+
+  private record Twins(LocalProtocol tried, LocalProtocol spared, RequestMix mix) {
+    Reports drive(BenchOptions ofTried, BenchOptions ofSpared) throws CommandException {
+      List<BenchReport> both =
+          LoadRun.drive(
+              List.of(
+                  new Bench.Load(tried.target(), ofTried, mix),
+                  new Bench.Load(spared.target(), ofSpared, mix)),
+              TERMINAL);
+      return new Reports(both.getFirst(), both.getLast());
+    }
+
+    List<Long> processes() {
+      return Stream.of(tried, spared)
+          .flatMap(one -> one.members().stream())
+          .map(LocalProtocol.Member::process)
+          .toList();
+    }
+  }
+
+  private record Reports(BenchReport tried, BenchReport spared) {
+    double ratio() {
+      return tried.throughput().mean() / spared.throughput().mean();
+    }
+  }
+
+  static Stream<String> samples() {
+    return Stream.of(System.getProperty("samples", "kv,lock,log,benchmark-paxos").split(",", -1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("samples")
+  void goesOnAnsweringAndElectsNobody(String sample) throws Exception {
+    Reading reading = InputReader.read(Path.of("../crds/samples", sample + ".yaml"), Map.of());
+    Inputs inputs = reading.inputs().orElseThrow();
+    Plan plan = Planning.base(reading, inputs).plan().orElseThrow();
+    BenchOptions usual = BenchOptions.of(sample, "base", OUTSTANDING).lasting(RECOVERY, USUAL);
+    try (LocalProtocol tried = start(plan);
+        LocalProtocol spared = start(plan);
+        SmallMachines machines = SmallMachines.prepare(CORES)) {
+      Twins twins = new Twins(tried, spared, LoadRun.mix(inputs));
+      twins.drive(usual.settling(SETTLING), usual);
+      machines.begin(twins.processes());
+      Reports before = twins.drive(usual, usual);
+      List<Double> claimsBefore = claims(tried);
+      BenchOptions open =
+          BenchOptions.of(sample, "base", OUTSTANDING_OPEN)
+              .offering((int) (TIMES * before.tried().throughput().mean()))
+              .lasting(Duration.ZERO, OVERLOADED);
+      Reports during = twins.drive(open, usual.lasting(Duration.ZERO, OVERLOADED));
+      Reports after = twins.drive(usual, usual);
+      List<Double> claims = claims(tried);
+      long claiming =
+          IntStream.range(0, claims.size())
+              .filter(i -> claims.get(i) > claimsBefore.get(i))
+              .count();
+
+      System.err.println(row("before", before) + row("during", during) + row("after", after));
+      assertAll(
+          () -> assertEquals(List.of(), tried.failed()),
+          () -> assertEquals(ExitStatus.DONE, LoadRun.status(during.tried(), TERMINAL)),
+          () -> assertEquals(ExitStatus.DONE, LoadRun.status(after.tried(), TERMINAL)),
+          () -> assertEquals(1, claiming, "proposers that led or wanted to"),
+          () -> assertTrue(during.ratio() >= KEPT_MIN, "answers enough meanwhile"),
+          () -> assertTrue(after.ratio() >= KEPT_MIN, "answers enough afterwards"));
+    }
+  }
+
+  private static LocalProtocol start(Plan plan) throws CommandException {
+    return LocalProtocol.start(plan, OptionalInt.empty(), TERMINAL, StopSignal.none());
+  }
+
+  /** How often each process has said that it leads, or wants to. */
+  private static List<Double> claims(LocalProtocol protocol) {
+    return protocol.target().processes().stream()
+        .map(process -> MetricsText.ask(process.health(), METRICS_MILLIS_MAX))
+        .map(page -> page.sums("dedalus_messages_sent_total", "relation"))
+        .map(sent ->
+            sent.entrySet().stream()
+                .filter(relation -> relation.getKey().matches("(paxos::)?(alive|p1a)"))
+                .mapToDouble(Map.Entry::getValue)
+                .sum())
+        .toList();
+  }
+
+  private static String row(String when, Reports both) {
+    BenchReport report = both.tried();
+    return String.format(
+        Locale.ROOT,
+        "%s %s: %.0f a second, %.2f of its twin, p50 %d ms, p99 %d ms,"
+            + " %d refused, %d repeats so far, %.0f MiB at most, us %s%n",
+        report.protocol(),
+        when,
+        report.throughput().mean(),
+        both.ratio(),
+        report.latency().p50() / 1_000,
+        report.latency().p99() / 1_000,
+        report.requests().rejected(),
+        report.requests().repeated(),
+        report.nodes().stream().mapToDouble(BenchReport.Node::residentMiB).max().orElseThrow(),
+        report.nodes().stream()
+            .map(node -> node.name() + " " + Math.round(node.work().cpuMicros()))
+            .toList());
+  }
+}
