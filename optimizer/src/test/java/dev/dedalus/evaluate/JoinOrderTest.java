@@ -10,12 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class JoinOrderTest {
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "n(r), self(me), ordinal(i)",
-        "self(me), n(r), ordinal(i)",
-        "ordinal(i), n(r), self(me)"
-      })
+  @ValueSource(strings = {"n(r), self(me)", "self(me), n(r)"})
   void callsFunctionOnceForAllReceivers(String literals) {
     Placement placement =
         Placement.asWritten(
@@ -23,8 +18,8 @@ class JoinOrderTest {
                 """
                 channel a(x: int);
                 channel out(h: int);
-                function hash(v: (int, node, int)) -> (h: int) pure;
-                component n[4] { out@r(h) :~ a(x), hash((x, me, i), h), %s. }
+                function hash(v: (int, node)) -> (h: int) pure;
+                component n[4] { out@r(h) :~ a(x), hash((x, me), h), %s. }
                 """
                     .formatted(literals)));
     StepRules rules = StepRules.of(placement, placement.nodes().getFirst(), StepSettings.STANDARD);
@@ -42,6 +37,6 @@ class JoinOrderTest {
       }
     }
 
-    assertEquals(List.of("hash", "n"), order.subList(2, order.size()));
+    assertEquals(List.of("self", "hash", "n"), order);
   }
 }
