@@ -7,9 +7,11 @@ import dev.dedalus.bench.BenchReport;
 import dev.dedalus.bench.BenchTarget;
 import dev.dedalus.bench.Comparison;
 import dev.dedalus.bench.RequestMix;
+import dev.dedalus.cli.running.BenchedProtocol;
 import dev.dedalus.cli.running.LoadRun;
 import dev.dedalus.cli.running.LocalProtocol;
 import dev.dedalus.cli.running.MachineChoice;
+import dev.dedalus.cli.running.ThreadedProtocol;
 import dev.dedalus.cli.table.BenchTable;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
@@ -133,6 +135,11 @@ final class BenchCommand implements Callable<Integer> {
   private Optional<Double> machine = Optional.empty();
 
   @Option(
+      names = "--threads",
+      description = "nodes and routers are threads of this command, which are warm sooner")
+  private boolean threads;
+
+  @Option(
       names = "--ephemeral",
       description = "without logs, as if the manifest said durability.mode Ephemeral")
   private boolean ephemeral;
@@ -185,7 +192,7 @@ final class BenchCommand implements Callable<Integer> {
     if (compare) {
       compare(prepared);
     } else {
-      try (LocalProtocol protocol = start(prepared.plan())) {
+      try (BenchedProtocol protocol = start(prepared.plan())) {
         print(drive(prepared, List.of(protocol)).getFirst());
       }
     }
@@ -207,8 +214,8 @@ final class BenchCommand implements Callable<Integer> {
             .isPresent();
     List<BenchReport> ofBase = new ArrayList<>();
     List<BenchReport> ofPlan = new ArrayList<>();
-    try (LocalProtocol first = start(base);
-        LocalProtocol second = start(prepared.plan())) {
+    try (BenchedProtocol first = start(base);
+        BenchedProtocol second = start(prepared.plan())) {
       for (int round = 1; round <= rounds && !signal.isTold(); round++) {
         String which = "round " + round + " of " + rounds + ": ";
         if (together) {
@@ -235,17 +242,22 @@ final class BenchCommand implements Callable<Integer> {
     return plan.predicted().throughputPerSecond();
   }
 
-  private LocalProtocol start(Plan plan) throws CommandException {
-    return LocalProtocol.start(plan, OptionalInt.empty(), terminal, signal);
+  private BenchedProtocol start(Plan plan) throws CommandException {
+    return threads
+        ? ThreadedProtocol.start(plan)
+        : LocalProtocol.start(plan, OptionalInt.empty(), terminal, signal);
   }
 
   /** Drives what runs, all at the same time. */
-  private List<BenchReport> drive(Preparation.Prepared prepared, List<LocalProtocol> protocols)
+  private List<BenchReport> drive(Preparation.Prepared prepared, List<BenchedProtocol> protocols)
       throws CommandException {
     RequestMix mix = LoadRun.mix(prepared.inputs());
     List<Bench.Load> loads = new ArrayList<>();
-    for (LocalProtocol protocol : protocols) {
-      BenchTarget target = machines.map(protocol::target).orElseGet(protocol::target);
+    for (BenchedProtocol protocol : protocols) {
+      BenchTarget target =
+          machines
+              .map(small -> protocol.target().on(small, protocol.tenants()))
+              .orElseGet(protocol::target);
       BenchOptions options = options(prepared.inputs().name(), protocol.plan(), protocols.size());
       loads.add(new Bench.Load(target, options, mix));
     }
@@ -253,7 +265,7 @@ final class BenchCommand implements Callable<Integer> {
     if (!signal.calm()) {
       reports.forEach(report -> status = Math.max(status, LoadRun.status(report, terminal)));
     }
-    for (LocalProtocol protocol : protocols) {
+    for (BenchedProtocol protocol : protocols) {
       if (!protocol.failed().isEmpty()) {
         terminal.errors().println("ended meanwhile: " + String.join(", ", protocol.failed()));
         status = ExitStatus.FAILED;
@@ -271,12 +283,11 @@ final class BenchCommand implements Callable<Integer> {
     int usual = machines.isPresent() ? OUTSTANDING_SMALL : OUTSTANDING;
     int each = outstanding.orElse(rate.isPresent() ? OUTSTANDING_OPEN : usual);
     boolean isFilled = compare && machines.isPresent() && rate.isEmpty();
+    int most = Math.min(LoadRun.OUTSTANDING_MAX, Math.max(each, OUTSTANDING_OPEN * plan.routers()));
     int times = isFilled ? MachineChoice.partitionsMost(plan) : 1;
     BenchOptions timed =
         BenchOptions.of(
-                name,
-                plan.steps().isEmpty() ? "base" : "plan",
-                Math.min(LoadRun.OUTSTANDING_MAX, each * times))
+                name, plan.steps().isEmpty() ? "base" : "plan", Math.min(most, each * times))
             .lasting(Duration.ofSeconds(warmup), Duration.ofSeconds(seconds))
             .settling(Duration.ofSeconds((long) protocols * SETTLING_SECONDS_MAX));
     BenchOptions paced = rate.map(timed::offering).orElse(timed);

@@ -1,6 +1,8 @@
 package dev.dedalus.bench;
 
 import dev.dedalus.client.RequestException;
+import dev.dedalus.local.SmallMachines;
+import dev.dedalus.local.Tenant;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -29,6 +31,9 @@ public final class Bench {
   private static final Duration SETTLED_FOR = Duration.ofSeconds(2);
 
   private static final double COMPILE_SECONDS_MAX = 0.1;
+
+  /** One process compiles for all nodes. */
+  private static final double COMPILE_SECONDS_MAX_HOSTED = 0.6;
 
   /** So often in a row: what takes long to compile counts only once it has been. */
   private static final int SETTLED_TIMES = 3;
@@ -128,6 +133,7 @@ public final class Bench {
   /** Returns how long it was. */
   private Duration warmUp(BooleanSupplier ended) {
     long started = System.nanoTime();
+    limit(SmallMachines::leaveRoomToCompile);
     // What is compiled before a process is first asked is thrown away when it is: ask early.
     for (Duration left = options.warmup();
         left.isPositive() && !ended.getAsBoolean() && !Thread.currentThread().isInterrupted();
@@ -137,8 +143,8 @@ public final class Bench {
     }
     long until = System.nanoTime() + options.settling().toNanos();
     settle(ended, until);
-    if (loads.stream().anyMatch(load -> load.target().machines().isPresent())) {
-      loads.forEach(load -> load.target().machines().ifPresent(this::shrink));
+    if (!machines().isEmpty()) {
+      limit(SmallMachines::begin);
       // Fewer and fuller steps take other ways through the code.
       await("warm-up", SETTLED_FOR, ended);
       settle(ended, until);
@@ -150,9 +156,22 @@ public final class Bench {
     return protocols.stream().flatMap(protocol -> protocol.sample().stream()).toList();
   }
 
-  private void shrink(BenchTarget.Machines machines) {
+  private List<BenchTarget.Machines> machines() {
+    return loads.stream().flatMap(load -> load.target().machines().stream()).toList();
+  }
+
+  private interface Limit {
+    void apply(SmallMachines shares, List<Tenant> tenants) throws IOException;
+  }
+
+  /** Limits all protocols that have small machines; these are the same for all. */
+  private void limit(Limit limit) {
+    List<BenchTarget.Machines> all = machines();
     try {
-      machines.shares().begin(machines.handles());
+      if (!all.isEmpty()) {
+        limit.apply(
+            all.getFirst().shares(), all.stream().flatMap(one -> one.tenants().stream()).toList());
+      }
     } catch (IOException e) {
       unlimited = "not every process got a small machine: " + e.getMessage();
     }
@@ -175,7 +194,9 @@ public final class Bench {
   private boolean isSettled(BooleanSupplier ended) {
     List<NodeSample> before = sample();
     await("warm-up", SETTLED_FOR, ended);
-    return compileSecondsMost(before, sample()) < COMPILE_SECONDS_MAX;
+    boolean hosted = before.stream().anyMatch(sample -> sample.process().isHosted());
+    return compileSecondsMost(before, sample())
+        < (hosted ? COMPILE_SECONDS_MAX_HOSTED : COMPILE_SECONDS_MAX);
   }
 
   private static double compileSecondsMost(List<NodeSample> before, List<NodeSample> after) {

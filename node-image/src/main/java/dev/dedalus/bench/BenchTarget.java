@@ -2,6 +2,7 @@ package dev.dedalus.bench;
 
 import dev.dedalus.local.LocalCluster;
 import dev.dedalus.local.SmallMachines;
+import dev.dedalus.local.Tenant;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -28,19 +29,28 @@ public record BenchTarget(
   }
 
   /** The same on small machines, once the processes are warm. */
-  public BenchTarget on(SmallMachines shares, List<Long> handles) {
-    return new BenchTarget(routers, processes, Optional.of(new Machines(shares, handles)));
+  public BenchTarget on(SmallMachines shares, List<Tenant> tenants) {
+    return new BenchTarget(routers, processes, Optional.of(new Machines(shares, tenants)));
   }
 
-  /** Small machines, and the processes that get one each. */
-  public record Machines(SmallMachines shares, List<Long> handles) {
+  /** Small machines, and who gets one each. */
+  public record Machines(SmallMachines shares, List<Tenant> tenants) {
     public Machines {
-      handles = List.copyOf(handles);
+      tenants = List.copyOf(tenants);
     }
   }
 
-  /** A process and where it serves {@code /metrics}. */
-  public record Member(String name, String component, InetSocketAddress health) {}
+  /**
+   * A node or router and where it serves {@code /metrics}.
+   *
+   * @param isHosted whether others are in its process, too
+   */
+  public record Member(String name, String component, InetSocketAddress health, boolean isHosted) {
+    /** One with a process of its own. */
+    public Member(String name, String component, InetSocketAddress health) {
+      this(name, component, health, false);
+    }
+  }
 
   /**
    * The processes of a local cluster.

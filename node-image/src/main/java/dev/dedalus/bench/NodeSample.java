@@ -16,10 +16,12 @@ record NodeSample(BenchTarget.Member process, long replies, MetricsText page) {
   /** What the process has spent since an earlier sample, per request answered meanwhile. */
   BenchReport.Node since(NodeSample before) {
     double requests = Math.max(1, replies - before.replies);
+    String seconds =
+        process.isHosted() ? "dedalus_work_seconds_total" : "process_cpu_seconds_total";
     return new BenchReport.Node(
         process.name(),
         process.component(),
-        grown(before, "process_cpu_seconds_total") * MICROS / requests,
+        grown(before, seconds) * MICROS / requests,
         perStep(before),
         (grown(before, "dedalus_socket_reads_total")
                 + grown(before, "dedalus_client_socket_reads_total"))

@@ -3,6 +3,7 @@ package dev.dedalus.calibrate;
 import dev.dedalus.bench.Bench;
 import dev.dedalus.bench.BenchOptions;
 import dev.dedalus.bench.BenchReport;
+import dev.dedalus.bench.HostedProtocol;
 import dev.dedalus.bench.ReplyCheck;
 import dev.dedalus.bench.RequestMix;
 import dev.dedalus.cost.MachineProfile;

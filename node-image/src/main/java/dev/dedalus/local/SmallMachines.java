@@ -3,9 +3,9 @@ package dev.dedalus.local;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -22,9 +22,6 @@ public final class SmallMachines implements AutoCloseable {
   /** Which part of all cores the processes may have together; the rest is for what drives them. */
   private static final double PROCESSES_PART = 0.8;
 
-  /** What the kernel keeps of {@code C2 CompilerThread0}. */
-  private static final Pattern COMPILER = Pattern.compile("C[12] Compiler");
-
   private static final String PREFIX = "dedalus-machines-";
   private static final long QUOTA_MICROS_MIN = 1_000;
   private static final long PERIOD_MICROS_MIN = 10_000;
@@ -32,6 +29,7 @@ public final class SmallMachines implements AutoCloseable {
   private final ControlGroups groups;
   private final Path folder;
   private final double cores;
+  private int made;
   private boolean removed;
   private final Thread shutdownHook = new Thread(this::remove, "machines-removal");
 
@@ -84,35 +82,78 @@ public final class SmallMachines implements AutoCloseable {
   }
 
   /**
-   * From now on these processes have their share each, until {@link #end}.
+   * From now on these have their share each, until {@link #end}.
    *
    * @throws IOException if a process has ended, or the kernel refuses
    */
-  public synchronized void begin(Collection<Long> processes) throws IOException {
+  public synchronized void begin(Collection<? extends Tenant> tenants) throws IOException {
+    give(cores, tenants);
+  }
+
+  /**
+   * Until they have their shares, all threads among these together have half of the cores. Else the
+   * one compiler of their process would get no more than each of them.
+   *
+   * @throws IOException if the kernel refuses
+   */
+  public synchronized void leaveRoomToCompile(Collection<Tenant> tenants) throws IOException {
+    List<Long> all = new ArrayList<>();
+    for (Tenant tenant : tenants) {
+      if (tenant instanceof Tenant.Threads threads) {
+        all.addAll(threads.ids());
+      }
+    }
+    if (!all.isEmpty()) {
+      give(Runtime.getRuntime().availableProcessors() / 2.0, List.of(new Tenant.Threads(all)));
+    }
+  }
+
+  private void give(double share, Collection<? extends Tenant> tenants) throws IOException {
     if (removed) {
       throw new IOException("the bench ends");
     }
     long periodMicros =
         Math.max(
-            PERIOD_MICROS_MIN, Math.ceilDiv(QUOTA_MICROS_MIN * 1_000, Math.round(cores * 1_000)));
-    for (long process : processes) {
-      Path machine = folder.resolve(Long.toString(process));
-      groups.makeLimited(machine, Math.round(periodMicros * cores), periodMicros);
-      ControlGroups.move(process, machine);
-      for (Path thread : children(Path.of("/proc", Long.toString(process), "task"), "")) {
-        freeIfCompiler(thread);
+            PERIOD_MICROS_MIN, Math.ceilDiv(QUOTA_MICROS_MIN * 1_000, Math.round(share * 1_000)));
+    for (Tenant tenant : tenants) {
+      Path machine = folder.resolve(Integer.toString(made++));
+      groups.makeLimited(machine, Math.round(periodMicros * share), periodMicros);
+      switch (tenant) {
+        case Tenant.Whole process -> moveIn(process, machine);
+        case Tenant.Threads threads -> moveIn(threads, machine);
       }
     }
   }
 
-  /** Threads that a compiler starts stay with it. */
-  private void freeIfCompiler(Path thread) {
-    try {
-      if (COMPILER.matcher(Files.readString(thread.resolve("comm"))).lookingAt()) {
-        groups.moveThread(Long.parseLong(thread.getFileName().toString()), folder);
+  private void moveIn(Tenant.Whole process, Path machine) throws IOException {
+    ControlGroups.move(process.id(), machine);
+    for (long thread : process.threads()) {
+      if (process.isCompiler(thread)) {
+        // Threads that a compiler starts stay with it.
+        moveUnlessEnded(process, thread, folder);
       }
+    }
+  }
+
+  private void moveIn(Tenant.Threads threads, Path machine) throws IOException {
+    Tenant.Whole own = Tenant.Whole.current();
+    if (!groups.threads(folder).contains(own.id())) {
+      ControlGroups.move(own.id(), folder);
+    }
+    for (long thread : threads.ids()) {
+      if (!own.isCompiler(thread)) {
+        moveUnlessEnded(own, thread, machine);
+      }
+    }
+  }
+
+  private void moveUnlessEnded(Tenant.Whole of, long thread, Path group) throws IOException {
+    try {
+      groups.moveThread(thread, group);
     } catch (IOException e) {
-      // It has ended meanwhile, as compilers do when they have nothing to do.
+      if (of.threads().contains(thread)) {
+        throw e;
+      }
     }
   }
 
@@ -125,6 +166,7 @@ public final class SmallMachines implements AutoCloseable {
       for (Path machine : children(folder, "")) {
         dissolve(machine);
       }
+      groups.threads(folder).forEach(this::moveBack);
     } catch (IOException e) {
       System.err.println("some control groups are left in " + folder + ": " + e.getMessage());
     }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Executors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -46,14 +47,14 @@ class SmallMachinesIT {
   void aProcessHasItsShareUntilTheEnd() throws Exception {
     Process process = idle();
     Path folder = folder(ProcessHandle.current().pid());
-    Path machine = folder.resolve(Long.toString(process.pid()));
+    Path machine = folder.resolve("0");
     try (SmallMachines machines = SmallMachines.prepare(CORES)) {
-      machines.begin(List.of(process.pid()));
+      machines.begin(List.of(new Tenant.Whole(process.pid())));
       assertEquals(List.of(process.pid()), groups.threads(machine));
       machines.end();
       assertFalse(Files.exists(machine));
       assertTrue(groups.threads(groups.own()).contains(process.pid()));
-      machines.begin(List.of(process.pid()));
+      machines.begin(List.of(new Tenant.Whole(process.pid())));
     } finally {
       process.destroy();
     }
@@ -64,8 +65,8 @@ class SmallMachinesIT {
   void compilingIsNotInTheShare() throws Exception {
     long self = ProcessHandle.current().pid();
     try (SmallMachines machines = SmallMachines.prepare(0.5)) {
-      machines.begin(List.of(self));
-      List<Long> limited = groups.threads(folder(self).resolve(Long.toString(self)));
+      machines.begin(List.of(Tenant.Whole.current()));
+      List<Long> limited = groups.threads(folder(self).resolve("0"));
       List<Long> free = groups.threads(folder(self));
       assertTrue(limited.contains(self));
       assertFalse(free.isEmpty());
@@ -76,6 +77,25 @@ class SmallMachinesIT {
     }
     assertTrue(groups.threads(groups.own()).contains(self));
     assertFalse(Files.exists(folder(self)));
+  }
+
+  @Test
+  void threadsHaveTheirShareAndTheRestOfTheProcessIsFree() throws Exception {
+    Tenant.Whole self = Tenant.Whole.current();
+    Path folder = folder(self.id());
+    try (var pool = Executors.newSingleThreadExecutor();
+        SmallMachines machines = SmallMachines.prepare(CORES)) {
+      Path link = pool.submit(() -> Files.readSymbolicLink(Path.of("/proc/thread-self"))).get();
+      long thread = Long.parseLong(link.getFileName().toString());
+
+      machines.begin(List.of(new Tenant.Threads(List.of(thread)), new Tenant.Threads(List.of())));
+
+      assertEquals(List.of(thread), groups.threads(folder.resolve("0")));
+      assertTrue(groups.threads(folder).contains(self.id()));
+      machines.end();
+      assertTrue(groups.threads(groups.own()).containsAll(List.of(self.id(), thread)));
+    }
+    assertFalse(Files.exists(folder));
   }
 
   @Test

@@ -9,8 +9,8 @@ import dev.dedalus.local.LocalCluster;
 import dev.dedalus.local.LocalClusterException;
 import dev.dedalus.local.LocalOptions;
 import dev.dedalus.local.NodeFailure;
-import dev.dedalus.local.SmallMachines;
 import dev.dedalus.local.Takeover;
+import dev.dedalus.local.Tenant;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** A plan's processes on this machine, with what people are told about them. */
-public final class LocalProtocol implements AutoCloseable {
+public final class LocalProtocol implements BenchedProtocol {
   private static final int LISTED = 4;
 
   private final Plan plan;
@@ -155,7 +155,7 @@ public final class LocalProtocol implements AutoCloseable {
     return "Its last output:\n  " + (lines.isEmpty() ? "(none)" : lines);
   }
 
-  /** What it runs. */
+  @Override
   public Plan plan() {
     return plan;
   }
@@ -206,7 +206,7 @@ public final class LocalProtocol implements AutoCloseable {
         .toList();
   }
 
-  /** What a load driver has to know. */
+  @Override
   public BenchTarget target() {
     return BenchTarget.of(
         cluster,
@@ -214,17 +214,16 @@ public final class LocalProtocol implements AutoCloseable {
             .collect(Collectors.toMap(PhysicalNode::name, PhysicalNode::part)));
   }
 
-  /** The same, where each process gets a small machine once it is warm. */
-  public BenchTarget target(SmallMachines machines) {
-    return target().on(machines, members().stream().map(Member::process).toList());
+  @Override
+  public List<Tenant> tenants() {
+    return members().stream().<Tenant>map(one -> new Tenant.Whole(one.process())).toList();
   }
 
-  /** The processes that have ended although nobody asked them to, and do not run again. */
+  @Override
   public List<String> failed() {
     return cluster.failures().stream().map(NodeFailure::name).toList();
   }
 
-  /** Ends all processes and deletes their files. */
   @Override
   public void close() {
     cluster.close();

@@ -65,6 +65,29 @@ class BenchIT {
   }
 
   @Test
+  void nodesThatAreThreadsEachHaveTheirOwnProcessorTime() throws Exception {
+    CliProcess command =
+        CliProcess.run(
+            temporary,
+            "bench",
+            "--threads",
+            "--requests",
+            "2000",
+            "--output",
+            "json",
+            "crds/samples/quorum-write.yaml");
+
+    assertEquals(0, command.status(), command.toString());
+    JsonNode report = new ObjectMapper().readTree(command.out());
+    assertEquals(2000, report.path("requests").path("replied").asLong());
+    assertEquals(8, report.path("nodes").size());
+    for (JsonNode node : report.path("nodes")) {
+      assertEquals(node.path("work").path("cpuMicros"), node.path("cpuMicrosPerRequest"));
+    }
+    assertEquals(List.of(), CliProcess.files(temporary));
+  }
+
+  @Test
   void comparesBaseAndPlan() throws Exception {
     CliProcess command =
         CliProcess.run(

@@ -20,6 +20,7 @@ import dev.dedalus.inputs.Planning;
 import dev.dedalus.inputs.Reading;
 import dev.dedalus.local.ExitStatus;
 import dev.dedalus.local.SmallMachines;
+import dev.dedalus.local.Tenant;
 import dev.dedalus.plan.Plan;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,11 +72,8 @@ class OverloadBenchmark {
       return new Reports(both.getFirst(), both.getLast());
     }
 
-    List<Long> processes() {
-      return Stream.of(tried, spared)
-          .flatMap(one -> one.members().stream())
-          .map(LocalProtocol.Member::process)
-          .toList();
+    List<Tenant> processes() {
+      return Stream.of(tried, spared).flatMap(one -> one.tenants().stream()).toList();
     }
   }
 

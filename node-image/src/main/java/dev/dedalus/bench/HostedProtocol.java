@@ -1,8 +1,8 @@
-package dev.dedalus.calibrate;
+package dev.dedalus.bench;
 
-import dev.dedalus.bench.BenchTarget;
 import dev.dedalus.engine.KeptByNode;
 import dev.dedalus.health.Readiness;
+import dev.dedalus.local.Tenant;
 import dev.dedalus.node.NodeLog;
 import dev.dedalus.node.NodeProcess;
 import dev.dedalus.node.NodeSettings;
@@ -17,10 +17,15 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -29,7 +34,7 @@ import java.util.concurrent.locks.LockSupport;
  * A protocol whose nodes and routers are threads of this process, with sockets between them. Java
  * compiles their common code once, so they are warm within seconds.
  */
-final class HostedProtocol implements AutoCloseable {
+public final class HostedProtocol implements AutoCloseable {
   private static final long READY_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -39,6 +44,10 @@ final class HostedProtocol implements AutoCloseable {
   private final List<BenchTarget.Member> members = new ArrayList<>();
   private final List<InetSocketAddress> clients = new ArrayList<>();
 
+  private final List<Tenant> tenants = new ArrayList<>();
+  private final Set<Long> threads = new HashSet<>();
+  private final SortedMap<String, CompletableFuture<Throwable>> failures = new TreeMap<>();
+
   private HostedProtocol() {}
 
   /**
@@ -47,7 +56,7 @@ final class HostedProtocol implements AutoCloseable {
    * @param data where nodes have their logs
    * @throws IOException if one does not start; none is left running then
    */
-  static HostedProtocol start(Plan plan, Path data) throws IOException {
+  public static HostedProtocol start(Plan plan, Path data) throws IOException {
     HostedProtocol protocol = new HostedProtocol();
     try {
       protocol.open(plan, data);
@@ -59,6 +68,7 @@ final class HostedProtocol implements AutoCloseable {
   }
 
   private void open(Plan plan, Path data) throws IOException {
+    threads.addAll(Tenant.Whole.current().threads());
     List<NodeProcess> nodes = new ArrayList<>();
     for (PhysicalNode node : plan.placement().nodes()) {
       nodes.add(open(plan, node, data));
@@ -92,13 +102,19 @@ final class HostedProtocol implements AutoCloseable {
         new NodeSettings(plan.hash(), plan.placement(), plan.routers(), node, life, 0, 0);
     NodeProcess process = NodeProcess.start(settings, kept, line -> {});
     opened.add(process);
+    failures.put(node.name(), process.failed());
     add(node.name(), node.part(), process.port(), process.healthPort());
     return process;
   }
 
-  private void add(String name, String part, int port, int healthPort) {
+  /** It has just started: the threads that are new are its own. */
+  private void add(String name, String part, int port, int healthPort) throws IOException {
+    List<Long> own = new ArrayList<>(Tenant.Whole.current().threads());
+    own.removeAll(threads);
+    threads.addAll(own);
+    tenants.add(new Tenant.Threads(own));
     addresses.put(name, new Address("127.0.0.1", port));
-    members.add(new BenchTarget.Member(name, part, loopback(healthPort)));
+    members.add(new BenchTarget.Member(name, part, loopback(healthPort), true));
   }
 
   private static InetSocketAddress loopback(int port) {
@@ -116,8 +132,21 @@ final class HostedProtocol implements AutoCloseable {
   }
 
   /** What a load driver has to know. */
-  BenchTarget target() {
+  public BenchTarget target() {
     return new BenchTarget(clients, members);
+  }
+
+  /** The threads of each node and router. */
+  public List<Tenant> tenants() {
+    return List.copyOf(tenants);
+  }
+
+  /** The nodes that have stopped although nobody asked them to. */
+  public List<String> failed() {
+    return failures.entrySet().stream()
+        .filter(node -> node.getValue().isDone())
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   @Override
