@@ -378,6 +378,21 @@
 
   <profiles>
     <profile>
+      <!-- After ./build test: only what that does not run. -->
+      <id>tested</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- On a cluster: only what verify does not run. -->
       <id>e2e</id>
       <build>
