@@ -45,8 +45,8 @@ import picocli.CommandLine.Option;
       "  dedalus calibrate --from voting-small -o busy.json"
     })
 final class CalibrateCommand implements Callable<Integer> {
-  private static final Duration WARMUP = Duration.ofSeconds(3);
-  private static final Duration MEASURED = Duration.ofSeconds(2);
+  private static final Duration WARMUP = Duration.ofMillis(2_700);
+  private static final Duration MEASURED = Duration.ofMillis(1_300);
   private static final Duration WATCHED = Duration.ofSeconds(10);
 
   private final Terminal terminal;

@@ -48,7 +48,7 @@ class ScaleE2E {
         "kubectl wait --for=condition=Ready ded/voting --timeout=300s",
         () -> kubectl("wait", "--for=condition=Ready", "ded/voting", "--timeout=300s"));
     String pods = transcript.run("kubectl get ded", () -> kubectl("get", "ded"));
-    assertTrue(pods.contains("26/26"), pods);
+    assertTrue(pods.contains("25/25"), pods);
     String answer =
         transcript.run(
             "curl -H 'Content-Type: text/plain' -d hello http://127.0.0.1:8080/v1/requests/command",

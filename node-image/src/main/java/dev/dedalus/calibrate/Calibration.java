@@ -11,22 +11,13 @@ import dev.dedalus.cost.Measurement;
 import dev.dedalus.cost.Meter;
 import dev.dedalus.cost.NodeWork;
 import dev.dedalus.cost.ProfileFit;
-import dev.dedalus.cost.Traffic;
 import dev.dedalus.placement.PhysicalNode;
-import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.Planner;
-import dev.dedalus.plan.Workload;
-import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.Checker;
-import dev.dedalus.semantics.LibraryFiles;
-import dev.dedalus.syntax.Parser;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 
 /** Runs tiny protocols on this machine, and finds what the things cost that they do. */
@@ -41,7 +32,7 @@ public final class Calibration {
   }
 
   /**
-   * Takes eight times as long as both times together, and some seconds.
+   * Takes ten times as long as both times together, and some seconds.
    *
    * @param data an empty folder for logs
    * @param warmup of each protocol
@@ -61,25 +52,19 @@ public final class Calibration {
   }
 
   private void measure(Probe probe, Path folder) throws IOException {
-    CheckedProgram checked =
-        Checker.check(
-                Parser.parse(probe.name(), probe.program()).program().orElseThrow(),
-                Map.of(),
-                new LibraryFiles())
-            .program()
-            .orElseThrow();
-    CheckedProgram program = probe.isLogged() ? checked.logged() : checked.ephemeral();
-    String request = program.requests().getFirst().relation();
-    Workload.RequestLoad load = new Workload.RequestLoad(request, 1, probe.payloadBytes());
-    Plan plan = Planner.base(program, new Workload(List.of(load)), Goals.NONE);
-    Traffic traffic = new Traffic(List.of(new Traffic.Kind(request, 1, probe.payloadBytes())));
-    Measurement work = Meter.measure(plan.placement(), traffic);
+    Plan plan = probe.plan();
+    Measurement work = Meter.measure(plan.placement(), plan.workload().traffic());
     try (HostedProtocol protocol = HostedProtocol.start(plan, folder)) {
       BenchOptions options =
           BenchOptions.of(probe.name(), "base", probe.outstanding())
               .lasting(warmup, measured)
               .checking(ReplyCheck.SAME_FIELDS);
-      RequestMix mix = RequestMix.only(request, probe.payloadBytes());
+      RequestMix mix =
+          new RequestMix(
+              plan.workload().requests().stream()
+                  .map(load -> new RequestMix.Kind(load.name(), load.share(), load.payloadBytes()))
+                  .toList(),
+              1);
       BenchReport report = Bench.run(protocol.target(), options, mix, (phase, replied) -> {});
       report.nodes().forEach(node -> add(probe, plan, work, node));
     }

@@ -20,7 +20,7 @@ class OutlineTest {
     assertEquals(plan.hash(), outline.hash());
     assertEquals(plan.predicted().throughputPerSecond(), outline.throughputPerSecond());
     assertEquals(plan.predicted().busiest(), outline.busiest());
-    assertEquals(7, outline.pods());
+    assertEquals(plan.predicted().pods(), outline.pods());
     assertEquals(
         plan.placement().nodes().stream()
             .map(PhysicalNode::name)

@@ -57,6 +57,7 @@ final class Drafts {
                 CarriedColumn.of(start, component, column, type).ifPresent(found::add));
       }
       found.removeIf(Predicate.not(this::isPartitioned));
+      SplitChannels.of(written, component).ifPresent(found::add);
     }
     CountsAtLeast.of(written, component).ifPresent(found::add);
     Set<String> seen = new HashSet<>();

@@ -3,11 +3,18 @@ package dev.dedalus.cost;
 import java.util.List;
 
 /** One kind of work with a price. A node's load is the sum of all terms. */
-public sealed interface CostTerm permits BatchCost, MessageCost, ByteCost, TupleCost, LogCost {
+public sealed interface CostTerm
+    permits BatchCost, MessageCost, ByteCost, TupleCost, TableCost, TickCost, LogCost {
   /** All terms, in the order in which explanations list them. */
   static List<CostTerm> all() {
     return List.of(
-        new BatchCost(), new MessageCost(), new ByteCost(), new TupleCost(), new LogCost());
+        new BatchCost(),
+        new MessageCost(),
+        new ByteCost(),
+        new TupleCost(),
+        new TableCost(),
+        new TickCost(),
+        new LogCost());
   }
 
   /** The sum of all terms, in microseconds. */

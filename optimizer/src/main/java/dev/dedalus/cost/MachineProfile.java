@@ -5,8 +5,10 @@ package dev.dedalus.cost;
  *
  * @param batchMicros a read or write of a socket, with its share of a step
  * @param messageMicros a message that a node takes from its connections, or hands to them
+ * @param gateMicros what it costs more if it goes through a gate, at either end
  * @param byteMicros a byte of a message, at either end
- * @param tupleMicros a fact that a rule derives
+ * @param rowMicros a row of each kind that a rule derives
+ * @param tickMicros a tick, without the rows in it
  * @param loggedMicros a row that a node writes to its log
  * @param forceMicros all that a node does to force its log to disk while the requests that are
  *     under way come by once
@@ -17,20 +19,50 @@ package dev.dedalus.cost;
 public record MachineProfile(
     double batchMicros,
     double messageMicros,
+    double gateMicros,
     double byteMicros,
-    double tupleMicros,
+    Rows rowMicros,
+    double tickMicros,
     double loggedMicros,
     double forceMicros,
     double routerMessageMicros,
     int outstanding,
     double skew) {
-
   /**
    * Measured on two virtual cores, for planning where nothing else was measured: docs/plans.md says
    * how. Plans need how much more one thing costs than another, less how much.
    */
   public static final MachineProfile SHIPPED =
-      new MachineProfile(18, 0.19, 0.0028, 0.155, 0.4, 300, 0.33, 300, 1);
+      new MachineProfile(
+          17.5, 0.26, 1.0, 0.0018, new Rows(0.27, 0.14, 0.54, 1.6), 0.65, 0.4, 300, 0.3, 300, 1);
+
+  /**
+   * A profile that knows one kind of fact and one of message: other rows, ticks and gates cost as
+   * many times as much as they do in the shipped one.
+   */
+  public MachineProfile(
+      double batchMicros,
+      double messageMicros,
+      double byteMicros,
+      double factMicros,
+      double loggedMicros,
+      double forceMicros,
+      double routerMessageMicros,
+      int outstanding,
+      double skew) {
+    this(
+        batchMicros,
+        messageMicros,
+        SHIPPED.gateMicros * messageMicros / SHIPPED.messageMicros,
+        byteMicros,
+        SHIPPED.rowMicros.times(factMicros / SHIPPED.rowMicros.passing()),
+        SHIPPED.tickMicros * factMicros / SHIPPED.rowMicros.passing(),
+        loggedMicros,
+        forceMicros,
+        routerMessageMicros,
+        outstanding,
+        skew);
+  }
 
   /**
    * The same where nodes and routers cost so many times as much.
@@ -41,8 +73,10 @@ public record MachineProfile(
     return new MachineProfile(
         nodes * batchMicros,
         nodes * messageMicros,
+        nodes * gateMicros,
         nodes * byteMicros,
-        nodes * tupleMicros,
+        rowMicros.times(nodes),
+        nodes * tickMicros,
         nodes * loggedMicros,
         nodes * forceMicros,
         routers * routerMessageMicros,
@@ -50,13 +84,15 @@ public record MachineProfile(
         busiest);
   }
 
-  /** The prices of a router: its messages are not a node's, and it has no steps. */
+  /** The prices of a router: its messages are not a node's. */
   public MachineProfile ofRouters() {
     return new MachineProfile(
-        batchMicros / 2,
+        batchMicros,
         routerMessageMicros,
+        gateMicros,
         byteMicros,
-        tupleMicros,
+        rowMicros,
+        tickMicros,
         loggedMicros,
         forceMicros,
         routerMessageMicros,

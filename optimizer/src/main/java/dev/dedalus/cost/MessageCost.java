@@ -1,6 +1,9 @@
 package dev.dedalus.cost;
 
-/** Messages: encoding them, and reading them into what rules join. */
+/**
+ * Messages: encoding them, and reading them into what rules join. At a gate they are also numbered,
+ * kept and confirmed.
+ */
 record MessageCost() implements CostTerm {
   @Override
   public String unit() {
@@ -14,6 +17,6 @@ record MessageCost() implements CostTerm {
 
   @Override
   public double price(NodeWork work, MachineProfile profile) {
-    return amount(work) * profile.messageMicros();
+    return amount(work) * profile.messageMicros() + work.gated() * profile.gateMicros();
   }
 }

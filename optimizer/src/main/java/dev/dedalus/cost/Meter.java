@@ -20,8 +20,8 @@ import java.util.TreeMap;
  * whatever the placement says: how many there are does not change what they do together.
  */
 public final class Meter {
-  /** How much more a message costs that goes through a gate: it is numbered, kept and confirmed. */
-  private static final double GATED = 6;
+  /** So many ticks a step may take whatever it holds; its requests share them. */
+  private static final int TICKS_SHARED = 5;
 
   private final Placement placement;
   private final Cardinalities counts;
@@ -74,7 +74,7 @@ public final class Meter {
     if (counts.requests() > 0) {
       // The client's request comes in once, and one reply goes out, however many nodes are asked.
       double answered = Math.min(1, router.received());
-      router = NodeWork.of(router.received() + 1, router.sent() + answered, router.bytes(), 0, 0);
+      router = NodeWork.of(router.received() + 1, router.sent() + answered, router.bytes());
     }
     return new Measurement(instances, messages, derived, router);
   }
@@ -87,11 +87,13 @@ public final class Meter {
     double length = 0;
     double received = 0;
     double sent = 0;
+    double gated = 0;
     for (Map.Entry<String, Long> arrived : nodeCounts.received().entrySet()) {
       Relation relation = relation(node, arrived.getKey());
       double perRequest = counts.perRequest(arrived.getValue());
       length += perRequest * bytes.of(relation);
-      received += perRequest * weight(node, relation);
+      received += perRequest;
+      gated += isGated(node, relation) ? perRequest : 0;
       if (relation.kind() == Relation.Kind.REQUEST) {
         count(messages, Measurement.CLIENT, relation.name(), perRequest);
         atRouters(0, perRequest, relation);
@@ -101,39 +103,37 @@ public final class Meter {
       Relation relation = relation(node, left.getKey());
       double perRequest = counts.perRequest(left.getValue());
       length += perRequest * bytes.of(relation);
-      sent += perRequest * weight(node, relation);
+      sent += perRequest;
+      gated += isGated(node, relation) ? perRequest : 0;
       count(messages, node.part(), relation.name(), perRequest);
       if (relation.kind() == Relation.Kind.REPLY) {
         atRouters(perRequest, 0, relation);
       }
     }
-    return NodeWork.of(
-        received,
-        sent,
-        length,
-        derived(node, nodeCounts),
-        counts.perRequest(logged(node, nodeCounts)));
+    return NodeWork.of(received, sent, length)
+        .gating(gated)
+        .deriving(
+            derived(node, nodeCounts),
+            counts.perRequest(Math.max(0, nodeCounts.ticks() - TICKS_SHARED * nodeCounts.steps())),
+            counts.perRequest(logged(node, nodeCounts)));
   }
 
-  /** For how many messages one counts. */
-  private double weight(PhysicalNode node, Relation relation) {
-    boolean gated =
-        placement
-            .gateAt(node.part())
-            .filter(gate -> gate.channels().contains(relation.name()))
-            .isPresent();
-    return gated ? GATED : 1;
+  private boolean isGated(PhysicalNode node, Relation relation) {
+    return placement
+        .gateAt(node.part())
+        .filter(gate -> gate.channels().contains(relation.name()))
+        .isPresent();
   }
 
-  /** Facts that stay on the node, and what functions are called for. */
-  private double derived(PhysicalNode node, Cardinalities.NodeCounts nodeCounts) {
-    double facts = 0;
-    for (CheckedRule checked : placement.part(node.part()).rules()) {
-      facts +=
-          counts.perRequest(nodeCounts.derived(checked.id()))
-              * RuleWork.of(placement.program(), checked.rule());
+  /** Rows that stay on the node, and what functions are called for. */
+  private Rows derived(PhysicalNode node, Cardinalities.NodeCounts nodeCounts) {
+    Part part = placement.part(node.part());
+    RuleWork work = new RuleWork(placement, part);
+    Rows rows = Rows.NONE;
+    for (CheckedRule rule : part.rules()) {
+      rows = rows.plus(work.of(rule).times(counts.perRequest(nodeCounts.derived(rule.id()))));
     }
-    return facts;
+    return rows;
   }
 
   /** Facts of relations that the node finds again after a crash. */
@@ -160,9 +160,7 @@ public final class Meter {
         NodeWork.of(
             router.received() + received,
             router.sent() + sent,
-            router.bytes() + 2 * (received + sent) * bytes.of(relation),
-            0,
-            0);
+            router.bytes() + 2 * (received + sent) * bytes.of(relation));
   }
 
   private Relation relation(PhysicalNode node, String name) {

@@ -5,9 +5,11 @@ package dev.dedalus.cost;
  *
  * @param received messages, requests and timers that arrive
  * @param sent messages, replies included; each destination counts
+ * @param gated those of both that go through a gate
  * @param bytes of the messages received and sent
- * @param tuples facts that rules derive
- * @param logged those of them that the node's log has
+ * @param rows that rules derive
+ * @param ticks that a request takes for itself, however many share its step
+ * @param logged rows that the node's log has
  * @param batches reads and writes of sockets for a request that is alone; those that are under way
  *     together share them
  * @param forces of the log to disk for a request that is alone; they are shared likewise
@@ -15,24 +17,43 @@ package dev.dedalus.cost;
 public record NodeWork(
     double received,
     double sent,
+    double gated,
     double bytes,
-    double tuples,
+    Rows rows,
+    double ticks,
     double logged,
     double batches,
     double forces) {
   /** Nothing. */
-  public static final NodeWork NONE = of(0, 0, 0, 0, 0);
+  public static final NodeWork NONE = of(0, 0, 0);
 
-  /** Work for messages, each of which is a batch if it is alone. */
-  public static NodeWork of(
-      double received, double sent, double bytes, double tuples, double logged) {
+  /** Messages alone, each of which is a batch if it is alone. */
+  public static NodeWork of(double received, double sent, double bytes) {
+    return new NodeWork(received, sent, 0, bytes, Rows.NONE, 0, 0, received + sent, 0);
+  }
+
+  /** The same, where so many of the messages go through a gate. */
+  public NodeWork gating(double messages) {
+    return new NodeWork(received, sent, messages, bytes, rows, ticks, logged, batches, forces);
+  }
+
+  /** The same with what rules do. */
+  public NodeWork deriving(Rows derived, double ownTicks, double loggedRows) {
     return new NodeWork(
-        received, sent, bytes, tuples, logged, received + sent, Math.min(1, logged));
+        received,
+        sent,
+        gated,
+        bytes,
+        derived,
+        ownTicks,
+        loggedRows,
+        batches,
+        Math.min(1, loggedRows));
   }
 
   /** The same in another number of batches. */
   public NodeWork in(double others) {
-    return new NodeWork(received, sent, bytes, tuples, logged, others, forces);
+    return new NodeWork(received, sent, gated, bytes, rows, ticks, logged, others, forces);
   }
 
   /**
@@ -43,8 +64,10 @@ public record NodeWork(
     return new NodeWork(
         received / nodes,
         sent / nodes,
+        gated / nodes,
         bytes / nodes,
-        tuples / nodes,
+        rows.times(1.0 / nodes),
+        ticks / nodes,
         logged / nodes,
         batches,
         forces / nodes);

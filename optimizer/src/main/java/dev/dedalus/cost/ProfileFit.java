@@ -7,7 +7,7 @@ import java.util.List;
  * squares of the relative errors, one price after the other until none changes.
  */
 public final class ProfileFit {
-  private static final int PRICES = 7;
+  private static final int PRICES = 12;
   private static final int ROUNDS_MAX = 10_000;
   private static final double SMALL = 1e-9;
 
@@ -46,9 +46,11 @@ public final class ProfileFit {
         prices[1],
         prices[2],
         prices[3],
-        prices[4],
-        prices[5],
-        prices[6],
+        new Rows(prices[4], prices[5], prices[6], prices[7]),
+        prices[8],
+        prices[9],
+        prices[10],
+        prices[11],
         outstanding,
         1);
   }

@@ -26,8 +26,13 @@ public final class ProfileJson {
     ObjectNode micros = json.putObject("micros");
     put(micros, "batch", profile.batchMicros());
     put(micros, "message", profile.messageMicros());
+    put(micros, "gate", profile.gateMicros());
     put(micros, "byte", profile.byteMicros());
-    put(micros, "fact", profile.tupleMicros());
+    put(micros, "fact", profile.rowMicros().passing());
+    put(micros, "standingFact", profile.rowMicros().standing());
+    put(micros, "storedRow", profile.rowMicros().stored());
+    put(micros, "timedRow", profile.rowMicros().timed());
+    put(micros, "tick", profile.tickMicros());
     put(micros, "loggedRow", profile.loggedMicros());
     put(micros, "force", profile.forceMicros());
     put(micros, "routerMessage", profile.routerMessageMicros());
@@ -55,6 +60,10 @@ public final class ProfileJson {
     if (json.path("format").asInt() != FORMAT || !json.path("micros").isObject()) {
       throw new IllegalArgumentException("it is no machine profile of format " + FORMAT);
     }
+    return refined(required(json), json.path("micros"));
+  }
+
+  private static MachineProfile required(JsonNode json) {
     JsonNode micros = json.path("micros");
     return new MachineProfile(
         number(micros, "batch", 0, PRICE_MAX),
@@ -66,6 +75,31 @@ public final class ProfileJson {
         number(micros, "routerMessage", 0, PRICE_MAX),
         (int) number(json, "outstanding", 1, OUTSTANDING_MAX),
         number(json, "skew", 1, WaterFilling.MOST));
+  }
+
+  /** With those of the other prices that are there. */
+  private static MachineProfile refined(MachineProfile usual, JsonNode micros) {
+    Rows rows = usual.rowMicros();
+    return new MachineProfile(
+        usual.batchMicros(),
+        usual.messageMicros(),
+        price(micros, "gate", usual.gateMicros()),
+        usual.byteMicros(),
+        new Rows(
+            number(micros, "fact", 0, PRICE_MAX),
+            price(micros, "standingFact", rows.standing()),
+            price(micros, "storedRow", rows.stored()),
+            price(micros, "timedRow", rows.timed())),
+        price(micros, "tick", usual.tickMicros()),
+        usual.loggedMicros(),
+        usual.forceMicros(),
+        usual.routerMessageMicros(),
+        usual.outstanding(),
+        usual.skew());
+  }
+
+  private static double price(JsonNode micros, String name, double absent) {
+    return micros.has(name) ? number(micros, name, 0, PRICE_MAX) : absent;
   }
 
   private static double number(JsonNode json, String name, double least, double most) {

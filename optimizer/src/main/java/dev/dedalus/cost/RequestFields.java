@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Fields of requests, drawn by type. Strings recur, as names do: a hundred of them; bytes do not.
+ * Fields of requests, drawn by type. Strings recur, as names do: a thousand of them; bytes do not.
  * The columns that clients number are numbered: {@code id} counts, {@code low} is the first id,
  * since everything may still be unanswered.
  */
 final class RequestFields {
   private static final int INTS_BELOW = 1000;
-  private static final int STRINGS = 100;
+  private static final int STRINGS = 1000;
 
   private final SplittableRandom random;
 

@@ -1,87 +1,98 @@
 package dev.dedalus.cost;
 
-import dev.dedalus.function.FunctionRegistry;
-import dev.dedalus.function.ProgramFunction;
-import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.Component;
-import dev.dedalus.semantics.TermTree;
-import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.placement.Part;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.PlainRules;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.Rule;
-import dev.dedalus.syntax.Term;
-import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
 
-/** What a rule makes a node do for each fact that it derives, in facts. */
+/** What the rules of a part make a node do for each fact that they derive. */
 public final class RuleWork {
-  private RuleWork() {}
+  private static final Rows STANDING = new Rows(0, 1, 0, 0);
+  private static final Rows STORED = new Rows(0, 0, 1, 0);
+  private static final Rows TIMED = new Rows(0, 0, 0, 1);
 
-  /** The fact, unless it leaves as a message, and what the functions take that the rule calls. */
-  public static double of(CheckedProgram program, Rule rule) {
-    return (rule.kind() == Rule.Kind.SEND ? 0 : 1) + functions(program, rule);
-  }
+  private final Placement placement;
 
-  /** What does not depend on the receiver of a message is computed once for all of them. */
-  private static double functions(CheckedProgram program, Rule rule) {
-    double alike = receivers(program, rule);
-    Optional<String> receiver = receiver(rule);
-    double work = 0;
-    for (Called called : called(rule)) {
-      boolean forEach =
-          receiver.filter(TermTree.variables(called.arguments())::containsKey).isPresent();
-      work += cost(program, called.function()) / (forEach ? 1 : alike);
+  /** Relations whose rows go with their tick: arrivals, what is new, and what follows from such. */
+  private final Set<String> passing = new HashSet<>();
+
+  /** Finds out of which kind the relations of a part are. */
+  public RuleWork(Placement placement, Part part) {
+    this.placement = placement;
+    for (CheckedRule rule : part.rules()) {
+      rule.positiveRelations().stream()
+          .filter(name ->
+              placement.relation(part.component(), name).filter(Relation::isArrival).isPresent())
+          .forEach(passing::add);
     }
-    return work;
-  }
-
-  private record Called(String function, List<Term> arguments) {}
-
-  private static List<Called> called(Rule rule) {
-    List<Term> terms = new ArrayList<>(TermTree.of(rule.head()));
-    List<Called> called = new ArrayList<>();
-    for (BodyItem item : rule.body()) {
-      terms.addAll(TermTree.of(item));
-      if (item instanceof BodyItem.Literal literal) {
-        called.add(new Called(literal.relation(), literal.arguments()));
+    List<CheckedRule> local = part.rules().stream().filter(RuleWork::isLocal).toList();
+    local.forEach(rule -> passing.add(head(rule)));
+    local.stream().filter(RuleWork::carries).forEach(rule -> passing.remove(head(rule)));
+    for (boolean fewer = true; fewer; ) {
+      fewer = false;
+      for (CheckedRule rule : local) {
+        fewer |= !isNew(head(rule)) && !readsPassing(rule) && passing.remove(head(rule));
       }
     }
-    for (Term term : TermTree.all(terms)) {
-      if (term instanceof Term.Call call) {
-        called.add(new Called(call.function(), call.arguments()));
+  }
+
+  /** The row, unless it leaves as a message, and what the functions take that the rule calls. */
+  public Rows of(CheckedRule rule) {
+    return row(rule).plus(Rows.passing(FunctionWork.of(placement.program(), rule.rule())));
+  }
+
+  private Rows row(CheckedRule rule) {
+    return switch (rule.rule().kind()) {
+      case SEND, FORGET -> Rows.NONE;
+      case AFTER -> TIMED;
+      case NOW, NEXT -> {
+        if (carries(rule)) {
+          // Rows that a program carries by a rule of its own cost no more than their joins.
+          yield rule.implied() ? STORED : Rows.NONE;
+        }
+        if (isBookkeeping(head(rule))) {
+          yield Rows.NONE;
+        }
+        yield readsPassing(rule) ? Rows.passing(1) : STANDING;
       }
-    }
-    return called;
+    };
   }
 
-  /** Of a function; 0 for a relation. */
-  private static double cost(CheckedProgram program, String name) {
-    return program.functions().containsKey(name)
-        ? FunctionRegistry.INSTALLED.find(name).map(ProgramFunction::cost).orElse(0.0)
-        : 0;
+  private boolean readsPassing(CheckedRule rule) {
+    return !Collections.disjoint(rule.positiveRelations(), passing);
   }
 
-  /** The variable that says who gets a message. */
-  private static Optional<String> receiver(Rule rule) {
-    return rule.head()
-        .location()
-        .filter(Term.Variable.class::isInstance)
-        .map(location -> ((Term.Variable) location).name());
+  private static boolean isLocal(CheckedRule rule) {
+    return rule.rule().kind() == Rule.Kind.NOW || rule.rule().kind() == Rule.Kind.NEXT;
   }
 
-  /** How many nodes get the same message: all of a component, or one. */
-  private static int receivers(CheckedProgram program, Rule rule) {
-    return receiver(rule).stream()
-        .flatMap(name -> program.components().stream().filter(one -> isAnyOf(rule, one, name)))
-        .mapToInt(Component::instances)
-        .findFirst()
-        .orElse(1);
+  /** Whether a rule hands rows of a relation on; it derives each once, when the row has come. */
+  private static boolean carries(CheckedRule rule) {
+    Set<String> read = rule.positiveRelations();
+    return rule.rule().kind() == Rule.Kind.NEXT
+        && (read.contains(head(rule))
+            || (rule.implied() && read.contains(PlainRules.top(head(rule)))));
   }
 
-  private static boolean isAnyOf(Rule rule, Component component, String variable) {
-    return rule.body().stream()
-        .anyMatch(item ->
-            item instanceof BodyItem.Literal literal
-                && literal.relation().equals(component.name())
-                && TermTree.variables(literal.arguments()).containsKey(variable));
+  /** What says in plain rules how registers and {@code new} work; nodes have no rows of it. */
+  private static boolean isBookkeeping(String relation) {
+    String of = PlainRules.shown(relation);
+    return isNew(relation)
+        || List.of(PlainRules.best(of), PlainRules.top(of), of + PlainRules.SEEN)
+            .contains(relation);
+  }
+
+  private static boolean isNew(String relation) {
+    return relation.equals(PlainRules.firstRows(PlainRules.shown(relation)));
+  }
+
+  private static String head(CheckedRule rule) {
+    return rule.rule().head().relation();
   }
 }

@@ -19,13 +19,16 @@ import java.util.SplittableRandom;
 
 /**
  * A placement under traffic, counted. Requests come in waves of a few sessions, each wave when
- * everything is quiet: what is outstanding stays bounded, as with real clients. Kinds take turns by
- * their shares, instances take turns by kind, so that counts hold no luck of the draw.
+ * everything is quiet. They share steps as they do on a busy node, so what a step derives once for
+ * all of them hardly counts. Kinds take turns by their shares, instances take turns by kind, so
+ * that counts hold no luck of the draw.
  */
 final class TrafficRun {
   static final int SESSIONS = 8;
-  static final int WAVES = 10;
-  static final int WAVE = 32;
+  static final int WAVES = 2;
+  static final int WAVE = 128;
+  private static final int FIRST_WAVE = 16;
+  private static final int FIRST_FIRINGS_MAX = 8;
   private static final long SEED = 20;
   private static final long EVENTS_PER_WAVE = 20_000;
   private static final long ARRIVALS_ENOUGH = 20_000;
@@ -37,6 +40,7 @@ final class TrafficRun {
   private final double[] behind;
   private final int[] sentOf;
   private final Set<List<Value>> answered = new HashSet<>();
+  private int sent;
   private int repliesSeen;
 
   private TrafficRun(Placement placement, Traffic traffic, NetworkListener listener) {
@@ -67,21 +71,33 @@ final class TrafficRun {
     TrafficRun run = new TrafficRun(placement, traffic, listener);
     boolean more = run.network.run(beforeStep);
     run.network.resetCounts();
-    for (int wave = 0; wave <= WAVES && more; wave++) {
-      if (wave == 1) {
-        run.network.resetCounts();
-      }
-      if (!traffic.kinds().isEmpty()) {
-        run.wave(wave);
-      }
-      more = run.network.run(beforeStep);
-      if (more && run.answered() < (wave + 1) * WAVE) {
-        run.network.armTimers(1);
-        more = run.network.run(beforeStep);
-      }
-      more &= run.arrivals() < ARRIVALS_ENOUGH;
+    more = more && run.wave(FIRST_WAVE, FIRST_FIRINGS_MAX, beforeStep);
+    if (more) {
+      run.network.resetCounts();
+    }
+    for (int wave = 0; wave < WAVES && more; wave++) {
+      more = run.wave(WAVE, 1, beforeStep) && run.arrivals() < ARRIVALS_ENOUGH;
     }
     return run.network.cardinalities();
+  }
+
+  /**
+   * Sends requests at once, and runs until all is quiet.
+   *
+   * @param firings how often timers fire at most, as long as some of the requests have no answer
+   * @return whether it did get quiet
+   */
+  private boolean wave(int requests, int firings, Runnable beforeStep) {
+    int wanted = answered() + requests;
+    for (int i = 0; i < requests && !traffic.kinds().isEmpty(); i++, sent++) {
+      submit(next(), new ClientValue(0, 1 + sent % SESSIONS), sent / SESSIONS);
+    }
+    boolean quiet = network.runInTurns(beforeStep);
+    for (int i = 0; i < firings && quiet && answered() < wanted; i++) {
+      network.armTimers(1);
+      quiet = network.runInTurns(beforeStep);
+    }
+    return quiet;
   }
 
   /** Requests with a reply; several nodes may have answered one. */
@@ -113,13 +129,6 @@ final class TrafficRun {
         .sum();
   }
 
-  private void wave(int wave) {
-    for (int i = 0; i < WAVE; i++) {
-      int number = wave * WAVE + i;
-      submit(next(), new ClientValue(0, 1 + number % SESSIONS), number / SESSIONS);
-    }
-  }
-
   /** The kind that lags most behind its share. */
   private int next() {
     int next = 0;
@@ -135,17 +144,17 @@ final class TrafficRun {
   }
 
   private void submit(int kind, ClientValue client, long id) {
-    Traffic.Kind sent = traffic.kinds().get(kind);
+    Traffic.Kind chosen = traffic.kinds().get(kind);
     Request request =
         program.requests().stream()
-            .filter(known -> known.relation().equals(sent.request()))
+            .filter(known -> known.relation().equals(chosen.request()))
             .findFirst()
-            .orElseThrow(() -> new IllegalArgumentException("no request " + sent.request()));
+            .orElseThrow(() -> new IllegalArgumentException("no request " + chosen.request()));
     Relation relation = program.globals().get(request.relation());
     if (relation == null) {
       throw new IllegalArgumentException("no relation " + request.relation());
     }
-    List<Value> columns = fields.draw(relation, id, sent.payloadBytes());
+    List<Value> columns = fields.draw(relation, id, chosen.payloadBytes());
     int instances = program.component(request.component()).instances();
     switch (request.target()) {
       case ANY -> {

@@ -1,6 +1,6 @@
 package dev.dedalus.cost;
 
-/** Facts that rules derive: joins, and what is stored. */
+/** Facts that rules derive: their joins, and the functions that these call. */
 record TupleCost() implements CostTerm {
   @Override
   public String unit() {
@@ -9,11 +9,12 @@ record TupleCost() implements CostTerm {
 
   @Override
   public double amount(NodeWork work) {
-    return work.tuples();
+    return work.rows().passing() + work.rows().standing();
   }
 
   @Override
   public double price(NodeWork work, MachineProfile profile) {
-    return work.tuples() * profile.tupleMicros();
+    return work.rows().passing() * profile.rowMicros().passing()
+        + work.rows().standing() * profile.rowMicros().standing();
   }
 }

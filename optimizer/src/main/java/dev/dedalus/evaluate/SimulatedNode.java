@@ -12,6 +12,7 @@ import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A physical node of a simulated network: its state, what waits for it, what it did. */
@@ -28,9 +29,9 @@ final class SimulatedNode {
   private final SortedMap<String, Long> sent = new TreeMap<>();
   private final SortedMap<String, Long> received = new TreeMap<>();
   private final SortedMap<String, Long> derived = new TreeMap<>();
+  private final WaitingMessages waiting;
   private StepFunction function;
   private NodeState state;
-  private List<Waiting> waiting = new ArrayList<>();
   private long starts = 1;
   private long steps;
   private long ticks;
@@ -53,6 +54,7 @@ final class SimulatedNode {
     this.gate = gate;
     this.function = function;
     this.random = random;
+    this.waiting = new WaitingMessages(random);
     this.listener = listener;
     this.timerFirings = settings.timerFirings();
     this.rowFirings = settings.rowFirings();
@@ -92,8 +94,7 @@ final class SimulatedNode {
     if (gate != null) {
       gate.end().forEach(listener::lost);
     }
-    waiting.forEach(each -> listener.lost(each.message()));
-    waiting.clear();
+    waiting.all().forEach(listener::lost);
     timers.clear();
     standing.clear();
     List<Fact> kept = new ArrayList<>();
@@ -107,15 +108,7 @@ final class SimulatedNode {
 
   /** Loses some of what a node that has crashed had sent. */
   void loseFrom(NodeValue sender) {
-    List<Waiting> rest = new ArrayList<>();
-    for (Waiting each : waiting) {
-      if (sender.equals(each.sender()) && random.nextBoolean()) {
-        listener.lost(each.message());
-      } else {
-        rest.add(each);
-      }
-    }
-    waiting = rest;
+    waiting.someOf(sender).forEach(listener::lost);
   }
 
   /** Starts again with what it keeps: the first step; behind a gate it waits for a batch. */
@@ -148,7 +141,7 @@ final class SimulatedNode {
 
   /** Puts something on its way; null: a client sends it. */
   void send(Message message, @Nullable NodeValue sender) {
-    waiting.add(new Waiting(message, sender));
+    waiting.add(message, sender);
   }
 
   /** Whether anything waits that it may take, or a timer is left. */
@@ -179,6 +172,15 @@ final class SimulatedNode {
    * next batch of a gate. Or what leaves once that is acknowledged.
    */
   List<Message> deliver() {
+    return deliver(this::some);
+  }
+
+  /** The same with all that waits of the sender that has waited longest. */
+  List<Message> deliverBatch() {
+    return deliver(() -> waiting.isEmpty() ? some() : facts(waiting.ofFirstSender()));
+  }
+
+  private List<Message> deliver(Supplier<List<Fact>> taken) {
     boolean arrivals = isOpen() && hasArrivals();
     if (gate != null) {
       boolean batch = gate.offers(node);
@@ -193,30 +195,15 @@ final class SimulatedNode {
         return step(List.of(), gate.take(node, random, listener));
       }
     }
-    return arrivals ? step(some(), StepBatch.EMPTY) : List.of();
+    return arrivals ? step(taken.get(), StepBatch.EMPTY) : List.of();
+  }
+
+  private static List<Fact> facts(List<Message> messages) {
+    return messages.stream().map(each -> new Fact(each.relation(), each.row())).toList();
   }
 
   private List<Fact> some() {
-    List<Fact> arrivals = new ArrayList<>();
-    int share = waiting.isEmpty() ? 0 : random.nextInt(3);
-    if (share == 2) {
-      waiting.forEach(each -> arrivals.add(each.fact()));
-      waiting = new ArrayList<>();
-    } else if (share == 1) {
-      List<Waiting> rest = new ArrayList<>();
-      for (Waiting each : waiting) {
-        if (random.nextBoolean()) {
-          arrivals.add(each.fact());
-        } else {
-          rest.add(each);
-        }
-      }
-      waiting = rest;
-    } else if (!waiting.isEmpty()) {
-      int chosen = random.nextInt(waiting.size());
-      Waiting last = waiting.removeLast();
-      arrivals.add((chosen == waiting.size() ? last : waiting.set(chosen, last)).fact());
-    }
+    List<Fact> arrivals = new ArrayList<>(facts(waiting.some()));
     if (!timers.isEmpty() && (waiting.isEmpty() || random.nextInt(8) == 0)) {
       Timer timer = timers.get(random.nextInt(timers.size()));
       arrivals.add(timer.arrival);
@@ -266,13 +253,6 @@ final class SimulatedNode {
       Timer timer = new Timer(new Fact(change.timer(), change.key()), rowFirings);
       standing.put(row, timer);
       timers.add(timer);
-    }
-  }
-
-  /** What waits, and the logical node that sent it; null: a client did. */
-  private record Waiting(Message message, @Nullable NodeValue sender) {
-    Fact fact() {
-      return new Fact(message.relation(), message.row());
     }
   }
 

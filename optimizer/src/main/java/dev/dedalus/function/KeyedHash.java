@@ -13,7 +13,7 @@ final class KeyedHash {
   static final int KEY_BYTES = 32;
 
   /** What one takes, as {@link ProgramFunction#cost} has it. */
-  static final double COST = 30;
+  static final double COST = 5;
 
   private static final String NAME = "HmacSHA256";
 

@@ -34,7 +34,7 @@ public interface ProgramFunction {
   Optional<List<Value>> apply(List<Value> arguments);
 
   /**
-   * About how many times as long a call takes as a rule takes to derive a fact, some 0.2 us; plans
+   * About how many times as long a call takes as a rule takes to derive a fact, some 0.3 us; plans
    * are made with it. At least 0.
    */
   default double cost() {

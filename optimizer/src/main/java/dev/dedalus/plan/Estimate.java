@@ -4,6 +4,7 @@ import dev.dedalus.cost.CostTerm;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.NodeWork;
+import dev.dedalus.cost.Rows;
 import dev.dedalus.cost.RuleWork;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
@@ -90,13 +91,14 @@ final class Estimate {
       Part part,
       Map<String, Double> facts,
       ToDoubleFunction<CheckedRule> derivations) {
-    double tuples = 0;
+    RuleWork work = new RuleWork(placement, part);
+    Rows rows = Rows.NONE;
     double sent = 0;
     Set<String> arrivals = new HashSet<>();
     for (CheckedRule rule : part.rules()) {
       double number = derivations.applyAsDouble(rule);
       sent += rule.rule().kind() == Rule.Kind.SEND ? number : 0;
-      tuples += number * RuleWork.of(placement.program(), rule.rule());
+      rows = rows.plus(work.of(rule).times(number));
       rule.literals().stream()
           .map(literal -> literal.relation())
           .filter(name ->
@@ -104,7 +106,7 @@ final class Estimate {
           .forEach(arrivals::add);
     }
     double received = arrivals.stream().mapToDouble(name -> facts.getOrDefault(name, 0.0)).sum();
-    return CostTerm.micros(NodeWork.of(received, sent, 0, tuples, 0).in(0), profile);
+    return CostTerm.micros(NodeWork.of(received, sent, 0).deriving(rows, 0, 0).in(0), profile);
   }
 
   private double number(CheckedRule rule) {

@@ -8,7 +8,7 @@ import java.util.Locale;
 /** What a request costs a node of each part, by cost terms, and how busy nodes are. */
 final class LoadTable {
   private static final int NAME = 26;
-  private static final int NUMBER = 9;
+  private static final int NUMBER = 7;
 
   private LoadTable() {}
 
@@ -34,7 +34,7 @@ final class LoadTable {
   private static String row(NodeCost cost) {
     StringBuilder row = new StringBuilder(pad(cost.part()));
     row.append(right(String.valueOf(cost.nodes()))).append(right(number(cost.micros())));
-    cost.terms().values().forEach(price -> row.append(right(number(price))));
+    cost.terms().forEach((unit, price) -> row.append(below(unit, number(price))));
     return row.append(right(String.format(Locale.ROOT, "%.0f %%", 100 * cost.busy()))).toString();
   }
 
@@ -49,6 +49,11 @@ final class LoadTable {
   }
 
   private static String right(String text) {
-    return " ".repeat(Math.max(1, NUMBER - text.length())) + text;
+    return below("", text);
+  }
+
+  /** In a column that is wide enough for its head. */
+  private static String below(String head, String text) {
+    return " ".repeat(Math.max(1, Math.max(NUMBER, head.length() + 1) - text.length())) + text;
   }
 }

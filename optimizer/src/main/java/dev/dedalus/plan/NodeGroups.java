@@ -10,63 +10,111 @@ import dev.dedalus.placement.Placement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * The routers and the parts of a placement as groups of nodes. What its messages cost a node is
  * divided by the number of nodes; what its sockets cost is not: it reads from and writes to each
  * node of the other side, and the more of these there are, the fewer requests share a batch.
  *
- * <p>With more partitions more requests are under way, but they also wait at more nodes that are as
- * busy as each other: four times the partitions make a batch twice as large.
+ * <p>A plan that can take more requests has more under way, but they also wait at more nodes that
+ * are as busy as each other: where the busiest node has an eighth of the work, a batch is twice as
+ * large.
  */
 final class NodeGroups {
   /** Connections of clients, which routers share. */
   private static final double CLIENTS = 6;
 
+  /** What a step costs whatever it holds, in reads and writes. */
+  private static final double STEP = 4;
+
+  /** Messages for a request from which on every batch has some. */
+  private static final double RARE = 1.0 / 8;
+
   private final MachineProfile profile;
   private final List<Member> members;
 
-  /** How many messages a request makes a node of each group exchange with each other group. */
-  private final double[][] messages;
+  /**
+   * How many sockets a node of each group reads and writes for each partition of each other group.
+   */
+  private final double[][] sockets;
+
+  /** What a request costs all parts of the busiest component together, or all routers. */
+  private final double wholeMicros;
 
   /**
    * A group.
    *
-   * @param callMicros what a read or write costs a node
    * @param least how many nodes it may have
    */
-  private record Member(PartLoad load, double callMicros, int least, int most) {}
+  private record Member(PartLoad load, int least, int most) {}
 
-  private NodeGroups(MachineProfile profile, List<Member> members, double[][] messages) {
+  /**
+   * All channels from one group to another: they share a connection.
+   *
+   * @param isWithin whether it joins parts of one logical node, not of any two
+   */
+  private record Link(int from, int to, boolean isWithin) {}
+
+  private NodeGroups(
+      MachineProfile profile, List<Member> members, double[][] sockets, double wholeMicros) {
+    this.wholeMicros = wholeMicros;
     this.profile = profile;
     this.members = members;
-    this.messages = messages;
+    this.sockets = sockets;
   }
 
   /** Those of a placement; each may have as many nodes as there can be. */
   static NodeGroups of(Placement placement, Loads loads, MachineProfile profile) {
     List<Member> members = new ArrayList<>();
-    double routerCall = profile.ofRouters().batchMicros();
-    members.add(new Member(loads.router(), routerCall, 1, WaterFilling.MOST));
-    Map<String, Integer> places = new HashMap<>(Map.of(Route.CLIENT, 0));
+    members.add(new Member(loads.router(), 1, WaterFilling.MOST));
+    Map<String, Double> components = new HashMap<>();
+    components.put(Route.CLIENT, loads.router().instanceMicros());
     for (Part part : placement.parts()) {
-      places.put(part.name(), members.size());
       PartLoad load = loads.part(part.name());
-      members.add(new Member(load, profile.batchMicros(), 1, WaterFilling.MOST));
+      members.add(new Member(load, 1, WaterFilling.MOST));
+      components.merge(part.component(), load.instanceMicros(), Double::sum);
     }
-    double[][] messages = new double[members.size()][members.size()];
+    double[][] sockets = new double[members.size()][members.size()];
+    links(placement, loads)
+        .forEach((link, messages) -> {
+          PartLoad from = members.get(link.from()).load();
+          PartLoad to = members.get(link.to()).load();
+          sockets[link.from()][link.to()] += sockets(link, messages, from, to);
+          sockets[link.to()][link.from()] += sockets(link, messages, to, from);
+        });
+    return new NodeGroups(profile, members, sockets, Collections.max(components.values()));
+  }
+
+  /** How many messages a request causes on each link. */
+  private static SequencedMap<Link, Double> links(Placement placement, Loads loads) {
+    List<String> names = new ArrayList<>(List.of(Route.CLIENT));
+    placement.parts().forEach(part -> names.add(part.name()));
+    SequencedMap<Link, Double> links = new LinkedHashMap<>();
     for (Route route : Routes.of(placement)) {
-      int from = places.getOrDefault(route.from(), 0);
-      int to = places.getOrDefault(route.to(), 0);
-      double sent = loads.measured().messages(route.from(), route.relation());
-      messages[from][to] += sent * members.get(from).load().busiestPart();
-      messages[to][from] += sent * members.get(to).load().busiestPart();
+      int from = Math.max(0, names.indexOf(route.from()));
+      int to = Math.max(0, names.indexOf(route.to()));
+      boolean isWithin =
+          placement.generated().containsKey(route.relation())
+              && from * to > 0
+              && placement
+                  .part(route.from())
+                  .component()
+                  .equals(placement.part(route.to()).component());
+      double messages = loads.measured().messages(route.from(), route.relation());
+      links.merge(new Link(from, to, isWithin), messages, Double::sum);
     }
-    return new NodeGroups(profile, members, messages);
+    return links;
+  }
+
+  /** One for each instance at the other end that is at work; less where messages are rare. */
+  private static double sockets(Link link, double messages, PartLoad here, PartLoad there) {
+    double used = Math.min(1, messages * here.busiestPart() / RARE);
+    return link.isWithin() ? used : used / there.busiestPart();
   }
 
   /**
@@ -80,9 +128,9 @@ final class NodeGroups {
           limited.isEmpty()
               ? goals.routersMax()
               : splittable.test(parts.get(limited.size() - 1).name()) ? WaterFilling.MOST : 1;
-      limited.add(new Member(member.load(), member.callMicros(), least, most));
+      limited.add(new Member(member.load(), least, most));
     }
-    return new NodeGroups(profile, limited, messages);
+    return new NodeGroups(profile, limited, sockets, wholeMicros);
   }
 
   /** The fewest nodes that each group may have. */
@@ -90,19 +138,13 @@ final class NodeGroups {
     return members.stream().map(Member::least).toList();
   }
 
-  /** Twice as many nodes in each group that may have them. */
-  List<Integer> twice(List<Integer> counts) {
-    return IntStream.range(0, members.size())
-        .mapToObj(group -> Math.min(members.get(group).most(), 2 * counts.get(group)))
-        .toList();
-  }
-
   /** Each group with what sockets cost a node if there are so many nodes; routers first. */
   List<Group> at(List<Integer> counts) {
     List<Group> groups = new ArrayList<>();
+    double batchRequests = profile.outstanding() * Math.cbrt(spread(counts));
     for (int group = 0; group < members.size(); group++) {
       Member member = members.get(group);
-      double each = batches(group, counts) * member.callMicros();
+      double each = sockets(group, counts) * profile.batchMicros() / batchRequests;
       groups.add(
           new Group(
               member.load().instanceMicros() + each,
@@ -115,16 +157,24 @@ final class NodeGroups {
     return groups;
   }
 
-  /** Reads and writes of a node for a request. */
-  private double batches(int group, List<Integer> counts) {
+  /** How many times as much the busiest component does as the busiest node, sockets aside. */
+  private double spread(List<Integer> counts) {
+    double most = 0;
+    for (int group = 0; group < members.size(); group++) {
+      most = Math.max(most, members.get(group).load().instanceMicros() / counts.get(group));
+    }
+    return most == 0 ? 1 : wholeMicros / most;
+  }
+
+  /** Reads and writes of a node for a batch, with its step. */
+  private double sockets(int group, List<Integer> counts) {
     if (members.get(group).load().totalMicros() == 0) {
       return 0;
     }
-    double others = group == 0 ? 2 * CLIENTS / counts.getFirst() : 0;
+    double others = STEP + (group == 0 ? 2 * CLIENTS / counts.getFirst() : 0);
     for (int other = 0; other < members.size(); other++) {
-      others += messages[group][other] * counts.get(other);
+      others += sockets[group][other] * counts.get(other);
     }
-    int partitions = Collections.max(counts.subList(1, counts.size()));
-    return others / profile.outstanding() / Math.sqrt(partitions);
+    return others;
   }
 }

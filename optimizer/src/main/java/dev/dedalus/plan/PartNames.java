@@ -30,7 +30,10 @@ final class PartNames {
     Set<String> taken = new HashSet<>();
     placement.parts().forEach(other -> taken.add(other.name()));
     placement.program().components().stream().map(Component::name).forEach(taken::add);
-    String name = part.component() + "_" + relation.replaceAll("[^A-Za-z0-9_]+", "_");
+    // A channel between parts bears the name of one already.
+    String own =
+        placement.generated().containsKey(relation) ? relation.replaceFirst(".*::", "") : relation;
+    String name = part.component() + "_" + own.replaceAll("[^A-Za-z0-9_]+", "_");
     String unique = name;
     for (int i = 2; taken.contains(unique) || placement.program().includes(unique); i++) {
       unique = name + "_" + i;

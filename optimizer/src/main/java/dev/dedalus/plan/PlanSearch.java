@@ -17,7 +17,7 @@ final class PlanSearch {
     this.task = task;
     this.explorer = new Explorer(task, limits);
     this.search = new Search(task, explorer);
-    this.shortfall = new Shortfall(task, search);
+    this.shortfall = new Shortfall(task, explorer);
   }
 
   Explorer explorer() {

@@ -100,8 +100,18 @@ final class RuleGraph {
     return closed(from, previous::get);
   }
 
-  /** A rule and all that hang together with it: by what one derives, or by what both read. */
-  BitSet piece(int rule) {
+  /** The rules that hang together: by what one derives, or by what both read. */
+  List<BitSet> pieces() {
+    List<BitSet> pieces = new ArrayList<>();
+    BitSet seen = new BitSet();
+    for (int rule = 0; rule < size(); rule = seen.nextClearBit(rule)) {
+      pieces.add(piece(rule));
+      seen.or(pieces.getLast());
+    }
+    return pieces;
+  }
+
+  private BitSet piece(int rule) {
     BitSet from = new BitSet();
     from.set(rule);
     List<BitSet> readers = List.copyOf(reading.values());

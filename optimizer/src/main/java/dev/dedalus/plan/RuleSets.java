@@ -5,6 +5,7 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
@@ -13,11 +14,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Sets of a part's rules that may be worth moving: pieces that share no changing relation, single
- * rules that send, and these with what only they need; what is done with one arrival alone; then
- * everything downstream and everything upstream of a relation. Whether they may move is for the
- * rewrites to say. Rules that derive the same relation stay together, and so do rules that one step
- * generated; what carries a table goes with it unnamed.
+ * Sets of a part's rules that may be worth moving: pieces that share no changing relation, alone
+ * and several together; single rules that send, and these with what only they need; what is done
+ * with one arrival alone; then everything downstream and everything upstream of a relation. Whether
+ * they may move is for the rewrites to say. Rules that derive the same relation stay together, and
+ * so do rules that one step generated; what carries a table goes with it unnamed.
  */
 final class RuleSets {
   private final RuleGraph graph;
@@ -46,14 +47,11 @@ final class RuleSets {
   }
 
   private void propose() {
-    BitSet seen = new BitSet();
-    for (int rule = 0; rule < graph.size(); rule++) {
-      if (!seen.get(rule)) {
-        BitSet piece = graph.piece(rule);
-        seen.or(piece);
-        add(piece);
-      }
+    List<BitSet> pieces = graph.pieces();
+    if (pieces.size() > 2) {
+      addUnions(pieces);
     }
+    pieces.forEach(this::add);
     for (int rule = 0; rule < graph.size(); rule++) {
       if (graph.sends(rule)) {
         BitSet single = new BitSet();
@@ -71,6 +69,22 @@ final class RuleSets {
       add(graph.downstream(graph.reading(relation)));
       add(graph.upstream(graph.deriving(relation)));
     }
+  }
+
+  /** Of many pieces no single one brings enough: all but the largest, and every other by size. */
+  private void addUnions(List<BitSet> pieces) {
+    List<BitSet> bySize =
+        pieces.stream().sorted(Comparator.comparingInt(BitSet::cardinality).reversed()).toList();
+    BitSet smaller = new BitSet();
+    BitSet half = new BitSet();
+    for (int i = 1; i < bySize.size(); i++) {
+      smaller.or(bySize.get(i));
+      if (i % 2 == 1) {
+        half.or(bySize.get(i));
+      }
+    }
+    add(smaller);
+    add(half);
   }
 
   private void add(BitSet set) {

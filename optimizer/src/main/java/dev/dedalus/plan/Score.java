@@ -12,7 +12,8 @@ import java.util.Comparator;
  */
 record Score(boolean meets, boolean byPods, double micros, long pods, int stuck, Structure of)
     implements Comparable<Score> {
-  private static final double BETTER = 0.93;
+  /** What a change has to bring: predictions are not exact enough for less. */
+  private static final double BETTER = 0.9;
 
   /** What a gate has to bring: what passes one waits for messages there and back. */
   private static final double BETTER_BY_GATE = 0.8;

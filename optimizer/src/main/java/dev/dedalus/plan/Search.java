@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * A greedy search: decouple the busiest part in the way that helps most, as long as that helps;
- * then leave out again what turned out not to be needed. How parts are partitioned needs no search:
- * the counts that serve the goals best follow from the loads.
+ * A greedy search: decouple the busiest part in the way that helps most, as long as that helps, or
+ * a few such changes do together; then leave out again what turned out not to be needed. How parts
+ * are partitioned needs no search: the counts that serve the goals best follow from the loads.
  */
 final class Search {
   /**
@@ -22,6 +22,14 @@ final class Search {
    * would be the busiest.
    */
   private static final double WORTH_TRYING = 0.8;
+
+  /**
+   * How many changes in a row may bring too little, as parts that are equally busy need one each.
+   */
+  private static final int SMALL_CHANGES_MAX = 3;
+
+  /** The share of the busiest node's load that such a change may leave. */
+  private static final double LESS_AT_ALL = 0.98;
 
   private final Task task;
   private final Aim aim;
@@ -40,13 +48,23 @@ final class Search {
    * @return empty if already the first one has too many pods
    */
   Optional<Structure> from(Structure first, int fixedSteps) {
-    Optional<Score> best = score(first);
-    Optional<Score> next = best;
-    while (next.isPresent()) {
-      best = next;
-      next = improved(best.get());
+    return score(first).map(this::bestFrom).map(best -> withoutNeedless(best, fixedSteps).of());
+  }
+
+  private Score bestFrom(Score first) {
+    Score best = first;
+    int small = 0;
+    for (Optional<Score> next = improved(first); next.isPresent(); ) {
+      Score current = next.get();
+      if (current.improvesOn(best)) {
+        best = current;
+        small = 0;
+      } else if (++small == SMALL_CHANGES_MAX) {
+        break;
+      }
+      next = improved(current);
     }
-    return best.map(score -> withoutNeedless(score, fixedSteps).of());
+    return best;
   }
 
   /** How many partitions and routers serve the goals best; which parts can be split is given. */
@@ -101,22 +119,27 @@ final class Search {
     if (sizing.meets() && aim.hasThroughput() && isLeast(sizing)) {
       return Optional.empty();
     }
+    List<Structure> moved = new ArrayList<>();
     for (Part part : busiest(current.of(), sizing, WORTH_TRYING)) {
+      List<Structure> neighbours = explorer.neighbours(current.of(), part);
+      moved.addAll(neighbours);
+      Predicate<Score> enough = score -> score.improvesOn(current);
       Optional<Score> best =
-          best(current, explorer.neighbours(current.of(), part))
-              .or(() -> best(current, explorer.normalised(current.of(), part)))
-              .or(() -> best(current, explorer.gated(current.of(), part)));
+          best(neighbours, enough)
+              .or(() -> best(explorer.normalised(current.of(), part), enough))
+              .or(() -> best(explorer.gated(current.of(), part), enough));
       if (best.isPresent()) {
         return best;
       }
     }
-    return Optional.empty();
+    return best(
+        moved, score -> !current.byPods() && score.micros() < LESS_AT_ALL * current.micros());
   }
 
-  private Optional<Score> best(Score current, List<Structure> neighbours) {
+  private Optional<Score> best(List<Structure> neighbours, Predicate<Score> allowed) {
     return neighbours.stream()
         .flatMap(structure -> score(structure).stream())
-        .filter(score -> score.improvesOn(current))
+        .filter(allowed)
         .min(Comparator.naturalOrder());
   }
 
@@ -150,12 +173,11 @@ final class Search {
     for (int i = best.of().replay().steps().size() - 1; i >= fixedSteps; i--) {
       List<Step> steps = new ArrayList<>(score.of().replay().plainSteps());
       steps.remove(i);
-      Score whole = score;
       score =
           explorer
               .follow(steps)
               .flatMap(this::score)
-              .filter(shorter -> !whole.isWorthMoreThan(shorter))
+              .filter(shorter -> !best.isWorthMoreThan(shorter))
               .orElse(score);
     }
     return score;

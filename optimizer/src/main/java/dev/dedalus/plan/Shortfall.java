@@ -7,17 +7,42 @@ import dev.dedalus.rewrite.Refusal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
 
 /** Why goals cannot be met, and what to change. */
 final class Shortfall {
+  /** What a manifest may allow. */
+  private static final int ROUTERS_MAX = 100;
+
   private final Task task;
+  private final Explorer explorer;
   private final Search search;
   private final Aim aim;
 
-  Shortfall(Task task, Search search) {
+  Shortfall(Task task, Explorer explorer) {
     this.task = task;
-    this.search = search;
+    this.explorer = explorer;
+    this.search = withoutBudget(task.goals().routersMax());
     this.aim = Aim.of(task.goals());
+  }
+
+  /** A search for the same throughput with any number of pods and cores. */
+  private Search withoutBudget(int routersMax) {
+    Goals given = task.goals();
+    Goals goals =
+        new Goals(
+            given.throughputPerSecond(),
+            OptionalInt.empty(),
+            OptionalDouble.empty(),
+            given.maxAddedHops(),
+            given.entry(),
+            given.routersMin(),
+            routersMax,
+            given.disabled());
+    return new Search(
+        new Task(task.program(), task.workload(), goals, task.profile(), task.patience()),
+        explorer);
   }
 
   /** The program as written has more pods than may be. */
@@ -51,11 +76,12 @@ final class Shortfall {
 
   /** The throughput is not reached. */
   PlanResult.Unreachable throughput(Structure structure, Plan best) {
-    double total = structure.loads().totalMicros();
-    NodeGroups nodes = search.nodes(structure);
-    Optional<Allocation> unlimited = Sizing.reach(nodes, aim.micros());
+    boolean hasBudget = task.goals().maxPods().isPresent() || task.goals().maxCpu().isPresent();
+    Structure roomy = hasBudget ? further(search, structure) : structure;
+    double total = roomy.loads().totalMicros();
+    Optional<Allocation> unlimited = reach(search, roomy);
     if (unlimited.isEmpty()) {
-      return unsplittable(structure, nodes.at(nodes.least()), best);
+      return unsplittable(structure, search.size(structure).orElseThrow().groups(), best);
     }
     if (total > aim.cpuMicros()) {
       double cores = total / aim.cpuMicros() * aim.cores();
@@ -75,19 +101,49 @@ final class Shortfall {
         best);
   }
 
+  /** With the steps that only pay with more nodes, if the throughput takes them. */
+  private Structure further(Search wider, Structure structure) {
+    return reach(wider, structure).isPresent()
+        ? structure
+        : wider.from(structure, structure.replay().steps().size()).orElseThrow();
+  }
+
+  private Optional<Allocation> reach(Search wider, Structure structure) {
+    return Sizing.reach(wider.nodes(structure), aim.micros());
+  }
+
+  /** No part that has to stay whole is in the way: the routers are, or the sockets of all. */
+  private PlanResult.Unreachable connections(Structure structure, Plan best) {
+    int most = task.goals().routersMax();
+    Search wider = withoutBudget(Math.max(most, ROUTERS_MAX));
+    return reach(wider, further(wider, structure))
+        .map(enough -> enough.counts().getFirst())
+        .filter(routers -> routers > most)
+        .map(routers ->
+            unreachable(
+                "throughputPerSecond",
+                "it takes " + routers + " routers, more than " + most,
+                "allow " + routers + " routers",
+                best))
+        .orElseGet(() ->
+            unreachable(
+                "throughputPerSecond",
+                "more nodes would cost the others more in reads and writes than they take off them",
+                "set the throughput to " + reachable(best),
+                best));
+  }
+
   private PlanResult.Unreachable unsplittable(Structure structure, List<Group> groups, Plan best) {
     int busiest = 0;
+    double micros = aim.micros();
     for (int i = 1; i < groups.size(); i++) {
-      busiest = least(groups.get(i)) > least(groups.get(busiest)) ? i : busiest;
+      if (groups.get(i).most() == 1 && groups.get(i).micros() > micros) {
+        busiest = i;
+        micros = groups.get(i).micros();
+      }
     }
-    double micros = least(groups.get(busiest));
     if (busiest == 0) {
-      long routers = (long) Math.ceil(groups.getFirst().micros() / aim.micros());
-      return unreachable(
-          "throughputPerSecond",
-          groups.getFirst().most() + " routers take " + number(micros) + " µs for each request",
-          "allow " + routers + " routers",
-          best);
+      return connections(structure, best);
     }
     Part part = structure.parts().get(busiest - 1);
     String held = "a node of " + part.name() + " takes " + number(micros) + " µs for each request";
@@ -111,10 +167,6 @@ final class Shortfall {
             + ", or set the throughput to "
             + reachable(best),
         best);
-  }
-
-  private static double least(Group group) {
-    return group.load(group.most());
   }
 
   private PlanResult.Unreachable unreachable(String goal, String reason, String help, Plan best) {

@@ -4,9 +4,11 @@ import dev.dedalus.cost.WaterFilling;
 import dev.dedalus.cost.WaterFilling.Allocation;
 import dev.dedalus.cost.WaterFilling.Group;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * How many partitions and routers a structure gets.
@@ -23,6 +25,9 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
   static final double AS_BUSY = 0.99;
 
   private static final int ROUNDS_MAX = 6;
+
+  /** A group of more nodes than this grows by more than one at a time. */
+  private static final int GROWTH = 32;
 
   /** How much more the busiest node may have to do where that takes fewer pods. */
   private static final double HARDLY_MORE = 1.02;
@@ -55,27 +60,12 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
         .map(allocation -> sizing(nodes, allocation.counts(), aim, totalMicros));
   }
 
-  /**
-   * The fewest pods with which no node has more to do than a bound; empty if that is never so. With
-   * more partitions there are more requests under way, so what was too many at first may do.
-   */
+  /** The fewest pods with which no node has more to do than a bound; empty if that is never so. */
   static Optional<Allocation> reach(NodeGroups nodes, double micros) {
-    List<Integer> counts = nodes.least();
-    Optional<Allocation> best = Optional.empty();
-    for (int round = 0; round < ROUNDS_MAX; round++) {
-      Optional<Allocation> found = WaterFilling.reach(nodes.at(counts), micros);
-      if (found.isEmpty()) {
-        counts = nodes.twice(counts);
-      } else if (!isWithin(nodes, found.get().counts(), micros)) {
-        counts = most(counts, found.get().counts());
-      } else if (best.isEmpty() || found.get().pods() < best.get().pods()) {
-        best = found;
-        counts = found.get().counts();
-      } else {
-        break;
-      }
-    }
-    return best;
+    return growth(nodes)
+        .filter(counts -> isWithin(nodes, counts, micros))
+        .findFirst()
+        .map(counts -> allocation(nodes.at(counts), counts));
   }
 
   private static Optional<Sizing> filling(NodeGroups nodes, Aim aim, double totalMicros) {
@@ -94,7 +84,44 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
       }
       counts = enough;
     }
-    return best;
+    return best.map(filled -> {
+      Sizing grown = grown(nodes, aim, totalMicros);
+      return grown.micros() * HARDLY_MORE < filled.micros() ? grown : filled;
+    });
+  }
+
+  /** The best on the way of growth. */
+  private static Sizing grown(NodeGroups nodes, Aim aim, double totalMicros) {
+    Sizing best =
+        growth(nodes)
+            .map(counts -> sizing(nodes, counts, aim, totalMicros))
+            .takeWhile(sizing -> sizing.allocation().pods() <= aim.pods())
+            .min(Comparator.comparingDouble(Sizing::micros))
+            .orElseThrow();
+    return sizing(nodes, withoutIdle(nodes, best.allocation().counts()), aim, totalMicros);
+  }
+
+  /**
+   * From the fewest nodes on the busiest group gets more, as long as it may. Unlike filling this
+   * heeds what each of them costs the others.
+   */
+  private static Stream<List<Integer>> growth(NodeGroups nodes) {
+    return Stream.iterate(
+        nodes.least(), counts -> !counts.isEmpty(), counts -> more(nodes, counts));
+  }
+
+  /** Empty if the busiest group has all that it may have. */
+  private static List<Integer> more(NodeGroups nodes, List<Integer> counts) {
+    List<Group> groups = nodes.at(counts);
+    int group =
+        IntStream.range(0, groups.size())
+            .boxed()
+            .max(Comparator.comparingDouble(i -> groups.get(i).load(counts.get(i))))
+            .orElseThrow();
+    int count = counts.get(group);
+    List<Integer> more = new ArrayList<>(counts);
+    more.set(group, Math.min(groups.get(group).most(), count + 1 + count / GROWTH));
+    return more.equals(counts) ? List.of() : more;
   }
 
   /** Without nodes that bring next to nothing: others write to each of them. */
@@ -128,12 +155,8 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
   private static Sizing sizing(
       NodeGroups nodes, List<Integer> counts, Aim aim, double totalMicros) {
     List<Group> groups = nodes.at(counts);
-    long pods =
-        IntStream.range(0, groups.size())
-            .mapToLong(group -> (long) counts.get(group) * groups.get(group).pods())
-            .sum();
-    double busiest = busiest(groups, counts);
-    Allocation allocation = new Allocation(counts, busiest, pods);
+    Allocation allocation = allocation(groups, counts);
+    double busiest = allocation.micros();
     double all = totalMicros + allocation.moreMicros(groups);
     boolean meets = busiest <= aim.micros() && all <= aim.cpuMicros();
     return new Sizing(
@@ -151,10 +174,12 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
         .orElse(0);
   }
 
-  private static List<Integer> most(List<Integer> some, List<Integer> others) {
-    return IntStream.range(0, some.size())
-        .mapToObj(group -> Math.max(some.get(group), others.get(group)))
-        .toList();
+  private static Allocation allocation(List<Group> groups, List<Integer> counts) {
+    long pods =
+        IntStream.range(0, groups.size())
+            .mapToLong(group -> (long) counts.get(group) * groups.get(group).pods())
+            .sum();
+    return new Allocation(counts, busiest(groups, counts), pods);
   }
 
   private static int stuck(List<Group> groups, Allocation allocation) {

@@ -3,7 +3,6 @@ package dev.dedalus.plan;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.Meter;
-import dev.dedalus.cost.Traffic;
 import dev.dedalus.evaluate.NetworkListener;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.rewrite.Refusal;
@@ -28,14 +27,8 @@ record Task(
 
   /** The same; a listener hears what nodes do meanwhile. */
   Loads loads(Placement placement, NetworkListener listener) {
-    return Loads.of(Meter.measure(placement, traffic(), patience::check, listener), profile);
-  }
-
-  private Traffic traffic() {
-    return new Traffic(
-        workload.requests().stream()
-            .map(load -> new Traffic.Kind(load.name(), load.share(), load.payloadBytes()))
-            .toList());
+    return Loads.of(
+        Meter.measure(placement, workload.traffic(), patience::check, listener), profile);
   }
 
   /** The plan of steps that were followed. */

@@ -1,5 +1,6 @@
 package dev.dedalus.plan;
 
+import dev.dedalus.cost.Traffic;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.List;
 
@@ -29,6 +30,14 @@ public record Workload(List<RequestLoad> requests) {
     return new Workload(
         program.requests().stream()
             .map(request -> new RequestLoad(request.relation(), 1, PAYLOAD_BYTES))
+            .toList());
+  }
+
+  /** What clients send while costs are measured. */
+  public Traffic traffic() {
+    return new Traffic(
+        requests.stream()
+            .map(load -> new Traffic.Kind(load.name(), load.share(), load.payloadBytes()))
             .toList());
   }
 }

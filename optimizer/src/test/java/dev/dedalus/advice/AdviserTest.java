@@ -33,10 +33,12 @@ class AdviserTest {
     "numbers, 4.0",
     "limiter, 3.0",
     "semaphore, 3.0",
-    "queue, 3.0",
+    "queue, 2.5",
     "cart, 2.0",
-    "gossip, 1.5",
-    "votes, 1.2"
+    "gossip, 1.25",
+    "votes, 1.2",
+    "sessions, 4.0",
+    "visits, 2.0"
   })
   void namesTheChangeThatBringsTheMost(String name, double gain) throws IOException {
     List<Advice> advice =
@@ -59,6 +61,17 @@ class AdviserTest {
             + " component server { told@c(id, x) :~ ask(c, id, x). }";
     assertEquals(List.of(), Adviser.of(plan(echo), MachineProfile.SHIPPED, Patience.ENDLESS));
     assertEquals("", AdviceText.of(List.of()));
+  }
+
+  @Test
+  void splitsNoChannelWhoseReadersHaveMoreInCommon() throws IOException {
+    String joined =
+        Files.readString(FOLDER.resolve("visits.ded"))
+            .replace("readers(p, n).", "readers(p, n), read(_, _).");
+
+    List<Advice> advice = Adviser.of(plan(joined), MachineProfile.SHIPPED, Patience.ENDLESS);
+
+    assertTrue(advice.stream().noneMatch(one -> one.change().contains("seen")), advice::toString);
   }
 
   /** With {@code >=} the steps are counted for ever. */

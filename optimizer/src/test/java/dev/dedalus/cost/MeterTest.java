@@ -31,7 +31,7 @@ class MeterTest {
     // command, ask: client, id, payload; vote: a node more; committed: id, payload
     assertEquals(44 + 3 * 44 + 3 * 60 + 28, leader.bytes(), 1e-9);
     assertEquals(3, instances(measured, "participant").size());
-    assertEquals(NodeWork.of(2, 2, 2 * 44 + 2 * 28, 0, 0), measured.router());
+    assertEquals(NodeWork.of(2, 2, 2 * 44 + 2 * 28), measured.router());
   }
 
   @Test
@@ -97,7 +97,46 @@ class MeterTest {
             }
             """);
     NodeWork caller = instances(Meter.measure(calling, traffic("ask", 0)), "caller").getFirst();
-    assertEquals(1 + 3, caller.tuples(), 1e-9, "one for all receivers, and one for each");
+    assertEquals(1 + 3, caller.rows().passing(), 1e-9, "one for all receivers, and one for each");
+  }
+
+  @Test
+  void rowsAreCountedByTheirKind() {
+    Placement keeping =
+        Parsed.program(
+            """
+            program keeping;
+            request put(id: int) -> done;
+            reply done(id: int);
+            component keeper {
+              table held(c: client, id: int);
+              timer late(c, id) 1s after held(c, id);
+              done@c(id)        :~ late(c, id).
+              asked(c, id)      :- put(c, id).
+              held(c, id)       :- asked(c, id).
+              twice(c, id, i)   :- held(c, id), i in 1..2.
+              done@c(id)        :~ new held(c, id), twice(c, id, 1).
+            }
+            """);
+
+    NodeWork keeper = instances(Meter.measure(keeping, traffic("put", 0)), "keeper").getFirst();
+
+    assertEquals(new Rows(2, 2, 1, 1), keeper.rows());
+  }
+
+  @Test
+  void onlyWhoTakesRequestsOneByOneHasTicksOfItsOwn() {
+    Measurement measured = Meter.measure(Parsed.library("kv"), traffic("put", 16));
+
+    assertEquals(1, instances(measured, "replica").getFirst().ticks(), 0.15);
+    assertEquals(0, instances(measured, "acceptor").getFirst().ticks());
+  }
+
+  @Test
+  void whatWaitedForTheFirstLeaderIsNotCounted() {
+    Measurement measured = Meter.measure(Parsed.library("kv"), traffic("put", 16));
+
+    assertEquals(3, measured.messages("proposer", "paxos::p2a"), 0.05);
   }
 
   @Test
@@ -138,7 +177,8 @@ class MeterTest {
     NodeWork leader = loads.part("leader").busiest();
     double sum = 0;
     for (CostTerm term : CostTerm.all()) {
-      assertTrue(term.amount(leader) > 0, term.unit());
+      boolean none = List.of("tables", "ticks").contains(term.unit());
+      assertEquals(none, term.amount(leader) == 0, term.unit());
       sum += term.price(leader.in(0), MachineProfile.SHIPPED);
     }
     assertEquals(loads.part("leader").instanceMicros(), sum, 1e-9);

@@ -10,35 +10,35 @@ import org.junit.jupiter.api.Test;
 class ProfileFitTest {
   @Test
   void findsThePricesOfWhatWasMeasured() {
-    MachineProfile real = new MachineProfile(30, 0.3, 0.002, 0.1, 0.7, 900, 0.6, 300, 1);
     SplittableRandom random = new SplittableRandom(1);
     List<ProfileFit.Sample> samples = new ArrayList<>();
-    for (int i = 0; i < 40; i++) {
+    for (int i = 0; i < 80; i++) {
       boolean isRouter = i % 4 == 0;
-      int outstanding = i % 3 == 0 ? 10 : 300;
+      MachineProfile there = machine(i % 3 == 0 ? 10 : 300);
       NodeWork work =
-          NodeWork.of(
-              random.nextInt(1, 9),
-              random.nextInt(1, 9),
-              random.nextInt(50, 3_000),
-              isRouter ? 0 : random.nextInt(40),
-              isRouter ? 0 : random.nextInt(3));
-      MachineProfile there = new MachineProfile(30, 0.3, 0.002, 0.1, 0.7, 900, 0.6, outstanding, 1);
+          NodeWork.of(random.nextInt(1, 9), random.nextInt(1, 9), random.nextInt(50, 3_000));
+      if (!isRouter) {
+        Rows rows =
+            new Rows(random.nextInt(40), random.nextInt(20), random.nextInt(6), random.nextInt(3));
+        work = work.gating(random.nextInt(2)).deriving(rows, random.nextInt(2), random.nextInt(3));
+      }
       double micros = CostTerm.micros(work, isRouter ? there.ofRouters() : there);
-      samples.add(new ProfileFit.Sample(work, isRouter, outstanding, micros));
+      samples.add(new ProfileFit.Sample(work, isRouter, there.outstanding(), micros));
     }
+
     MachineProfile found = ProfileFit.of(samples, 300);
-    assertEquals(real.batchMicros(), found.batchMicros(), 0.01);
-    assertEquals(real.messageMicros(), found.messageMicros(), 0.001);
-    assertEquals(real.byteMicros(), found.byteMicros(), 0.00001);
-    assertEquals(real.tupleMicros(), found.tupleMicros(), 0.001);
-    assertEquals(real.forceMicros(), found.forceMicros(), 1);
-    assertEquals(real.routerMessageMicros(), found.routerMessageMicros(), 0.001);
+
+    assertEquals(ProfileJson.write(machine(300)), ProfileJson.write(found));
+  }
+
+  private static MachineProfile machine(int outstanding) {
+    Rows rows = new Rows(0.1, 0.2, 0.8, 1.5);
+    return new MachineProfile(30, 0.3, 1.1, 0.002, rows, 0.9, 0.7, 900, 0.6, outstanding, 1);
   }
 
   @Test
   void whatNobodyDidCostsNothing() {
-    NodeWork work = NodeWork.of(1, 1, 0, 0, 0).in(0);
+    NodeWork work = NodeWork.of(1, 1, 0).in(0);
     MachineProfile found = ProfileFit.of(List.of(new ProfileFit.Sample(work, true, 300, 2)), 300);
     assertEquals(new MachineProfile(0, 0, 0, 0, 0, 0, 1, 300, 1), found);
   }

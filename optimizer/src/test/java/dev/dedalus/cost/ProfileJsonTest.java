@@ -12,8 +12,12 @@ class ProfileJsonTest {
   private final String stored;
 
   ProfileJsonTest() throws IOException {
-    try (var in = ProfileJsonTest.class.getResourceAsStream("profile-format-1.json")) {
-      stored = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+    stored = file("profile-format-1.json");
+  }
+
+  private static String file(String name) throws IOException {
+    try (var in = ProfileJsonTest.class.getResourceAsStream(name)) {
+      return new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
     }
   }
 
@@ -22,7 +26,20 @@ class ProfileJsonTest {
   void readsWhatWasStored() {
     MachineProfile profile = new MachineProfile(20, 0.28, 0.0005, 0.16, 0.5, 1200, 0.47, 300, 1);
     assertEquals(profile, ProfileJson.read(stored));
-    assertEquals(stored, ProfileJson.write(profile));
+  }
+
+  @Test
+  void readsAndWritesThePricesThatMayBeLeftOut() throws IOException {
+    Rows rows = new Rows(0.16, 0.1, 0.9, 1.4);
+    MachineProfile profile =
+        new MachineProfile(20, 0.28, 1.2, 0.0005, rows, 0.7, 0.5, 1200, 0.47, 300, 1);
+    String whole = file("profile-format-1-whole.json");
+
+    assertEquals(profile, ProfileJson.read(whole));
+    assertEquals(whole, ProfileJson.write(profile));
+    assertRefused(
+        "\"tick\" must be a number from 0 to 1000000000",
+        whole.replace("\"tick\" : 0.7", "\"tick\" : -1"));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.CheckedProgram;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +39,26 @@ class NodeGroupsTest {
     double whole = load(LEADER, 1, 1, 1);
     assertTrue(load(LEADER, 1, 4, 1) > whole / 4);
     assertTrue(load(LEADER, 1, 4, 1) < whole / 2);
+  }
+
+  @Test
+  void nodesThatAreNotNeededHelpNobody() {
+    assertTrue(load(LEADER, 1, 2, 50) > load(LEADER, 1, 2, 1));
+    assertEquals(load(0, 1, 2, 1), load(0, 1, 2, 50), 1e-9);
+  }
+
+  @Test
+  void channelsBetweenTheSameNodesShareTheirSockets() {
+    CheckedProgram twice = Programs.library("benchmark/twopc");
+    Placement phases = Placement.asWritten(twice);
+    Loads more =
+        new Task(twice, Workload.equalShares(twice), Goals.NONE, Patience.ENDLESS).loads(phases);
+    List<Integer> one = List.of(1, 1, 1);
+
+    assertEquals(
+        nodes.at(one).get(LEADER).eachMicros(),
+        NodeGroups.of(phases, more, MachineProfile.SHIPPED).at(one).get(LEADER).eachMicros(),
+        1e-9);
   }
 
   @Test

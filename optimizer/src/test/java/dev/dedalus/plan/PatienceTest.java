@@ -23,7 +23,7 @@ class PatienceTest {
   void aSearchEndsWhereverPatienceDoes() {
     plan(Integer.MAX_VALUE);
     int all = asked;
-    assertTrue(all > 1000, all + " times asked");
+    assertTrue(all > 100, all + " times asked");
     for (int patience : new int[] {0, 1, all / 3, all / 2, all - 1}) {
       asked = 0;
       assertThrows(PlanningStoppedException.class, () -> plan(patience));

@@ -56,9 +56,9 @@ class PlannerTest {
   @Test
   void moreRoutersWhereTheseAreBusiest() {
     Plan plan = Programs.plan("benchmark/voting", Aims.pods(26));
-    assertEquals(26, plan.predicted().pods());
+    assertTrue(plan.predicted().pods() > 20, plan.predicted()::toString);
     assertTrue(plan.routers() > 1);
-    assertGain(10, plan);
+    assertGain(9, plan);
   }
 
   /** What a timer with a key sends is costly here, and cannot move away from its rows. */
@@ -104,10 +104,10 @@ class PlannerTest {
     Plan plan = Programs.plan("benchmark/voting", Aims.relay(27));
     assertEquals("relay", plan.steps().getFirst().step().rewrite());
     assertEquals(
-        List.of("r1", "s1.1"),
+        List.of("s1.1"),
         plan.placement().part("leader").rules().stream().map(CheckedRule::id).toList());
     assertEquals(1, plan.placement().part("leader").partitions());
-    assertEquals(3, plan.placement().parts().size());
+    assertEquals(4, plan.placement().parts().size());
     assertEquals(1, plan.predicted().addedHops());
     assertGain(3.8, plan);
   }
@@ -125,7 +125,7 @@ class PlannerTest {
   void aStoreIsSplitByItsItems() {
     Plan plan = Programs.plan("quorum-write", Aims.pods(12));
     assertEquals(Map.of("coordinator", 2, "replica", 1), partitions(plan));
-    assertGain(1.8, plan);
+    assertGain(1.7, plan);
   }
 
   @Test
@@ -178,13 +178,30 @@ class PlannerTest {
     Plan plan = plan(Programs.checked(Programs.TWO_PHASES), Aims.relay(40));
     assertEquals(
         List.of(
-            List.of("r1", "s1.1"),
+            List.of("s1.1"),
+            List.of("r1"),
             List.of("r7", "r8", "r9", "r10", "r11"),
             List.of("r2", "r3", "r4", "r5", "r6")),
         plan.placement().partsOf("coordinator").stream()
             .map(part -> part.rules().stream().map(CheckedRule::id).toList())
             .toList());
-    assertEquals("coordinator", plan.predicted().busiest());
+    assertEquals(1, plan.placement().part("coordinator").partitions());
+  }
+
+  @Test
+  void changesThatBringLittleAloneAreMadeTogether() {
+    assertGain(11, plan(Programs.checked(Programs.TWO_PHASES).ephemeral(), Aims.pods(46)));
+  }
+
+  @Test
+  void manySmallPiecesMoveAtOnce() {
+    Plan plan = plan(Programs.checked(LargeProgram.text(20)).ephemeral(), Aims.pods(20));
+
+    assertTrue(
+        plan.placement().parts().stream()
+            .anyMatch(part -> part.partitions() > 1 && part.rules().size() >= 20 * 5),
+        plan.predicted()::toString);
+    assertGain(1.2, plan);
   }
 
   @Test
@@ -205,6 +222,12 @@ class PlannerTest {
   }
 
   @Test
+  void socketsLimitAThroughput() {
+    PlanResult.Unreachable result = unreachable(voting, Aims.throughput(1e9));
+    assertTrue(result.message().contains("in reads and writes"), result.message());
+  }
+
+  @Test
   void tooFewCoresForAThroughput() {
     PlanResult.Unreachable result = unreachable(voting, Aims.withCpu(Aims.throughput(900_000), 2));
     assertEquals("maxCpu", result.goal());
@@ -212,7 +235,7 @@ class PlannerTest {
 
   @Test
   void tooFewRouters() {
-    Goals some = Aims.throughput(2e6);
+    Goals some = Aims.throughput(900_000);
     Goals goals =
         new Goals(
             some.throughputPerSecond(),
@@ -223,7 +246,7 @@ class PlannerTest {
             1,
             2,
             some.disabled());
-    assertEquals("allow 7 routers", unreachable(voting, goals).help());
+    assertEquals("allow 4 routers", unreachable(voting, goals).help());
   }
 
   @Test

@@ -16,8 +16,14 @@ public final class ProfileTable {
     MachineProfile shipped = MachineProfile.SHIPPED;
     prices.row("a batch read or written", profile.batchMicros(), shipped.batchMicros());
     prices.row("a message", profile.messageMicros(), shipped.messageMicros());
+    prices.row("more through a gate", profile.gateMicros(), shipped.gateMicros());
     prices.row("1,000 bytes", 1_000 * profile.byteMicros(), 1_000 * shipped.byteMicros());
-    prices.row("a fact", profile.tupleMicros(), shipped.tupleMicros());
+    prices.row("a fact that passes", profile.rowMicros().passing(), shipped.rowMicros().passing());
+    prices.row(
+        "a fact that stands", profile.rowMicros().standing(), shipped.rowMicros().standing());
+    prices.row("a row of a table", profile.rowMicros().stored(), shipped.rowMicros().stored());
+    prices.row("a row with a timer", profile.rowMicros().timed(), shipped.rowMicros().timed());
+    prices.row("a tick", profile.tickMicros(), shipped.tickMicros());
     prices.row("a logged row", profile.loggedMicros(), shipped.loggedMicros());
     prices.row("forcing the log", profile.forceMicros(), shipped.forceMicros());
     prices.row("a router's message", profile.routerMessageMicros(), shipped.routerMessageMicros());

@@ -58,7 +58,7 @@ spec:
         - "#3"
       keeps:
       - "signed"
-      loadMicrosPerRequest: 8.042
+      loadMicrosPerRequest: 3.893
     - name: "storage"
       component: "storage"
       instances: 3
@@ -67,9 +67,9 @@ spec:
       key: {}
       keeps:
       - "items"
-      loadMicrosPerRequest: 10.847
+      loadMicrosPerRequest: 5.331
     routers: 1
-    routerLoadMicrosPerRequest: 2.304
+    routerLoadMicrosPerRequest: 2.641
     channels:
     - from: "leader"
       to: "leader"
@@ -87,7 +87,7 @@ spec:
     - "co-hash-partitioning of leader, 3 partitions"
     wouldHelp: []
     predicted:
-      throughputPerSecond: 92189.0
+      throughputPerSecond: 187595.0
       busiest: "storage"
       addedHops: 0
       pods: 7

@@ -33,7 +33,7 @@ spec:
       survives: 1
       key: {}
       keeps: []
-      loadMicrosPerRequest: 2.875
+      loadMicrosPerRequest: 3.994
       remembers:
       - "asked"
       - "base"
@@ -72,7 +72,7 @@ spec:
         votes:
         - "#2 / 64"
       keeps: []
-      loadMicrosPerRequest: 2.698
+      loadMicrosPerRequest: 3.207
       remembers:
       - "chosen"
       - "vote"
@@ -86,9 +86,9 @@ spec:
       - "accepted"
       - "base"
       - "promised"
-      loadMicrosPerRequest: 1.911
+      loadMicrosPerRequest: 2.047
     routers: 1
-    routerLoadMicrosPerRequest: 2.041
+    routerLoadMicrosPerRequest: 2.27
     channels:
     - from: "acceptor"
       to: "proposer"
@@ -228,6 +228,8 @@ spec:
       \ derives"
     - "state-machine-decoupling of proposer: r37 reads `propose`, which the other\
       \ half derives"
+    - "asymmetric-decoupling of proposer: r50 reads `fresh`, which the other half\
+      \ derives"
     - "asymmetric-decoupling of proposer: r9 reads `full`, which the other half derives"
     - "state-machine-decoupling of proposer: r10 reads `filled`, which the other half\
       \ derives"
@@ -235,13 +237,69 @@ spec:
       \ of one half: its rows, and who reads it"
     - "state-machine-decoupling of proposer: r14 reads `watches`, which the other\
       \ half derives"
+    - "asymmetric-decoupling of proposer: r18 depends on `incarnation`: such rules\
+      \ do not move"
+    - "state-machine-decoupling of proposer: r18 depends on `incarnation`: such rules\
+      \ do not move"
+    - "asymmetric-decoupling of proposer: r18 depends on `incarnation`: such rules\
+      \ do not move"
+    - "state-machine-decoupling of proposer: r18 depends on `incarnation`: such rules\
+      \ do not move"
     - "asymmetric-decoupling of proposer: r7 reads `alive`, which the other half derives"
     - "state-machine-decoupling of proposer: r11 reads `base`, which the other half\
       \ derives"
+    - "asymmetric-decoupling of proposer: r11 reads `leads`, which the other half\
+      \ derives"
+    - "state-machine-decoupling of proposer: r2 reads `alive`, which the other half\
+      \ derives"
+    - "asymmetric-decoupling of proposer: r18 depends on `incarnation`: such rules\
+      \ do not move"
+    - "state-machine-decoupling of proposer: r18 depends on `incarnation`: such rules\
+      \ do not move"
+    - "asymmetric-decoupling of proposer: r31 reads `won`, which the other half derives"
+    - "asymmetric-decoupling of proposer: r24 reads `calls`, which the other half\
+      \ derives"
+    - "asymmetric-decoupling of proposer: r32 reads `won`, which the other half derives"
     - "partial-partitioning of proposer: r4 derives from what every partition has\
       \ what only one is to have"
+    - "state-machine-decoupling of proposer: part \"proposer\" is at a gate: it is\
+      \ not changed any more, so do that last"
+    - "state-machine-decoupling of proposer: part \"proposer\" is at a gate: it is\
+      \ not changed any more, so do that last"
+    - "state-machine-decoupling of proposer: part \"proposer\" is at a gate: it is\
+      \ not changed any more, so do that last"
+    - "asymmetric-decoupling of proposer: part \"proposer\" is at a gate: it is not\
+      \ changed any more, so do that last"
+    - "state-machine-decoupling of proposer: part \"proposer\" is at a gate: it is\
+      \ not changed any more, so do that last"
+    - "asymmetric-decoupling of proposer: part \"proposer\" is at a gate: it is not\
+      \ changed any more, so do that last"
+    - "state-machine-decoupling of proposer: part \"proposer\" is at a gate: it is\
+      \ not changed any more, so do that last"
+    - "state-machine-decoupling of proposer: part \"proposer\" is at a gate: it is\
+      \ not changed any more, so do that last"
+    - "state-machine-decoupling of proposer: part \"proposer\" is at a gate: it is\
+      \ not changed any more, so do that last"
+    - "asymmetric-decoupling of proposer: part \"proposer\" is at a gate: it is not\
+      \ changed any more, so do that last"
+    - "state-machine-decoupling of proposer: part \"proposer\" is at a gate: it is\
+      \ not changed any more, so do that last"
+    - "state-machine-decoupling of proposer: part \"proposer\" is at a gate: it is\
+      \ not changed any more, so do that last"
+    - "asymmetric-decoupling of proposer: part \"proposer\" is at a gate: it is not\
+      \ changed any more, so do that last"
+    - "state-machine-decoupling of proposer: part \"proposer\" is at a gate: it is\
+      \ not changed any more, so do that last"
+    - "asymmetric-decoupling of proposer: part \"proposer\" is at a gate: it is not\
+      \ changed any more, so do that last"
+    - "state-machine-decoupling of proposer: part \"proposer\" is at a gate: it is\
+      \ not changed any more, so do that last"
+    - "asymmetric-decoupling of proposer: part \"proposer\" is at a gate: it is not\
+      \ changed any more, so do that last"
+    - "state-machine-decoupling of proposer: part \"proposer\" is at a gate: it is\
+      \ not changed any more, so do that last"
     predicted:
-      throughputPerSecond: 347784.0
+      throughputPerSecond: 250348.0
       busiest: "proposer"
       addedHops: 1
       pods: 10

@@ -34,7 +34,7 @@ spec:
       key: {}
       keeps:
       - "next"
-      loadMicrosPerRequest: 7.773
+      loadMicrosPerRequest: 5.049
     - name: "replica"
       component: "replica"
       instances: 4
@@ -73,9 +73,9 @@ spec:
       - "accepted"
       - "commits"
       - "prepares"
-      loadMicrosPerRequest: 32.689
+      loadMicrosPerRequest: 16.732
     routers: 1
-    routerLoadMicrosPerRequest: 3.629
+    routerLoadMicrosPerRequest: 3.819
     channels:
     - from: "primary"
       to: "replica"
@@ -91,7 +91,7 @@ spec:
     - "co-hash-partitioning of replica, 2 partitions"
     wouldHelp: []
     predicted:
-      throughputPerSecond: 30592.0
+      throughputPerSecond: 59766.0
       busiest: "replica"
       addedHops: 0
       pods: 10

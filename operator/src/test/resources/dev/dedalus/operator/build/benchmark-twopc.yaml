@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "benchmark-twopc"
-  name: "benchmark-twopc-025de280d1"
+  name: "benchmark-twopc-689b591f35"
   namespace: "test"
   ownerReferences:
   - apiVersion: "dedalus.dev/v1alpha1"
@@ -20,8 +20,8 @@ metadata:
 spec:
   protocol: "benchmark-twopc"
   plan:
-    hash: "025de280d106ad54fd6cce62a3554755"
-    nodesHash: "70db6eafe5e851ad7d736566e770f21e"
+    hash: "689b591f35ee2afeac89366ccbfda2d6"
+    nodesHash: "89a4ae7d48aaa65d7455724171543d9d"
     program: "79cc4c539e819c957b6ce8fbea4c38b7"
     kept: []
     nodeImage: "example/node:1"
@@ -63,7 +63,7 @@ spec:
       keeps:
       - "acks"
       - "votes"
-      loadMicrosPerRequest: 1.734
+      loadMicrosPerRequest: 1.82
     - name: "participant"
       component: "participant"
       instances: 3
@@ -71,47 +71,30 @@ spec:
       survives: 0
       key: {}
       keeps: []
-      loadMicrosPerRequest: 0.965
-    - name: "participant_vote"
-      component: "participant"
-      instances: 3
-      partitions: 1
-      survives: 0
-      key: {}
-      keeps: []
-      loadMicrosPerRequest: 0.965
+      loadMicrosPerRequest: 1.934
     routers: 2
-    routerLoadMicrosPerRequest: 1.082
+    routerLoadMicrosPerRequest: 1.444
     channels:
     - from: "coordinator"
       to: "coordinator"
     - from: "coordinator"
       to: "participant"
     - from: "coordinator"
-      to: "participant_vote"
-    - from: "coordinator"
       to: "router"
     - from: "participant"
       to: "coordinator"
-    - from: "participant"
-      to: "participant_vote"
-    - from: "participant_vote"
-      to: "coordinator"
-    - from: "participant_vote"
-      to: "participant"
     - from: "router"
       to: "coordinator"
     - from: "router"
       to: "router"
     steps:
-    - "mutually-independent-decoupling of participant into participant_vote"
     - "co-hash-partitioning of coordinator, 6 partitions"
     wouldHelp: []
     predicted:
-      throughputPerSecond: 576555.0
-      busiest: "coordinator"
+      throughputPerSecond: 517037.0
+      busiest: "participant"
       addedHops: 0
-      pods: 14
+      pods: 11
     fragileAnswers:
     - request: "begin"
       reply: "committed"
@@ -121,7 +104,7 @@ spec:
       create: []
       change: []
       delete: []
-    certificate: "holds: 2 steps, each derived again"
+    certificate: "holds: 1 steps, each derived again"
 ---
 apiVersion: "v1"
 kind: "ConfigMap"
@@ -131,7 +114,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "benchmark-twopc"
-  name: "benchmark-twopc-025de280d1"
+  name: "benchmark-twopc-689b591f35"
   namespace: "test"
   ownerReferences:
   - apiVersion: "dedalus.dev/v1alpha1"
@@ -153,9 +136,6 @@ data:
       "participant-0-0" : "benchmark-twopc-participant-0-0.benchmark-twopc-peers:7400",
       "participant-1-0" : "benchmark-twopc-participant-1-0.benchmark-twopc-peers:7400",
       "participant-2-0" : "benchmark-twopc-participant-2-0.benchmark-twopc-peers:7400",
-      "participant_vote-0-0" : "benchmark-twopc-participant-vote-0-0.benchmark-twopc-peers:7400",
-      "participant_vote-1-0" : "benchmark-twopc-participant-vote-1-0.benchmark-twopc-peers:7400",
-      "participant_vote-2-0" : "benchmark-twopc-participant-vote-2-0.benchmark-twopc-peers:7400",
       "router-0" : "benchmark-twopc-router-0.benchmark-twopc-peers:7400",
       "router-1" : "benchmark-twopc-router-1.benchmark-twopc-peers:7400",
       "router-2" : "benchmark-twopc-router-2.benchmark-twopc-peers:7400",
@@ -372,12 +352,6 @@ spec:
           dedalus.dev/role: "node"
     - podSelector:
         matchLabels:
-          dedalus.dev/component: "participant"
-          dedalus.dev/part: "participant_vote"
-          dedalus.dev/protocol: "benchmark-twopc"
-          dedalus.dev/role: "node"
-    - podSelector:
-        matchLabels:
           dedalus.dev/protocol: "benchmark-twopc"
           dedalus.dev/role: "router"
   ingress:
@@ -392,12 +366,6 @@ spec:
         matchLabels:
           dedalus.dev/component: "participant"
           dedalus.dev/part: "participant"
-          dedalus.dev/protocol: "benchmark-twopc"
-          dedalus.dev/role: "node"
-    - podSelector:
-        matchLabels:
-          dedalus.dev/component: "participant"
-          dedalus.dev/part: "participant_vote"
           dedalus.dev/protocol: "benchmark-twopc"
           dedalus.dev/role: "node"
     - podSelector:
@@ -460,24 +428,12 @@ spec:
           dedalus.dev/part: "coordinator"
           dedalus.dev/protocol: "benchmark-twopc"
           dedalus.dev/role: "node"
-    - podSelector:
-        matchLabels:
-          dedalus.dev/component: "participant"
-          dedalus.dev/part: "participant_vote"
-          dedalus.dev/protocol: "benchmark-twopc"
-          dedalus.dev/role: "node"
   ingress:
   - from:
     - podSelector:
         matchLabels:
           dedalus.dev/component: "coordinator"
           dedalus.dev/part: "coordinator"
-          dedalus.dev/protocol: "benchmark-twopc"
-          dedalus.dev/role: "node"
-    - podSelector:
-        matchLabels:
-          dedalus.dev/component: "participant"
-          dedalus.dev/part: "participant_vote"
           dedalus.dev/protocol: "benchmark-twopc"
           dedalus.dev/role: "node"
     ports:
@@ -497,82 +453,6 @@ spec:
     matchLabels:
       dedalus.dev/component: "participant"
       dedalus.dev/part: "participant"
-      dedalus.dev/protocol: "benchmark-twopc"
-      dedalus.dev/role: "node"
-  policyTypes:
-  - "Ingress"
-  - "Egress"
----
-apiVersion: "networking.k8s.io/v1"
-kind: "NetworkPolicy"
-metadata:
-  labels:
-    app.kubernetes.io/instance: "benchmark-twopc"
-    app.kubernetes.io/managed-by: "dedalus-operator"
-    app.kubernetes.io/name: "dedalus"
-    dedalus.dev/protocol: "benchmark-twopc"
-  name: "benchmark-twopc-participant-vote-part"
-  namespace: "test"
-  ownerReferences:
-  - apiVersion: "dedalus.dev/v1alpha1"
-    kind: "DedalusProtocol"
-    controller: true
-    name: "benchmark-twopc"
-    uid: "00000000-0000-0000-0000-000000000001"
-spec:
-  egress:
-  - ports:
-    - port: 53
-      protocol: "UDP"
-    - port: 53
-      protocol: "TCP"
-  - ports:
-    - port: 7400
-      protocol: "TCP"
-    to:
-    - podSelector:
-        matchLabels:
-          dedalus.dev/component: "coordinator"
-          dedalus.dev/part: "coordinator"
-          dedalus.dev/protocol: "benchmark-twopc"
-          dedalus.dev/role: "node"
-    - podSelector:
-        matchLabels:
-          dedalus.dev/component: "participant"
-          dedalus.dev/part: "participant"
-          dedalus.dev/protocol: "benchmark-twopc"
-          dedalus.dev/role: "node"
-  ingress:
-  - from:
-    - podSelector:
-        matchLabels:
-          dedalus.dev/component: "coordinator"
-          dedalus.dev/part: "coordinator"
-          dedalus.dev/protocol: "benchmark-twopc"
-          dedalus.dev/role: "node"
-    - podSelector:
-        matchLabels:
-          dedalus.dev/component: "participant"
-          dedalus.dev/part: "participant"
-          dedalus.dev/protocol: "benchmark-twopc"
-          dedalus.dev/role: "node"
-    ports:
-    - port: 7400
-      protocol: "TCP"
-  - from:
-    - namespaceSelector:
-        matchLabels:
-          kubernetes.io/metadata.name: "dedalus"
-      podSelector:
-        matchLabels:
-          dedalus.dev/role: "operator"
-    ports:
-    - port: 9400
-      protocol: "TCP"
-  podSelector:
-    matchLabels:
-      dedalus.dev/component: "participant"
-      dedalus.dev/part: "participant_vote"
       dedalus.dev/protocol: "benchmark-twopc"
       dedalus.dev/role: "node"
   policyTypes:
@@ -718,7 +598,7 @@ metadata:
     name: "benchmark-twopc"
     uid: "00000000-0000-0000-0000-000000000001"
 spec:
-  minAvailable: 5
+  minAvailable: 2
   selector:
     matchLabels:
       dedalus.dev/component: "participant"
@@ -734,7 +614,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "benchmark-twopc"
-    dedalus.dev/plan: "benchmark-twopc-025de280d1"
+    dedalus.dev/plan: "benchmark-twopc-689b591f35"
   name: "benchmark-twopc-coordinator-0"
   namespace: "test"
   ownerReferences:
@@ -880,7 +760,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
       - configMap:
-          name: "benchmark-twopc-025de280d1"
+          name: "benchmark-twopc-689b591f35"
         name: "plan"
   updateStrategy:
     type: "RollingUpdate"
@@ -893,7 +773,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "benchmark-twopc"
-    dedalus.dev/plan: "benchmark-twopc-025de280d1"
+    dedalus.dev/plan: "benchmark-twopc-689b591f35"
   name: "benchmark-twopc-participant-0"
   namespace: "test"
   ownerReferences:
@@ -1039,7 +919,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
       - configMap:
-          name: "benchmark-twopc-025de280d1"
+          name: "benchmark-twopc-689b591f35"
         name: "plan"
   updateStrategy:
     type: "RollingUpdate"
@@ -1052,7 +932,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "benchmark-twopc"
-    dedalus.dev/plan: "benchmark-twopc-025de280d1"
+    dedalus.dev/plan: "benchmark-twopc-689b591f35"
   name: "benchmark-twopc-participant-1"
   namespace: "test"
   ownerReferences:
@@ -1198,7 +1078,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
       - configMap:
-          name: "benchmark-twopc-025de280d1"
+          name: "benchmark-twopc-689b591f35"
         name: "plan"
   updateStrategy:
     type: "RollingUpdate"
@@ -1211,7 +1091,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "benchmark-twopc"
-    dedalus.dev/plan: "benchmark-twopc-025de280d1"
+    dedalus.dev/plan: "benchmark-twopc-689b591f35"
   name: "benchmark-twopc-participant-2"
   namespace: "test"
   ownerReferences:
@@ -1357,7 +1237,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
       - configMap:
-          name: "benchmark-twopc-025de280d1"
+          name: "benchmark-twopc-689b591f35"
         name: "plan"
   updateStrategy:
     type: "RollingUpdate"
@@ -1370,484 +1250,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "benchmark-twopc"
-    dedalus.dev/plan: "benchmark-twopc-025de280d1"
-  name: "benchmark-twopc-participant-vote-0"
-  namespace: "test"
-  ownerReferences:
-  - apiVersion: "dedalus.dev/v1alpha1"
-    kind: "DedalusProtocol"
-    controller: true
-    name: "benchmark-twopc"
-    uid: "00000000-0000-0000-0000-000000000001"
-spec:
-  podManagementPolicy: "Parallel"
-  replicas: 1
-  revisionHistoryLimit: 2
-  selector:
-    matchLabels:
-      dedalus.dev/component: "participant"
-      dedalus.dev/instance: "0"
-      dedalus.dev/part: "participant_vote"
-      dedalus.dev/protocol: "benchmark-twopc"
-      dedalus.dev/role: "node"
-  serviceName: "benchmark-twopc-peers"
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: "benchmark-twopc"
-        app.kubernetes.io/name: "dedalus"
-        dedalus.dev/component: "participant"
-        dedalus.dev/instance: "0"
-        dedalus.dev/part: "participant_vote"
-        dedalus.dev/protocol: "benchmark-twopc"
-        dedalus.dev/role: "node"
-    spec:
-      affinity:
-        podAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - podAffinityTerm:
-              labelSelector:
-                matchExpressions:
-                - key: "dedalus.dev/instance"
-                  operator: "In"
-                  values:
-                  - "0"
-                matchLabels:
-                  dedalus.dev/component: "participant"
-                  dedalus.dev/protocol: "benchmark-twopc"
-                  dedalus.dev/role: "node"
-              topologyKey: "topology.kubernetes.io/zone"
-            weight: 50
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - podAffinityTerm:
-              labelSelector:
-                matchExpressions:
-                - key: "dedalus.dev/instance"
-                  operator: "NotIn"
-                  values:
-                  - "0"
-                matchLabels:
-                  dedalus.dev/component: "participant"
-                  dedalus.dev/protocol: "benchmark-twopc"
-                  dedalus.dev/role: "node"
-              topologyKey: "topology.kubernetes.io/zone"
-            weight: 100
-          requiredDuringSchedulingIgnoredDuringExecution:
-          - labelSelector:
-              matchExpressions:
-              - key: "dedalus.dev/instance"
-                operator: "NotIn"
-                values:
-                - "0"
-              matchLabels:
-                dedalus.dev/component: "participant"
-                dedalus.dev/protocol: "benchmark-twopc"
-                dedalus.dev/role: "node"
-            topologyKey: "kubernetes.io/hostname"
-      automountServiceAccountToken: false
-      containers:
-      - args:
-        - "dev.dedalus.node.NodeMain"
-        - "--node"
-        - "participant_vote-0-"
-        - "--plan"
-        - "/etc/dedalus/plan.json.gz"
-        - "--addresses"
-        - "/etc/dedalus/addresses.json"
-        - "--port"
-        - "7400"
-        - "--health-port"
-        - "9400"
-        image: "example/node:1"
-        livenessProbe:
-          failureThreshold: 3
-          httpGet:
-            path: "/healthz"
-            port: "health"
-          periodSeconds: 10
-          timeoutSeconds: 2
-        name: "node"
-        ports:
-        - containerPort: 7400
-          name: "peers"
-          protocol: "TCP"
-        - containerPort: 9400
-          name: "health"
-          protocol: "TCP"
-        readinessProbe:
-          failureThreshold: 2
-          httpGet:
-            path: "/readyz"
-            port: "health"
-          periodSeconds: 2
-          timeoutSeconds: 2
-        resources:
-          limits:
-            memory: "512Mi"
-          requests:
-            cpu: "50m"
-            memory: "128Mi"
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop:
-            - "ALL"
-          readOnlyRootFilesystem: true
-        startupProbe:
-          failureThreshold: 120
-          httpGet:
-            path: "/healthz"
-            port: "health"
-          periodSeconds: 1
-          timeoutSeconds: 2
-        volumeMounts:
-        - mountPath: "/etc/dedalus"
-          name: "plan"
-          readOnly: true
-      enableServiceLinks: false
-      securityContext:
-        runAsGroup: 65532
-        runAsNonRoot: true
-        runAsUser: 65532
-        seccompProfile:
-          type: "RuntimeDefault"
-      serviceAccountName: "benchmark-twopc-node"
-      terminationGracePeriodSeconds: 10
-      volumes:
-      - configMap:
-          name: "benchmark-twopc-025de280d1"
-        name: "plan"
-  updateStrategy:
-    type: "RollingUpdate"
----
-apiVersion: "apps/v1"
-kind: "StatefulSet"
-metadata:
-  labels:
-    app.kubernetes.io/instance: "benchmark-twopc"
-    app.kubernetes.io/managed-by: "dedalus-operator"
-    app.kubernetes.io/name: "dedalus"
-    dedalus.dev/protocol: "benchmark-twopc"
-    dedalus.dev/plan: "benchmark-twopc-025de280d1"
-  name: "benchmark-twopc-participant-vote-1"
-  namespace: "test"
-  ownerReferences:
-  - apiVersion: "dedalus.dev/v1alpha1"
-    kind: "DedalusProtocol"
-    controller: true
-    name: "benchmark-twopc"
-    uid: "00000000-0000-0000-0000-000000000001"
-spec:
-  podManagementPolicy: "Parallel"
-  replicas: 1
-  revisionHistoryLimit: 2
-  selector:
-    matchLabels:
-      dedalus.dev/component: "participant"
-      dedalus.dev/instance: "1"
-      dedalus.dev/part: "participant_vote"
-      dedalus.dev/protocol: "benchmark-twopc"
-      dedalus.dev/role: "node"
-  serviceName: "benchmark-twopc-peers"
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: "benchmark-twopc"
-        app.kubernetes.io/name: "dedalus"
-        dedalus.dev/component: "participant"
-        dedalus.dev/instance: "1"
-        dedalus.dev/part: "participant_vote"
-        dedalus.dev/protocol: "benchmark-twopc"
-        dedalus.dev/role: "node"
-    spec:
-      affinity:
-        podAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - podAffinityTerm:
-              labelSelector:
-                matchExpressions:
-                - key: "dedalus.dev/instance"
-                  operator: "In"
-                  values:
-                  - "1"
-                matchLabels:
-                  dedalus.dev/component: "participant"
-                  dedalus.dev/protocol: "benchmark-twopc"
-                  dedalus.dev/role: "node"
-              topologyKey: "topology.kubernetes.io/zone"
-            weight: 50
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - podAffinityTerm:
-              labelSelector:
-                matchExpressions:
-                - key: "dedalus.dev/instance"
-                  operator: "NotIn"
-                  values:
-                  - "1"
-                matchLabels:
-                  dedalus.dev/component: "participant"
-                  dedalus.dev/protocol: "benchmark-twopc"
-                  dedalus.dev/role: "node"
-              topologyKey: "topology.kubernetes.io/zone"
-            weight: 100
-          requiredDuringSchedulingIgnoredDuringExecution:
-          - labelSelector:
-              matchExpressions:
-              - key: "dedalus.dev/instance"
-                operator: "NotIn"
-                values:
-                - "1"
-              matchLabels:
-                dedalus.dev/component: "participant"
-                dedalus.dev/protocol: "benchmark-twopc"
-                dedalus.dev/role: "node"
-            topologyKey: "kubernetes.io/hostname"
-      automountServiceAccountToken: false
-      containers:
-      - args:
-        - "dev.dedalus.node.NodeMain"
-        - "--node"
-        - "participant_vote-1-"
-        - "--plan"
-        - "/etc/dedalus/plan.json.gz"
-        - "--addresses"
-        - "/etc/dedalus/addresses.json"
-        - "--port"
-        - "7400"
-        - "--health-port"
-        - "9400"
-        image: "example/node:1"
-        livenessProbe:
-          failureThreshold: 3
-          httpGet:
-            path: "/healthz"
-            port: "health"
-          periodSeconds: 10
-          timeoutSeconds: 2
-        name: "node"
-        ports:
-        - containerPort: 7400
-          name: "peers"
-          protocol: "TCP"
-        - containerPort: 9400
-          name: "health"
-          protocol: "TCP"
-        readinessProbe:
-          failureThreshold: 2
-          httpGet:
-            path: "/readyz"
-            port: "health"
-          periodSeconds: 2
-          timeoutSeconds: 2
-        resources:
-          limits:
-            memory: "512Mi"
-          requests:
-            cpu: "50m"
-            memory: "128Mi"
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop:
-            - "ALL"
-          readOnlyRootFilesystem: true
-        startupProbe:
-          failureThreshold: 120
-          httpGet:
-            path: "/healthz"
-            port: "health"
-          periodSeconds: 1
-          timeoutSeconds: 2
-        volumeMounts:
-        - mountPath: "/etc/dedalus"
-          name: "plan"
-          readOnly: true
-      enableServiceLinks: false
-      securityContext:
-        runAsGroup: 65532
-        runAsNonRoot: true
-        runAsUser: 65532
-        seccompProfile:
-          type: "RuntimeDefault"
-      serviceAccountName: "benchmark-twopc-node"
-      terminationGracePeriodSeconds: 10
-      volumes:
-      - configMap:
-          name: "benchmark-twopc-025de280d1"
-        name: "plan"
-  updateStrategy:
-    type: "RollingUpdate"
----
-apiVersion: "apps/v1"
-kind: "StatefulSet"
-metadata:
-  labels:
-    app.kubernetes.io/instance: "benchmark-twopc"
-    app.kubernetes.io/managed-by: "dedalus-operator"
-    app.kubernetes.io/name: "dedalus"
-    dedalus.dev/protocol: "benchmark-twopc"
-    dedalus.dev/plan: "benchmark-twopc-025de280d1"
-  name: "benchmark-twopc-participant-vote-2"
-  namespace: "test"
-  ownerReferences:
-  - apiVersion: "dedalus.dev/v1alpha1"
-    kind: "DedalusProtocol"
-    controller: true
-    name: "benchmark-twopc"
-    uid: "00000000-0000-0000-0000-000000000001"
-spec:
-  podManagementPolicy: "Parallel"
-  replicas: 1
-  revisionHistoryLimit: 2
-  selector:
-    matchLabels:
-      dedalus.dev/component: "participant"
-      dedalus.dev/instance: "2"
-      dedalus.dev/part: "participant_vote"
-      dedalus.dev/protocol: "benchmark-twopc"
-      dedalus.dev/role: "node"
-  serviceName: "benchmark-twopc-peers"
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/instance: "benchmark-twopc"
-        app.kubernetes.io/name: "dedalus"
-        dedalus.dev/component: "participant"
-        dedalus.dev/instance: "2"
-        dedalus.dev/part: "participant_vote"
-        dedalus.dev/protocol: "benchmark-twopc"
-        dedalus.dev/role: "node"
-    spec:
-      affinity:
-        podAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - podAffinityTerm:
-              labelSelector:
-                matchExpressions:
-                - key: "dedalus.dev/instance"
-                  operator: "In"
-                  values:
-                  - "2"
-                matchLabels:
-                  dedalus.dev/component: "participant"
-                  dedalus.dev/protocol: "benchmark-twopc"
-                  dedalus.dev/role: "node"
-              topologyKey: "topology.kubernetes.io/zone"
-            weight: 50
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-          - podAffinityTerm:
-              labelSelector:
-                matchExpressions:
-                - key: "dedalus.dev/instance"
-                  operator: "NotIn"
-                  values:
-                  - "2"
-                matchLabels:
-                  dedalus.dev/component: "participant"
-                  dedalus.dev/protocol: "benchmark-twopc"
-                  dedalus.dev/role: "node"
-              topologyKey: "topology.kubernetes.io/zone"
-            weight: 100
-          requiredDuringSchedulingIgnoredDuringExecution:
-          - labelSelector:
-              matchExpressions:
-              - key: "dedalus.dev/instance"
-                operator: "NotIn"
-                values:
-                - "2"
-              matchLabels:
-                dedalus.dev/component: "participant"
-                dedalus.dev/protocol: "benchmark-twopc"
-                dedalus.dev/role: "node"
-            topologyKey: "kubernetes.io/hostname"
-      automountServiceAccountToken: false
-      containers:
-      - args:
-        - "dev.dedalus.node.NodeMain"
-        - "--node"
-        - "participant_vote-2-"
-        - "--plan"
-        - "/etc/dedalus/plan.json.gz"
-        - "--addresses"
-        - "/etc/dedalus/addresses.json"
-        - "--port"
-        - "7400"
-        - "--health-port"
-        - "9400"
-        image: "example/node:1"
-        livenessProbe:
-          failureThreshold: 3
-          httpGet:
-            path: "/healthz"
-            port: "health"
-          periodSeconds: 10
-          timeoutSeconds: 2
-        name: "node"
-        ports:
-        - containerPort: 7400
-          name: "peers"
-          protocol: "TCP"
-        - containerPort: 9400
-          name: "health"
-          protocol: "TCP"
-        readinessProbe:
-          failureThreshold: 2
-          httpGet:
-            path: "/readyz"
-            port: "health"
-          periodSeconds: 2
-          timeoutSeconds: 2
-        resources:
-          limits:
-            memory: "512Mi"
-          requests:
-            cpu: "50m"
-            memory: "128Mi"
-        securityContext:
-          allowPrivilegeEscalation: false
-          capabilities:
-            drop:
-            - "ALL"
-          readOnlyRootFilesystem: true
-        startupProbe:
-          failureThreshold: 120
-          httpGet:
-            path: "/healthz"
-            port: "health"
-          periodSeconds: 1
-          timeoutSeconds: 2
-        volumeMounts:
-        - mountPath: "/etc/dedalus"
-          name: "plan"
-          readOnly: true
-      enableServiceLinks: false
-      securityContext:
-        runAsGroup: 65532
-        runAsNonRoot: true
-        runAsUser: 65532
-        seccompProfile:
-          type: "RuntimeDefault"
-      serviceAccountName: "benchmark-twopc-node"
-      terminationGracePeriodSeconds: 10
-      volumes:
-      - configMap:
-          name: "benchmark-twopc-025de280d1"
-        name: "plan"
-  updateStrategy:
-    type: "RollingUpdate"
----
-apiVersion: "apps/v1"
-kind: "StatefulSet"
-metadata:
-  labels:
-    app.kubernetes.io/instance: "benchmark-twopc"
-    app.kubernetes.io/managed-by: "dedalus-operator"
-    app.kubernetes.io/name: "dedalus"
-    dedalus.dev/protocol: "benchmark-twopc"
-    dedalus.dev/plan: "benchmark-twopc-025de280d1"
+    dedalus.dev/plan: "benchmark-twopc-689b591f35"
   name: "benchmark-twopc-router"
   namespace: "test"
   ownerReferences:
@@ -1965,7 +1368,7 @@ spec:
       terminationGracePeriodSeconds: 20
       volumes:
       - configMap:
-          name: "benchmark-twopc-025de280d1"
+          name: "benchmark-twopc-689b591f35"
         name: "plan"
   updateStrategy:
     type: "RollingUpdate"

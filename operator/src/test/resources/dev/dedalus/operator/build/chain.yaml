@@ -58,11 +58,11 @@ spec:
       - "lows"
       - "open"
       - "written"
-      loadMicrosPerRequest: 3.904
+      loadMicrosPerRequest: 5.334
       ready: "ready"
       logs: true
     routers: 1
-    routerLoadMicrosPerRequest: 2.108
+    routerLoadMicrosPerRequest: 2.626
     channels:
     - from: "replica"
       to: "replica"
@@ -76,6 +76,11 @@ spec:
     wouldHelp:
     - "co-hash-partitioning of replica: r12 depends on `incarnation`: it is not partitioned"
     - "any-partitioning of replica: r12 depends on `incarnation`: it is not partitioned"
+    - "mutually-independent-decoupling of replica: r7 reads `update`, which the other\
+      \ half derives"
+    - "functional-decoupling of replica: r7 reads `update`, which the other half derives"
+    - "monotone-decoupling of replica: r7 reads `update`, which the other half derives"
+    - "both-monotone-decoupling of replica: r6 derives for the next tick only"
     - "mutually-independent-decoupling of replica: r7 reads `update`, which the other\
       \ half derives"
     - "functional-decoupling of replica: r7 reads `update`, which the other half derives"
@@ -243,15 +248,8 @@ spec:
       \ half derives"
     - "functional-decoupling of replica: r28 reads `heards`, which the other half\
       \ derives"
-    - "monotone-decoupling of replica: r28 reads `heards`, which the other half derives"
-    - "both-monotone-decoupling of replica: r33 reads the arrival `has`, and so does\
-      \ the other half"
-    - "mutually-independent-decoupling of replica: r30 depends on `incarnation`: such\
-      \ rules do not move"
-    - "functional-decoupling of replica: r30 depends on `incarnation`: such rules\
-      \ do not move"
     predicted:
-      throughputPerSecond: 256123.0
+      throughputPerSecond: 187475.0
       busiest: "replica"
       addedHops: 0
       pods: 4

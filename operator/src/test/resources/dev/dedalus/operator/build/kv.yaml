@@ -89,7 +89,7 @@ spec:
       survives: 1
       key: {}
       keeps: []
-      loadMicrosPerRequest: 10.494
+      loadMicrosPerRequest: 11.475
       remembers:
       - "paxos::begin"
       - "paxos::blanks"
@@ -139,7 +139,7 @@ spec:
       - "paxos::room"
       - "paxos::since"
       - "paxos::studies"
-      loadMicrosPerRequest: 3.926
+      loadMicrosPerRequest: 4.019
       ready: "paxos::joined"
       logs: true
       remembers:
@@ -170,11 +170,11 @@ spec:
       - "paxos::state_taken"
       - "paxos::turn"
       - "written"
-      loadMicrosPerRequest: 10.498
+      loadMicrosPerRequest: 13.04
       ready: "paxos::joined"
       logs: true
     routers: 1
-    routerLoadMicrosPerRequest: 2.635
+    routerLoadMicrosPerRequest: 2.898
     channels:
     - from: "acceptor"
       to: "proposer"
@@ -198,8 +198,6 @@ spec:
       to: "router"
     steps: []
     wouldHelp:
-    - "co-hash-partitioning of proposer: r9 reads a timer, which has no key"
-    - "any-partitioning of proposer: r9 reads a timer, which has no key"
     - "co-hash-partitioning of replica: r177 depends on `incarnation`: it is not partitioned"
     - "any-partitioning of replica: r177 depends on `incarnation`: it is not partitioned"
     - "mutually-independent-decoupling of replica: r177 depends on `incarnation`:\
@@ -386,8 +384,12 @@ spec:
       \ do not move"
     - "monotone-decoupling of replica: r178 depends on `incarnation`: such rules do\
       \ not move"
+    - "both-monotone-decoupling of replica: r178 depends on `incarnation`: such rules\
+      \ do not move"
+    - "mutually-independent-decoupling of replica: r171 reads `paxos::log`, which\
+      \ the other half derives"
     predicted:
-      throughputPerSecond: 95254.0
+      throughputPerSecond: 76685.0
       busiest: "replica"
       addedHops: 0
       pods: 8

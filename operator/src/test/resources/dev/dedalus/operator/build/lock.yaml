@@ -91,7 +91,7 @@ spec:
       survives: 1
       key: {}
       keeps: []
-      loadMicrosPerRequest: 9.966
+      loadMicrosPerRequest: 11.107
       remembers:
       - "paxos::begin"
       - "paxos::blanks"
@@ -141,7 +141,7 @@ spec:
       - "paxos::room"
       - "paxos::since"
       - "paxos::studies"
-      loadMicrosPerRequest: 3.799
+      loadMicrosPerRequest: 3.932
       ready: "paxos::joined"
       logs: true
       remembers:
@@ -173,11 +173,11 @@ spec:
       - "paxos::state_taken"
       - "paxos::turn"
       - "time"
-      loadMicrosPerRequest: 9.978
+      loadMicrosPerRequest: 13.013
       ready: "paxos::joined"
       logs: true
     routers: 1
-    routerLoadMicrosPerRequest: 2.597
+    routerLoadMicrosPerRequest: 2.912
     channels:
     - from: "acceptor"
       to: "proposer"
@@ -201,8 +201,6 @@ spec:
       to: "router"
     steps: []
     wouldHelp:
-    - "co-hash-partitioning of proposer: r9 reads a timer, which has no key"
-    - "any-partitioning of proposer: r9 reads a timer, which has no key"
     - "co-hash-partitioning of replica: r177 depends on `incarnation`: it is not partitioned"
     - "any-partitioning of replica: r177 depends on `incarnation`: it is not partitioned"
     - "mutually-independent-decoupling of replica: r177 depends on `incarnation`:\
@@ -390,8 +388,12 @@ spec:
       \ half derives"
     - "monotone-decoupling of replica: r171 reads `paxos::log`, which the other half\
       \ derives"
+    - "both-monotone-decoupling of replica: r172 reads the arrival `paxos::decided`,\
+      \ and so does the other half"
+    - "mutually-independent-decoupling of replica: r177 depends on `incarnation`:\
+      \ such rules do not move"
     predicted:
-      throughputPerSecond: 100216.0
+      throughputPerSecond: 76847.0
       busiest: "replica"
       addedHops: 0
       pods: 8

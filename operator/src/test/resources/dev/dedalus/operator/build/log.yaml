@@ -92,7 +92,7 @@ spec:
       survives: 1
       key: {}
       keeps: []
-      loadMicrosPerRequest: 10.288
+      loadMicrosPerRequest: 11.349
       remembers:
       - "paxos::begin"
       - "paxos::blanks"
@@ -142,7 +142,7 @@ spec:
       - "paxos::room"
       - "paxos::since"
       - "paxos::studies"
-      loadMicrosPerRequest: 3.879
+      loadMicrosPerRequest: 3.99
       ready: "paxos::joined"
       logs: true
       remembers:
@@ -175,11 +175,11 @@ spec:
       - "paxos::state_taken"
       - "paxos::turn"
       - "start"
-      loadMicrosPerRequest: 12.032
+      loadMicrosPerRequest: 14.988
       ready: "paxos::joined"
       logs: true
     routers: 1
-    routerLoadMicrosPerRequest: 2.687
+    routerLoadMicrosPerRequest: 2.953
     channels:
     - from: "acceptor"
       to: "proposer"
@@ -395,7 +395,7 @@ spec:
     - "mutually-independent-decoupling of replica: r176 depends on `incarnation`:\
       \ such rules do not move"
     predicted:
-      throughputPerSecond: 83113.0
+      throughputPerSecond: 66720.0
       busiest: "replica"
       addedHops: 0
       pods: 8

@@ -115,7 +115,7 @@ spec:
       - "offered"
       - "putting"
       - "wrote"
-      loadMicrosPerRequest: 2.679
+      loadMicrosPerRequest: 3.17
       logs: true
     - name: "replica"
       component: "replica"
@@ -125,10 +125,10 @@ spec:
       key: {}
       keeps:
       - "entries"
-      loadMicrosPerRequest: 2.712
+      loadMicrosPerRequest: 3.343
       logs: true
     routers: 1
-    routerLoadMicrosPerRequest: 2.214
+    routerLoadMicrosPerRequest: 2.663
     channels:
     - from: "coordinator"
       to: "coordinator"
@@ -146,7 +146,7 @@ spec:
     - "co-hash-partitioning of coordinator, 2 partitions"
     wouldHelp: []
     predicted:
-      throughputPerSecond: 368701.0
+      throughputPerSecond: 299141.0
       busiest: "replica"
       addedHops: 0
       pods: 8

@@ -95,7 +95,7 @@ spec:
       - "lows"
       - "running"
       - "unsettled"
-      loadMicrosPerRequest: 2.171
+      loadMicrosPerRequest: 3.48
       logs: true
     - name: "participant"
       component: "participant"
@@ -106,10 +106,10 @@ spec:
       keeps:
       - "balances"
       - "prepared"
-      loadMicrosPerRequest: 2.176
+      loadMicrosPerRequest: 3.464
       logs: true
     routers: 1
-    routerLoadMicrosPerRequest: 1.963
+    routerLoadMicrosPerRequest: 2.405
     channels:
     - from: "coordinator"
       to: "coordinator"
@@ -129,8 +129,8 @@ spec:
     - "co-hash-partitioning of coordinator, 4 partitions"
     wouldHelp: []
     predicted:
-      throughputPerSecond: 459617.0
-      busiest: "participant"
+      throughputPerSecond: 287388.0
+      busiest: "coordinator"
       addedHops: 0
       pods: 8
     fragileAnswers:

@@ -33,7 +33,7 @@ spec:
       survives: 0
       key: {}
       keeps: []
-      loadMicrosPerRequest: 0.773
+      loadMicrosPerRequest: 0.976
     - name: "leader_ask"
       component: "leader"
       instances: 1
@@ -45,7 +45,7 @@ spec:
         - "id"
         - "payload"
       keeps: []
-      loadMicrosPerRequest: 0.589
+      loadMicrosPerRequest: 0.78
     - name: "leader_committed"
       component: "leader"
       instances: 1
@@ -66,7 +66,7 @@ spec:
         - "#3"
       keeps:
       - "votes"
-      loadMicrosPerRequest: 0.728
+      loadMicrosPerRequest: 0.898
     - name: "participant"
       component: "participant"
       instances: 3
@@ -78,9 +78,9 @@ spec:
         - "id"
         - "payload"
       keeps: []
-      loadMicrosPerRequest: 0.556
+      loadMicrosPerRequest: 0.741
     routers: 3
-    routerLoadMicrosPerRequest: 0.709
+    routerLoadMicrosPerRequest: 0.933
     channels:
     - from: "leader"
       to: "leader_ask"
@@ -119,7 +119,7 @@ spec:
     - "co-hash-partitioning of participant, 2 partitions"
     wouldHelp: []
     predicted:
-      throughputPerSecond: 1293043.0
+      throughputPerSecond: 1024398.0
       busiest: "leader"
       addedHops: 1
       pods: 19

@@ -50,7 +50,7 @@ spec:
         - "#3"
       keeps:
       - "votes"
-      loadMicrosPerRequest: 1.784
+      loadMicrosPerRequest: 2.04
     - name: "participant"
       component: "participant"
       instances: 3
@@ -58,9 +58,9 @@ spec:
       survives: 0
       key: {}
       keeps: []
-      loadMicrosPerRequest: 0.879
+      loadMicrosPerRequest: 1.112
     routers: 2
-    routerLoadMicrosPerRequest: 1.069
+    routerLoadMicrosPerRequest: 1.377
     channels:
     - from: "leader"
       to: "leader"
@@ -78,7 +78,7 @@ spec:
     - "co-hash-partitioning of leader, 3 partitions"
     wouldHelp: []
     predicted:
-      throughputPerSecond: 560536.0
+      throughputPerSecond: 490201.0
       busiest: "leader"
       addedHops: 0
       pods: 8

@@ -9,7 +9,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "voting"
-  name: "voting-73ab16c879"
+  name: "voting-20cd68e1bf"
   namespace: "test"
   ownerReferences:
   - apiVersion: "dedalus.dev/v1alpha1"
@@ -20,8 +20,8 @@ metadata:
 spec:
   protocol: "voting"
   plan:
-    hash: "73ab16c87941ae235a7c667f8c9f8001"
-    nodesHash: "f40950558e18e7e4cad75861a5b5bca3"
+    hash: "20cd68e1bf4f385bb6f5336318f3cd3f"
+    nodesHash: "ba431b476efa0c2bd9a60dbe2668a7d1"
     program: "ab8cbd5364d9c9a379f8f0f3e1c50f92"
     kept: []
     nodeImage: "example/node:1"
@@ -46,7 +46,23 @@ spec:
         - "#3"
       keeps:
       - "votes"
-      loadMicrosPerRequest: 0.592
+      loadMicrosPerRequest: 0.702
+    - name: "leader_committed"
+      component: "leader"
+      instances: 1
+      partitions: 3
+      survives: 0
+      key:
+        decided:
+        - "#1"
+        - "#2"
+        - "#3"
+        leader_committed::decided:
+        - "#1"
+        - "#2"
+        - "#3"
+      keeps: []
+      loadMicrosPerRequest: 0.695
     - name: "leader_ask"
       component: "leader"
       instances: 1
@@ -58,7 +74,7 @@ spec:
         - "id"
         - "payload"
       keeps: []
-      loadMicrosPerRequest: 0.525
+      loadMicrosPerRequest: 0.679
     - name: "participant"
       component: "participant"
       instances: 3
@@ -70,22 +86,32 @@ spec:
         - "id"
         - "payload"
       keeps: []
-      loadMicrosPerRequest: 0.59
+      loadMicrosPerRequest: 0.742
     routers: 4
-    routerLoadMicrosPerRequest: 0.59
+    routerLoadMicrosPerRequest: 0.705
     channels:
     - from: "leader"
       to: "leader"
     - from: "leader"
       to: "leader_ask"
     - from: "leader"
-      to: "router"
+      to: "leader_committed"
     - from: "leader_ask"
       to: "leader"
     - from: "leader_ask"
       to: "leader_ask"
     - from: "leader_ask"
+      to: "leader_committed"
+    - from: "leader_ask"
       to: "participant"
+    - from: "leader_committed"
+      to: "leader"
+    - from: "leader_committed"
+      to: "leader_ask"
+    - from: "leader_committed"
+      to: "leader_committed"
+    - from: "leader_committed"
+      to: "router"
     - from: "participant"
       to: "leader"
     - from: "participant"
@@ -96,15 +122,17 @@ spec:
       to: "router"
     steps:
     - "mutually-independent-decoupling of leader into leader_ask"
+    - "functional-decoupling of leader into leader_committed"
     - "co-hash-partitioning of leader, 8 partitions"
+    - "co-hash-partitioning of leader_committed, 3 partitions"
     - "co-hash-partitioning of leader_ask, 4 partitions"
     - "co-hash-partitioning of participant, 2 partitions"
     wouldHelp: []
     predicted:
-      throughputPerSecond: 1687902.0
-      busiest: "leader"
-      addedHops: 0
-      pods: 22
+      throughputPerSecond: 1347899.0
+      busiest: "participant"
+      addedHops: 1
+      pods: 25
     fragileAnswers:
     - request: "command"
       reply: "committed"
@@ -114,7 +142,7 @@ spec:
       create: []
       change: []
       delete: []
-    certificate: "holds: 4 steps, each derived again"
+    certificate: "holds: 6 steps, each derived again"
 ---
 apiVersion: "v1"
 kind: "ConfigMap"
@@ -124,7 +152,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "voting"
-  name: "voting-73ab16c879"
+  name: "voting-20cd68e1bf"
   namespace: "test"
   ownerReferences:
   - apiVersion: "dedalus.dev/v1alpha1"
@@ -145,6 +173,9 @@ data:
       "leader-0-5" : "voting-leader-0-5.voting-peers:7400",
       "leader-0-6" : "voting-leader-0-6.voting-peers:7400",
       "leader-0-7" : "voting-leader-0-7.voting-peers:7400",
+      "leader_committed-0-0" : "voting-leader-committed-0-0.voting-peers:7400",
+      "leader_committed-0-1" : "voting-leader-committed-0-1.voting-peers:7400",
+      "leader_committed-0-2" : "voting-leader-committed-0-2.voting-peers:7400",
       "leader_ask-0-0" : "voting-leader-ask-0-0.voting-peers:7400",
       "leader_ask-0-1" : "voting-leader-ask-0-1.voting-peers:7400",
       "leader_ask-0-2" : "voting-leader-ask-0-2.voting-peers:7400",
@@ -371,8 +402,10 @@ spec:
           dedalus.dev/role: "node"
     - podSelector:
         matchLabels:
+          dedalus.dev/component: "leader"
+          dedalus.dev/part: "leader_committed"
           dedalus.dev/protocol: "voting"
-          dedalus.dev/role: "router"
+          dedalus.dev/role: "node"
   ingress:
   - from:
     - podSelector:
@@ -385,6 +418,12 @@ spec:
         matchLabels:
           dedalus.dev/component: "leader"
           dedalus.dev/part: "leader_ask"
+          dedalus.dev/protocol: "voting"
+          dedalus.dev/role: "node"
+    - podSelector:
+        matchLabels:
+          dedalus.dev/component: "leader"
+          dedalus.dev/part: "leader_committed"
           dedalus.dev/protocol: "voting"
           dedalus.dev/role: "node"
     - podSelector:
@@ -410,6 +449,98 @@ spec:
     matchLabels:
       dedalus.dev/component: "leader"
       dedalus.dev/part: "leader"
+      dedalus.dev/protocol: "voting"
+      dedalus.dev/role: "node"
+  policyTypes:
+  - "Ingress"
+  - "Egress"
+---
+apiVersion: "networking.k8s.io/v1"
+kind: "NetworkPolicy"
+metadata:
+  labels:
+    app.kubernetes.io/instance: "voting"
+    app.kubernetes.io/managed-by: "dedalus-operator"
+    app.kubernetes.io/name: "dedalus"
+    dedalus.dev/protocol: "voting"
+  name: "voting-leader-committed-part"
+  namespace: "test"
+  ownerReferences:
+  - apiVersion: "dedalus.dev/v1alpha1"
+    kind: "DedalusProtocol"
+    controller: true
+    name: "voting"
+    uid: "00000000-0000-0000-0000-000000000001"
+spec:
+  egress:
+  - ports:
+    - port: 53
+      protocol: "UDP"
+    - port: 53
+      protocol: "TCP"
+  - ports:
+    - port: 7400
+      protocol: "TCP"
+    to:
+    - podSelector:
+        matchLabels:
+          dedalus.dev/component: "leader"
+          dedalus.dev/part: "leader"
+          dedalus.dev/protocol: "voting"
+          dedalus.dev/role: "node"
+    - podSelector:
+        matchLabels:
+          dedalus.dev/component: "leader"
+          dedalus.dev/part: "leader_ask"
+          dedalus.dev/protocol: "voting"
+          dedalus.dev/role: "node"
+    - podSelector:
+        matchLabels:
+          dedalus.dev/component: "leader"
+          dedalus.dev/part: "leader_committed"
+          dedalus.dev/protocol: "voting"
+          dedalus.dev/role: "node"
+    - podSelector:
+        matchLabels:
+          dedalus.dev/protocol: "voting"
+          dedalus.dev/role: "router"
+  ingress:
+  - from:
+    - podSelector:
+        matchLabels:
+          dedalus.dev/component: "leader"
+          dedalus.dev/part: "leader"
+          dedalus.dev/protocol: "voting"
+          dedalus.dev/role: "node"
+    - podSelector:
+        matchLabels:
+          dedalus.dev/component: "leader"
+          dedalus.dev/part: "leader_ask"
+          dedalus.dev/protocol: "voting"
+          dedalus.dev/role: "node"
+    - podSelector:
+        matchLabels:
+          dedalus.dev/component: "leader"
+          dedalus.dev/part: "leader_committed"
+          dedalus.dev/protocol: "voting"
+          dedalus.dev/role: "node"
+    ports:
+    - port: 7400
+      protocol: "TCP"
+  - from:
+    - namespaceSelector:
+        matchLabels:
+          kubernetes.io/metadata.name: "dedalus"
+      podSelector:
+        matchLabels:
+          dedalus.dev/role: "operator"
+    ports:
+    - port: 9400
+      protocol: "TCP"
+  podSelector:
+    matchLabels:
+      dedalus.dev/component: "leader"
+      dedalus.dev/part: "leader_committed"
       dedalus.dev/protocol: "voting"
       dedalus.dev/role: "node"
   policyTypes:
@@ -457,6 +588,12 @@ spec:
           dedalus.dev/role: "node"
     - podSelector:
         matchLabels:
+          dedalus.dev/component: "leader"
+          dedalus.dev/part: "leader_committed"
+          dedalus.dev/protocol: "voting"
+          dedalus.dev/role: "node"
+    - podSelector:
+        matchLabels:
           dedalus.dev/component: "participant"
           dedalus.dev/part: "participant"
           dedalus.dev/protocol: "voting"
@@ -473,6 +610,12 @@ spec:
         matchLabels:
           dedalus.dev/component: "leader"
           dedalus.dev/part: "leader_ask"
+          dedalus.dev/protocol: "voting"
+          dedalus.dev/role: "node"
+    - podSelector:
+        matchLabels:
+          dedalus.dev/component: "leader"
+          dedalus.dev/part: "leader_committed"
           dedalus.dev/protocol: "voting"
           dedalus.dev/role: "node"
     - podSelector:
@@ -623,7 +766,7 @@ spec:
     - podSelector:
         matchLabels:
           dedalus.dev/component: "leader"
-          dedalus.dev/part: "leader"
+          dedalus.dev/part: "leader_committed"
           dedalus.dev/protocol: "voting"
           dedalus.dev/role: "node"
     - podSelector:
@@ -692,7 +835,7 @@ metadata:
     name: "voting"
     uid: "00000000-0000-0000-0000-000000000001"
 spec:
-  minAvailable: 11
+  minAvailable: 14
   selector:
     matchLabels:
       dedalus.dev/component: "leader"
@@ -733,7 +876,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "voting"
-    dedalus.dev/plan: "voting-73ab16c879"
+    dedalus.dev/plan: "voting-20cd68e1bf"
   name: "voting-leader-0"
   namespace: "test"
   ownerReferences:
@@ -879,7 +1022,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
       - configMap:
-          name: "voting-73ab16c879"
+          name: "voting-20cd68e1bf"
         name: "plan"
   updateStrategy:
     type: "RollingUpdate"
@@ -892,7 +1035,166 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "voting"
-    dedalus.dev/plan: "voting-73ab16c879"
+    dedalus.dev/plan: "voting-20cd68e1bf"
+  name: "voting-leader-committed-0"
+  namespace: "test"
+  ownerReferences:
+  - apiVersion: "dedalus.dev/v1alpha1"
+    kind: "DedalusProtocol"
+    controller: true
+    name: "voting"
+    uid: "00000000-0000-0000-0000-000000000001"
+spec:
+  podManagementPolicy: "Parallel"
+  replicas: 3
+  revisionHistoryLimit: 2
+  selector:
+    matchLabels:
+      dedalus.dev/component: "leader"
+      dedalus.dev/instance: "0"
+      dedalus.dev/part: "leader_committed"
+      dedalus.dev/protocol: "voting"
+      dedalus.dev/role: "node"
+  serviceName: "voting-peers"
+  template:
+    metadata:
+      labels:
+        app.kubernetes.io/instance: "voting"
+        app.kubernetes.io/name: "dedalus"
+        dedalus.dev/component: "leader"
+        dedalus.dev/instance: "0"
+        dedalus.dev/part: "leader_committed"
+        dedalus.dev/protocol: "voting"
+        dedalus.dev/role: "node"
+    spec:
+      affinity:
+        podAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchExpressions:
+                - key: "dedalus.dev/instance"
+                  operator: "In"
+                  values:
+                  - "0"
+                matchLabels:
+                  dedalus.dev/component: "leader"
+                  dedalus.dev/protocol: "voting"
+                  dedalus.dev/role: "node"
+              topologyKey: "topology.kubernetes.io/zone"
+            weight: 50
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchExpressions:
+                - key: "dedalus.dev/instance"
+                  operator: "NotIn"
+                  values:
+                  - "0"
+                matchLabels:
+                  dedalus.dev/component: "leader"
+                  dedalus.dev/protocol: "voting"
+                  dedalus.dev/role: "node"
+              topologyKey: "topology.kubernetes.io/zone"
+            weight: 100
+          requiredDuringSchedulingIgnoredDuringExecution:
+          - labelSelector:
+              matchExpressions:
+              - key: "dedalus.dev/instance"
+                operator: "NotIn"
+                values:
+                - "0"
+              matchLabels:
+                dedalus.dev/component: "leader"
+                dedalus.dev/protocol: "voting"
+                dedalus.dev/role: "node"
+            topologyKey: "kubernetes.io/hostname"
+      automountServiceAccountToken: false
+      containers:
+      - args:
+        - "dev.dedalus.node.NodeMain"
+        - "--node"
+        - "leader_committed-0-"
+        - "--plan"
+        - "/etc/dedalus/plan.json.gz"
+        - "--addresses"
+        - "/etc/dedalus/addresses.json"
+        - "--port"
+        - "7400"
+        - "--health-port"
+        - "9400"
+        image: "example/node:1"
+        livenessProbe:
+          failureThreshold: 3
+          httpGet:
+            path: "/healthz"
+            port: "health"
+          periodSeconds: 10
+          timeoutSeconds: 2
+        name: "node"
+        ports:
+        - containerPort: 7400
+          name: "peers"
+          protocol: "TCP"
+        - containerPort: 9400
+          name: "health"
+          protocol: "TCP"
+        readinessProbe:
+          failureThreshold: 2
+          httpGet:
+            path: "/readyz"
+            port: "health"
+          periodSeconds: 2
+          timeoutSeconds: 2
+        resources:
+          limits:
+            memory: "512Mi"
+          requests:
+            cpu: "50m"
+            memory: "128Mi"
+        securityContext:
+          allowPrivilegeEscalation: false
+          capabilities:
+            drop:
+            - "ALL"
+          readOnlyRootFilesystem: true
+        startupProbe:
+          failureThreshold: 120
+          httpGet:
+            path: "/healthz"
+            port: "health"
+          periodSeconds: 1
+          timeoutSeconds: 2
+        volumeMounts:
+        - mountPath: "/etc/dedalus"
+          name: "plan"
+          readOnly: true
+      enableServiceLinks: false
+      securityContext:
+        runAsGroup: 65532
+        runAsNonRoot: true
+        runAsUser: 65532
+        seccompProfile:
+          type: "RuntimeDefault"
+      serviceAccountName: "voting-node"
+      terminationGracePeriodSeconds: 10
+      volumes:
+      - configMap:
+          name: "voting-20cd68e1bf"
+        name: "plan"
+  updateStrategy:
+    type: "RollingUpdate"
+---
+apiVersion: "apps/v1"
+kind: "StatefulSet"
+metadata:
+  labels:
+    app.kubernetes.io/instance: "voting"
+    app.kubernetes.io/managed-by: "dedalus-operator"
+    app.kubernetes.io/name: "dedalus"
+    dedalus.dev/protocol: "voting"
+    dedalus.dev/plan: "voting-20cd68e1bf"
   name: "voting-leader-ask-0"
   namespace: "test"
   ownerReferences:
@@ -1038,7 +1340,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
       - configMap:
-          name: "voting-73ab16c879"
+          name: "voting-20cd68e1bf"
         name: "plan"
   updateStrategy:
     type: "RollingUpdate"
@@ -1051,7 +1353,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "voting"
-    dedalus.dev/plan: "voting-73ab16c879"
+    dedalus.dev/plan: "voting-20cd68e1bf"
   name: "voting-participant-0"
   namespace: "test"
   ownerReferences:
@@ -1197,7 +1499,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
       - configMap:
-          name: "voting-73ab16c879"
+          name: "voting-20cd68e1bf"
         name: "plan"
   updateStrategy:
     type: "RollingUpdate"
@@ -1210,7 +1512,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "voting"
-    dedalus.dev/plan: "voting-73ab16c879"
+    dedalus.dev/plan: "voting-20cd68e1bf"
   name: "voting-participant-1"
   namespace: "test"
   ownerReferences:
@@ -1356,7 +1658,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
       - configMap:
-          name: "voting-73ab16c879"
+          name: "voting-20cd68e1bf"
         name: "plan"
   updateStrategy:
     type: "RollingUpdate"
@@ -1369,7 +1671,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "voting"
-    dedalus.dev/plan: "voting-73ab16c879"
+    dedalus.dev/plan: "voting-20cd68e1bf"
   name: "voting-participant-2"
   namespace: "test"
   ownerReferences:
@@ -1515,7 +1817,7 @@ spec:
       terminationGracePeriodSeconds: 10
       volumes:
       - configMap:
-          name: "voting-73ab16c879"
+          name: "voting-20cd68e1bf"
         name: "plan"
   updateStrategy:
     type: "RollingUpdate"
@@ -1528,7 +1830,7 @@ metadata:
     app.kubernetes.io/managed-by: "dedalus-operator"
     app.kubernetes.io/name: "dedalus"
     dedalus.dev/protocol: "voting"
-    dedalus.dev/plan: "voting-73ab16c879"
+    dedalus.dev/plan: "voting-20cd68e1bf"
   name: "voting-router"
   namespace: "test"
   ownerReferences:
@@ -1646,7 +1948,7 @@ spec:
       terminationGracePeriodSeconds: 20
       volumes:
       - configMap:
-          name: "voting-73ab16c879"
+          name: "voting-20cd68e1bf"
         name: "plan"
   updateStrategy:
     type: "RollingUpdate"

@@ -47,7 +47,7 @@ components:
   partitions: 1
   ready: 0
   durable: false
-predictedThroughput: 521050.0
+predictedThroughput: 422797.0
 endpoints:
 - "small.test.svc:8080"
 waitingFor: "0 of 2 pods are ready; not all of small-router, small-server-0"

@@ -46,7 +46,7 @@ components:
   partitions: 1
   ready: 0
   durable: false
-predictedThroughput: 521050.0
+predictedThroughput: 422797.0
 endpoints:
 - "small.test.svc:8080"
 waitingFor: "the API server forbids x (a quota ..)"

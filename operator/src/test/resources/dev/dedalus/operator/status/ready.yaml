@@ -47,6 +47,6 @@ components:
   partitions: 1
   ready: 1
   durable: false
-predictedThroughput: 521050.0
+predictedThroughput: 422797.0
 endpoints:
 - "small.test.svc:8080"

@@ -47,7 +47,7 @@ components:
   partitions: 1
   ready: 1
   durable: false
-predictedThroughput: 521050.0
+predictedThroughput: 422797.0
 endpoints:
 - "small.test.svc:8080"
 waitingFor: "b changes when a 0 is ready again"

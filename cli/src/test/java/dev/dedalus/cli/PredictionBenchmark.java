@@ -1,0 +1,92 @@
+package dev.dedalus.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.dedalus.cli.input.InputReader;
+import dev.dedalus.inputs.Planning;
+import dev.dedalus.inputs.Reading;
+import dev.dedalus.local.SmallMachines;
+import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.PlanJson;
+import dev.dedalus.plan.Planner;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * What plans bring on small machines, beside what was predicted: a row of docs/performance.md for
+ * each, in a minute. Needs root on Linux; {@code -Dplans=voting:8,kv:20} chooses samples and pods.
+ */
+class PredictionBenchmark {
+  private static final String PLANS =
+      """
+      voting:8,voting:14,voting:26,benchmark-twopc:14,benchmark-twopc:24,benchmark-twopc:46,\
+      benchmark-paxos:8,benchmark-paxos:10,benchmark-paxos:20,\
+      benchmark-pbft:10,benchmark-pbft:16,benchmark-pbft:24,\
+      benchmark-hash-set:9,benchmark-hash-set:14,benchmark-hash-set:20,\
+      quorum-write:8,quorum-write:14,quorum-write:24,twopc:8,twopc:10,twopc:20,\
+      kv:20,lock:20,log:20\
+      """;
+  private static final double OFF_MAX = 0.15;
+  private static final double CORES_MAX = 0.1;
+
+  @TempDir private Path temporary = Path.of("");
+
+  static Stream<String> plans() {
+    return Stream.of(System.getProperty("plans", PLANS).split(",", -1));
+  }
+
+  @ParameterizedTest
+  @MethodSource("plans")
+  void bringsWhatIsPredicted(String sampleAndPods) throws Exception {
+    String[] words = sampleAndPods.split(":", -1);
+    Plan plan = plan(words[0], words[1]);
+    Path file = Files.writeString(temporary.resolve("plan.json"), PlanJson.write(plan));
+    int nodes = plan.predicted().pods() + Planner.base(plan).predicted().pods();
+    // A little less than may be: who drives them has much to do for the fastest plans.
+    int available = Runtime.getRuntime().availableProcessors();
+    double cores = Math.min(CORES_MAX, SmallMachines.coresMax(nodes + nodes / 7, available));
+
+    String options =
+        "bench --compare --threads --warmup 1 --seconds 5 --output json --machine " + cores;
+    Outcome bench =
+        Outcome.of(
+            Stream.concat(Stream.of(options.split(" ", -1)), Stream.of(file.toString()))
+                .toArray(String[]::new));
+
+    assertEquals(0, bench.status(), bench.errors());
+    JsonNode report = new ObjectMapper().readTree(bench.out());
+    double measured = report.path("throughputRatio").asDouble();
+    double predicted = report.path("predictedRatio").asDouble();
+    System.err.printf(
+        Locale.ROOT,
+        "| `%s` | %s | %d | %.3f | %.2f | %.2f | %+.0f %% | %.2f |%n",
+        words[0],
+        words[1],
+        plan.predicted().pods(),
+        cores,
+        measured,
+        predicted,
+        100 * (predicted / measured - 1),
+        1 / report.path("ratio").asDouble());
+    assertEquals(1, predicted / measured, OFF_MAX, "predicted over measured");
+  }
+
+  /** Without logs: a share of a core is no share of the disk. */
+  private Plan plan(String sample, String pods) throws Exception {
+    String text = Files.readString(Path.of("../crds/samples", sample + ".yaml"));
+    Path manifest = temporary.resolve(sample + ".yaml");
+    Files.writeString(manifest, text.replaceAll("maxPods: [0-9]+", "maxPods: " + pods));
+    Reading reading = InputReader.read(manifest, Map.of());
+    return Planning.search(reading, reading.inputs().orElseThrow().ephemeral())
+        .plan()
+        .orElseThrow();
+  }
+}

@@ -1,0 +1,22 @@
+package dev.dedalus.cost;
+
+/**
+ * Rows that outlast their tick: found a place, indexed, waited for by timers, and taken out again.
+ */
+record TableCost() implements CostTerm {
+  @Override
+  public String unit() {
+    return "tables";
+  }
+
+  @Override
+  public double amount(NodeWork work) {
+    return work.rows().stored() + work.rows().timed();
+  }
+
+  @Override
+  public double price(NodeWork work, MachineProfile profile) {
+    return work.rows().stored() * profile.rowMicros().stored()
+        + work.rows().timed() * profile.rowMicros().timed();
+  }
+}

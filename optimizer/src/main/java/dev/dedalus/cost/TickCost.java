@@ -1,0 +1,19 @@
+package dev.dedalus.cost;
+
+/** Ticks of a node that takes requests one after the other, as a replica does with its log. */
+record TickCost() implements CostTerm {
+  @Override
+  public String unit() {
+    return "ticks";
+  }
+
+  @Override
+  public double amount(NodeWork work) {
+    return work.ticks();
+  }
+
+  @Override
+  public double price(NodeWork work, MachineProfile profile) {
+    return work.ticks() * profile.tickMicros();
+  }
+}
