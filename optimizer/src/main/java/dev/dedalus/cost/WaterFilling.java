@@ -77,15 +77,6 @@ public final class WaterFilling {
     return new WaterFilling(groups).fill(pods, enough);
   }
 
-  /**
-   * The fewest pods with which no node has more to do than a bound.
-   *
-   * @return empty if a group may not have as many nodes as that takes
-   */
-  public static Optional<Allocation> reach(List<Group> groups, double micros) {
-    return new WaterFilling(groups).reach(micros);
-  }
-
   private Optional<Allocation> fill(long pods, double enough) {
     double start = 0;
     long fewest = 0;

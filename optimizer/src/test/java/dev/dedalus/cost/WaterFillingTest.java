@@ -53,9 +53,8 @@ class WaterFillingTest {
   @Test
   void theLeastPodsForABound() {
     List<Group> groups = List.of(new Group(12, 0, 1, 1, 1, 100), new Group(5, 0, 1, 3, 1, 100));
-    assertEquals(List.of(4, 2), WaterFilling.reach(groups, 3).orElseThrow().counts());
-    assertTrue(WaterFilling.reach(List.of(fixed(9)), 3).isEmpty());
-    assertTrue(WaterFilling.reach(groups, 0).isEmpty());
+    assertEquals(List.of(4, 2), WaterFilling.fill(groups, 1_000, 3).orElseThrow().counts());
+    assertEquals(9, WaterFilling.fill(List.of(fixed(9)), 1_000, 3).orElseThrow().micros());
   }
 
   @Test
@@ -72,7 +71,7 @@ class WaterFillingTest {
     assertEquals(14, group.load(1));
     assertEquals(5, group.load(4));
     assertEquals(8, group.moreMicros(4));
-    assertTrue(WaterFilling.reach(List.of(group), 2).isEmpty());
+    assertTrue(WaterFilling.fill(List.of(group), 1_000, 0).orElseThrow().micros() > 2);
   }
 
   private static Group fixed(double micros) {
