@@ -41,19 +41,32 @@ final class Few implements Head {
     return key;
   }
 
+  /** A row is derived, which may be there. */
+  void count() {
+    turns.count(store);
+  }
+
   @Override
   public void derive() {
-    turns.count(store);
+    count();
     for (int row = 0; row < top; row++) {
       if (isSame(row)) {
         return;
       }
     }
+    int to = append();
+    if (to != Table.NONE) {
+      System.arraycopy(key, 0, cells, to, width);
+    }
+  }
+
+  /** Where in the cells another row is to be written; {@link Table#NONE}: there are too many. */
+  int append() {
     if (top == rowsMax) {
       bundles.outgrow();
-      return;
+      return Table.NONE;
     }
-    add(key, 0);
+    return reserve();
   }
 
   private boolean isSame(int row) {
@@ -73,11 +86,16 @@ final class Few implements Head {
 
   /** Adds a row that is not there. */
   void add(long[] row, int from) {
+    int to = reserve();
+    System.arraycopy(row, from, cells, to, width);
+  }
+
+  private int reserve() {
     int to = top++ * width;
     if (to + width > cells.length) {
       cells = Arrays.copyOf(cells, 2 * (to + width));
     }
-    System.arraycopy(row, from, cells, to, width);
+    return to;
   }
 
   @Override

@@ -2,14 +2,17 @@ package dev.dedalus.engine;
 
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_long;
+import static java.lang.constant.ConstantDescs.MTD_void;
 
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Label;
 import java.lang.classfile.TypeKind;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.MethodTypeDesc;
 import java.util.List;
+import java.util.stream.IntStream;
 
-/** The code that looks at each row that a bundle has in a store. */
+/** The code that looks at, or adds to, the rows that a bundle has in a store. */
 final class FewWriter {
   private static final ClassDesc FEW = BodyWriter.desc(Few.class);
 
@@ -31,6 +34,33 @@ final class FewWriter {
   /** Pushes the array of all rows. */
   void cells(Few few) {
     code.loadConstant(constants.of(few)).getfield(FEW, "cells", CD_long.arrayType());
+  }
+
+  /** Adds a row unless it is there, as {@link Few#derive()} does. */
+  void derive(Few few, List<Operand> values) {
+    Label absent = code.newLabel();
+    Label done = code.newLabel();
+    code.loadConstant(constants.of(few)).invokevirtual(FEW, "count", MTD_void);
+    each(
+        few,
+        IntStream.range(0, few.key.length).toArray(),
+        values,
+        absent,
+        (row, next) -> code.goto_(done));
+    int to = code.allocateLocal(TypeKind.INT);
+    code.labelBinding(absent)
+        .loadConstant(constants.of(few))
+        .invokevirtual(FEW, "append", MethodTypeDesc.of(CD_int))
+        .istore(to)
+        .iload(to)
+        .iflt(done);
+    cells(few);
+    for (Operand.Piece piece : Operand.pieces(values)) {
+      code.dup().iload(to).iinc(to, 1);
+      terms.load(piece);
+      code.lastore();
+    }
+    code.pop().labelBinding(done);
   }
 
   /** A row to look at. */
@@ -58,7 +88,7 @@ final class FewWriter {
     code.iload(row);
     size(few);
     code.if_icmpge(end);
-    List<Operand.Piece> pieces = values.stream().flatMap(value -> value.pieces().stream()).toList();
+    List<Operand.Piece> pieces = Operand.pieces(values);
     for (int i = 0; i < leaves.length; i++) {
       if (few.mayDiffer(leaves[i])) {
         cells(few);

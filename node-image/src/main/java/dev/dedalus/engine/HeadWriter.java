@@ -8,7 +8,6 @@ import java.lang.classfile.Label;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -38,16 +37,12 @@ final class HeadWriter {
 
   /** The body has a row of a table, with these values by column. */
   void read(Table table, int row, SortedMap<Integer, Operand> columns) {
-    reads.add(new Read(table, row, leaves(columns.values())));
-  }
-
-  private static List<Operand.Piece> leaves(Collection<Operand> values) {
-    return values.stream().flatMap(value -> value.pieces().stream()).toList();
+    reads.add(new Read(table, row, Operand.pieces(columns.values())));
   }
 
   private Optional<Integer> row(Rows of, List<Operand> columns) {
     return reads.stream()
-        .filter(read -> read.table.equals(of.table) && read.leaves.equals(leaves(columns)))
+        .filter(read -> read.table.equals(of.table) && read.leaves.equals(Operand.pieces(columns)))
         .map(Read::row)
         .findFirst();
   }
@@ -74,6 +69,8 @@ final class HeadWriter {
       sign();
       code.invokevirtual(
           BodyWriter.desc(Rows.class), "supportNext", MethodTypeDesc.of(CD_void, CD_int, CD_int));
+    } else if (head instanceof Few few) {
+      new FewWriter(code, constants, terms).derive(few, columns);
     } else {
       terms.store(head.key(), columns);
       code.loadConstant(constants.of(head));

@@ -21,6 +21,9 @@ final class NodeCodes {
   /** The number of {@code nobody}. */
   static final long NOBODY = 0;
 
+  /** How many a node takes as it travels. */
+  static final int BYTES = Short.BYTES + Integer.BYTES;
+
   private static final int NOBODY_ON_WIRE = 0xffff;
 
   private final Map<String, Long> firsts = new HashMap<>();

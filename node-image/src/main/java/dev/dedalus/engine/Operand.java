@@ -1,6 +1,7 @@
 package dev.dedalus.engine;
 
 import dev.dedalus.value.Type;
+import java.util.Collection;
 import java.util.List;
 
 /** A value in generated code: where its leaves are. */
@@ -21,5 +22,10 @@ record Operand(Type type, List<Piece> pieces) {
   /** Part of a tuple. */
   Operand element(Type element, int first) {
     return new Operand(element, pieces.subList(first, first + Leaf.of(element).size()));
+  }
+
+  /** The leaves of values, one after the other. */
+  static List<Piece> pieces(Collection<Operand> values) {
+    return values.stream().flatMap(value -> value.pieces().stream()).toList();
   }
 }

@@ -79,14 +79,19 @@ final class RuleWriter {
     }
   }
 
-  private void write(ClassBuilder type) {
+  /** Makes a class a final one that extends another, with a constructor that takes nothing. */
+  static void extend(ClassBuilder type, ClassDesc parent) {
     type.withFlags(ClassFile.ACC_FINAL | ClassFile.ACC_SUPER)
-        .withSuperclass(CODE)
+        .withSuperclass(parent)
         .withMethodBody(
             INIT_NAME,
             MTD_void,
             0,
-            code -> code.aload(0).invokespecial(CODE, INIT_NAME, MTD_void).return_());
+            code -> code.aload(0).invokespecial(parent, INIT_NAME, MTD_void).return_());
+  }
+
+  private void write(ClassBuilder type) {
+    extend(type, CODE);
     for (int i = 0; i < joins.momentary().size(); i++) {
       Joins.Start start = joins.momentary().get(i);
       type.withMethodBody("run" + i, MTD_void, STATIC, code -> writeAll(code, start, null));

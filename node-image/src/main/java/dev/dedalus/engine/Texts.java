@@ -43,7 +43,7 @@ final class Texts {
   private int add(byte[] bytes, int from, int size, int hash) {
     int handle = newHandle();
     int block = blocks.take(size);
-    System.arraycopy(bytes, from, blocks.page(block), Blocks.offset(block), size);
+    Bytes.copy(bytes, from, blocks.page(block), Blocks.offset(block), size);
     address[handle] = block;
     length[handle] = size;
     chains.add(handle, hash);
@@ -127,24 +127,27 @@ final class Texts {
   }
 
   private boolean isEqual(int handle, byte[] bytes, int from, int size) {
-    int offset = offset(handle);
-    return length[handle] == size
-        && Arrays.equals(page(handle), offset, offset + size, bytes, from, from + size);
+    return length[handle] == size && Bytes.same(page(handle), offset(handle), bytes, from, size);
   }
 
   private static int hash(byte[] bytes, int from, int size) {
+    int last = from + size - Long.BYTES;
     long sum = size;
+    if (size < Long.BYTES) {
+      for (int at = from; at < from + size; at++) {
+        sum = sum << Byte.SIZE | (bytes[at] & 0xff);
+      }
+      return Hashing.of(Hashing.part(0, sum));
+    }
+    sum += Hashing.part(0, (long) Bytes.LITTLE_LONG.get(bytes, last));
+    int place = 1;
     int at = from;
-    int end = from + size;
-    for (int place = 0; at + Long.BYTES <= end; at += Long.BYTES) {
+    do {
       sum =
           Long.rotateLeft(sum, 1) + Hashing.part(place++, (long) Bytes.LITTLE_LONG.get(bytes, at));
-    }
-    long rest = 0;
-    for (; at < end; at++) {
-      rest = rest << Byte.SIZE | (bytes[at] & 0xff);
-    }
-    return Hashing.of(Long.rotateLeft(sum, 1) + Hashing.part(0, rest));
+      at += Long.BYTES;
+    } while (at < last);
+    return Hashing.of(sum);
   }
 
   private int newHandle() {

@@ -18,7 +18,7 @@ final class WireColumns {
   /** Whoever encodes one row after the other keeps room for so large a one. */
   static final int ROW_BYTES_KEPT = 64 * 1024;
 
-  private final Form[] forms;
+  private final WireForm[] forms;
   private final int[] handles;
   private final int[] textLeaves;
   private final Texts texts;
@@ -31,34 +31,8 @@ final class WireColumns {
 
   private final NodeCodes nodes;
 
-  /** How a leaf travels, and in how many bytes; those of a text follow its length. */
-  private enum Form {
-    INT(8),
-    HALF_CLIENT(8),
-    NODE(6),
-    BOOL(1),
-    STRING(4),
-    BYTES(4),
-    SET(4);
-
-    private final int bytes;
-
-    Form(int bytes) {
-      this.bytes = bytes;
-    }
-
-    static Form of(Leaf leaf) {
-      return switch (leaf.type()) {
-        case Type.Basic.INT -> INT;
-        case Type.Basic.CLIENT -> HALF_CLIENT;
-        case Type.Basic.NODE -> NODE;
-        case Type.Basic.BOOL -> BOOL;
-        case Type.Basic.STRING -> STRING;
-        case Type.Basic.BYTES -> BYTES;
-        case Type.SetOf _, Type.Tuple _ -> SET;
-      };
-    }
-  }
+  /** For each {@link WireCode#LEAVES_MAX} leaves; made when the first row travels. */
+  private final @Nullable WireCode[] code;
 
   /** The encoding of a relation's rows. */
   WireColumns(Relation relation, Codec codec) {
@@ -67,12 +41,13 @@ final class WireColumns {
 
   /** The encoding of some columns. */
   WireColumns(Columns columns, Codec codec) {
-    this.forms = columns.leaves().stream().map(Form::of).toArray(Form[]::new);
+    this.forms = columns.leaves().stream().map(WireForm::of).toArray(WireForm[]::new);
     this.handles = columns.handles();
-    this.textLeaves = Arrays.stream(handles).filter(leaf -> forms[leaf] != Form.SET).toArray();
+    this.textLeaves = Arrays.stream(handles).filter(leaf -> forms[leaf] != WireForm.SET).toArray();
     this.texts = codec.texts();
     this.bytesMin = Arrays.stream(forms).mapToInt(form -> form.bytes).sum();
     this.nodes = codec.nodes();
+    this.code = new WireCode[Math.ceilDiv(forms.length, WireCode.LEAVES_MAX)];
     this.sets = new WireSet[forms.length];
     for (int leaf : handles) {
       if (columns.leaves().get(leaf).type() instanceof Type.SetOf(Type element)) {
@@ -100,49 +75,76 @@ final class WireColumns {
    * Reads columns at a place of the input's array, and returns where they end. The input goes on by
    * as many bytes: it is ahead by what the rest of the row takes at least.
    */
-  @SuppressWarnings("IfChainToSwitch") // a switch would be an indirect jump for each leaf
   int read(WireInput in, int start, long[] out, int from) throws MalformedFrameException {
-    byte[] bytes = in.array();
-    int at = start;
     in.skip(bytesMin);
-
-    for (int i = 0; i < forms.length; i++) {
-      Form form = forms[i];
-      if (form == Form.INT) {
-        out[from + i] = (long) Bytes.LITTLE_LONG.get(bytes, at);
-      } else if (form == Form.HALF_CLIENT) {
-        out[from + i] = (long) Bytes.BIG_LONG.get(bytes, at);
-      } else if (form == Form.NODE) {
-        out[from + i] = nodes.read(bytes, at);
-      } else if (form == Form.BOOL) {
-        out[from + i] = bool(Byte.toUnsignedInt(bytes[at]));
-      } else if (form == Form.SET) {
-        at = Objects.requireNonNull(sets[i]).read(in, at, out, from + i);
-        continue;
-      } else {
-        int length = (int) Bytes.LITTLE_INT.get(bytes, at);
-        out[from + i] = readText(in, at + Integer.BYTES, length, form == Form.STRING);
-        at += length;
-      }
-      at += form.bytes;
+    int at = start;
+    for (int piece = 0; piece < code.length; piece++) {
+      at = code(piece).read(this, in, at, out, from, piece * WireCode.LEAVES_MAX);
     }
     return at;
   }
 
-  private static long bool(int read) throws MalformedFrameException {
+  private WireCode code(int piece) {
+    WireCode known = code[piece];
+    return known != null ? known : generate(piece);
+  }
+
+  private WireCode generate(int piece) {
+    int first = piece * WireCode.LEAVES_MAX;
+    int end = Math.min(first + WireCode.LEAVES_MAX, forms.length);
+    WireCode made = WireCode.of(Arrays.asList(forms).subList(first, end));
+    code[piece] = made;
+    return made;
+  }
+
+  // Generated code calls these for a leaf of the row that begins at "from"; they say where it ends.
+
+  int readInt(WireInput in, int at, long[] row, int from, int leaf) {
+    row[from + leaf] = (long) Bytes.LITTLE_LONG.get(in.array(), at);
+    return at + Long.BYTES;
+  }
+
+  int readHalfClient(WireInput in, int at, long[] row, int from, int leaf) {
+    row[from + leaf] = (long) Bytes.BIG_LONG.get(in.array(), at);
+    return at + Long.BYTES;
+  }
+
+  int readNode(WireInput in, int at, long[] row, int from, int leaf)
+      throws MalformedFrameException {
+    row[from + leaf] = nodes.read(in.array(), at);
+    return at + NodeCodes.BYTES;
+  }
+
+  int readBool(WireInput in, int at, long[] row, int from, int leaf)
+      throws MalformedFrameException {
+    int read = Byte.toUnsignedInt(in.array()[at]);
     if (read > 1) {
       throw new MalformedFrameException("a bool is 0 or 1, not " + read);
     }
-    return read;
+    row[from + leaf] = read;
+    return at + 1;
   }
 
-  private int readText(WireInput in, int from, int length, boolean isString)
+  int readBytes(WireInput in, int at, long[] row, int from, int leaf)
       throws MalformedFrameException {
+    int length = (int) Bytes.LITTLE_INT.get(in.array(), at);
     in.skip(in.fitting(length));
-    if (isString && !isAscii(in.array(), from, length) && !isUtf8(in.array(), from, length)) {
+    row[from + leaf] = texts.of(in.array(), at + Integer.BYTES, length);
+    return at + Integer.BYTES + length;
+  }
+
+  int readString(WireInput in, int at, long[] row, int from, int leaf)
+      throws MalformedFrameException {
+    int end = readBytes(in, at, row, from, leaf);
+    int start = at + Integer.BYTES;
+    if (!isAscii(in.array(), start, end - start) && !isUtf8(in.array(), start, end - start)) {
       throw new MalformedFrameException("a string is not UTF-8");
     }
-    return texts.of(in.array(), from, length);
+    return end;
+  }
+
+  int readSet(WireInput in, int at, long[] row, int from, int leaf) throws MalformedFrameException {
+    return Objects.requireNonNull(sets[leaf]).read(in, at, row, from + leaf);
   }
 
   private static boolean isAscii(byte[] bytes, int from, int length) {
@@ -168,7 +170,6 @@ final class WireColumns {
   }
 
   /** Makes room for columns, writes them at a place, and returns where they end. */
-  @SuppressWarnings("IfChainToSwitch") // a switch would be an indirect jump for each leaf
   int write(RowBytes out, int start, long[] in, int from) {
     int size = bytesMin;
     for (int leaf : textLeaves) {
@@ -176,31 +177,45 @@ final class WireColumns {
     }
     out.reserve(size);
     int at = start;
-    byte[] bytes = out.array();
-    for (int i = 0; i < forms.length; i++) {
-      Form form = forms[i];
-      long value = in[from + i];
-      if (form == Form.INT) {
-        Bytes.LITTLE_LONG.set(bytes, at, value);
-      } else if (form == Form.HALF_CLIENT) {
-        Bytes.BIG_LONG.set(bytes, at, value);
-      } else if (form == Form.NODE) {
-        nodes.write(bytes, at, value);
-      } else if (form == Form.BOOL) {
-        bytes[at] = (byte) value;
-      } else if (form == Form.SET) {
-        at = Objects.requireNonNull(sets[i]).write(out, at, (int) value);
-        bytes = out.array();
-        continue;
-      } else {
-        int text = (int) value;
-        int length = texts.length(text);
-        Bytes.LITTLE_INT.set(bytes, at, length);
-        System.arraycopy(texts.page(text), texts.offset(text), bytes, at + Integer.BYTES, length);
-        at += length;
-      }
-      at += form.bytes;
+    for (int piece = 0; piece < code.length; piece++) {
+      at = code(piece).write(this, out, at, in, from, piece * WireCode.LEAVES_MAX);
     }
     return at;
+  }
+
+  int writeInt(RowBytes out, int at, long[] row, int from, int leaf) {
+    Bytes.LITTLE_LONG.set(out.array(), at, row[from + leaf]);
+    return at + Long.BYTES;
+  }
+
+  int writeHalfClient(RowBytes out, int at, long[] row, int from, int leaf) {
+    Bytes.BIG_LONG.set(out.array(), at, row[from + leaf]);
+    return at + Long.BYTES;
+  }
+
+  int writeNode(RowBytes out, int at, long[] row, int from, int leaf) {
+    nodes.write(out.array(), at, row[from + leaf]);
+    return at + NodeCodes.BYTES;
+  }
+
+  int writeBool(RowBytes out, int at, long[] row, int from, int leaf) {
+    out.array()[at] = (byte) row[from + leaf];
+    return at + 1;
+  }
+
+  int writeBytes(RowBytes out, int at, long[] row, int from, int leaf) {
+    int text = (int) row[from + leaf];
+    int length = texts.length(text);
+    Bytes.LITTLE_INT.set(out.array(), at, length);
+    Bytes.copy(texts.page(text), texts.offset(text), out.array(), at + Integer.BYTES, length);
+    return at + Integer.BYTES + length;
+  }
+
+  int writeString(RowBytes out, int at, long[] row, int from, int leaf) {
+    return writeBytes(out, at, row, from, leaf);
+  }
+
+  int writeSet(RowBytes out, int at, long[] row, int from, int leaf) {
+    return Objects.requireNonNull(sets[leaf]).write(out, at, (int) row[from + leaf]);
   }
 }

@@ -1,5 +1,6 @@
 package dev.dedalus.transport;
 
+import dev.dedalus.frame.Bytes;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.value.Row;
@@ -82,8 +83,9 @@ final class Outbox {
         return false;
       }
     }
-    open.writeShortLe(relation);
-    open.writeBytes(row, 0, length);
+    int at = open.reserve(size);
+    Bytes.LITTLE_SHORT.set(open.array(), at, (short) relation);
+    System.arraycopy(row, 0, open.array(), at + Short.BYTES, length);
     openCount++;
     if (open.size() > BATCH_BYTES) {
       seal();

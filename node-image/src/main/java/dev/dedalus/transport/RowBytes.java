@@ -45,12 +45,6 @@ public final class RowBytes {
     Bytes.BIG_INT.set(bytes, at, value);
   }
 
-  /** 2 bytes, the least significant first. */
-  public void writeShortLe(int value) {
-    int at = reserve(Short.BYTES);
-    Bytes.LITTLE_SHORT.set(bytes, at, (short) value);
-  }
-
   /** One byte. */
   public void writeByte(int value) {
     int at = reserve(1);

@@ -102,6 +102,27 @@ class LeavesTest {
   }
 
   @Test
+  void rowsOfAnyWidthTravelAsTheirValuesDo() throws MalformedFrameException {
+    for (int parts : new int[] {0, 10, 11, 22, 1_000}) {
+      List<Value> values = new ArrayList<>();
+      for (int i = 0; i < parts; i++) {
+        values.addAll(row(3 + i % 20).values());
+      }
+      Row row = Row.of(values.toArray(Value[]::new));
+      Columns wide = Columns.of(types(values));
+      WireColumns wideWire = new WireColumns(wide, codec);
+      WireInput in = new RowCodec(wide.types(), WireRelations.instances(program)).bytes(row);
+      byte[] expected = Arrays.copyOf(in.array(), in.left());
+      long[] cells = new long[1 + wide.width()];
+      RowBytes out = new RowBytes(0);
+      wideWire.read(in, cells, 1);
+      wideWire.write(out, cells, 1);
+      assertEquals(row, codec.row(wide, 0, values.size(), cells, 1));
+      assertArrayEquals(expected, Arrays.copyOf(out.array(), out.size()));
+    }
+  }
+
+  @Test
   void changedAndCutRowsAreRefusedAsValuesAre() {
     WireInput whole = rows.bytes(row(6));
     for (int at = 0; at < whole.left(); at++) {
