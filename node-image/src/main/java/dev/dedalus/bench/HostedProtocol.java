@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -141,12 +142,16 @@ public final class HostedProtocol implements AutoCloseable {
     return List.copyOf(tenants);
   }
 
-  /** The nodes that have stopped although nobody asked them to. */
+  /** The nodes that have stopped although nobody asked them to, each with its reason. */
   public List<String> failed() {
     return failures.entrySet().stream()
         .filter(node -> node.getValue().isDone())
-        .map(Map.Entry::getKey)
+        .map(node -> node.getKey() + " (" + reason(node.getValue().join()) + ")")
         .toList();
+  }
+
+  private static String reason(Throwable stopping) {
+    return Objects.requireNonNullElse(stopping.getMessage(), stopping.toString());
   }
 
   @Override

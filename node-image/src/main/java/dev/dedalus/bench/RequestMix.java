@@ -1,5 +1,6 @@
 package dev.dedalus.bench;
 
+import dev.dedalus.plan.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
@@ -34,9 +35,17 @@ public final class RequestMix {
     }
   }
 
-  /** One kind only, that one logical node answers. */
-  public static RequestMix only(String request, int payloadBytes) {
-    return new RequestMix(List.of(new Kind(request, 1, payloadBytes)), 1);
+  /**
+   * The requests of a workload.
+   *
+   * @param answering how many logical nodes may answer one
+   */
+  public static RequestMix of(Workload workload, int answering) {
+    return new RequestMix(
+        workload.requests().stream()
+            .map(load -> new Kind(load.name(), load.share(), load.payloadBytes()))
+            .toList(),
+        answering);
   }
 
   /** The kinds, in order. */

@@ -59,12 +59,7 @@ public final class Calibration {
           BenchOptions.of(probe.name(), "base", probe.outstanding())
               .lasting(warmup, measured)
               .checking(ReplyCheck.SAME_FIELDS);
-      RequestMix mix =
-          new RequestMix(
-              plan.workload().requests().stream()
-                  .map(load -> new RequestMix.Kind(load.name(), load.share(), load.payloadBytes()))
-                  .toList(),
-              1);
+      RequestMix mix = RequestMix.of(plan.workload(), 1);
       BenchReport report = Bench.run(protocol.target(), options, mix, (phase, replied) -> {});
       report.nodes().forEach(node -> add(probe, plan, work, node));
     }

@@ -38,6 +38,8 @@ import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
 class RouterProcessIT {
+  private static final RequestMix COMMANDS =
+      new RequestMix(List.of(new RequestMix.Kind("command", 1, 16)), 1);
   private static final String PLAN = "0123";
 
   private final List<RouterProcess> routers = new ArrayList<>();
@@ -160,8 +162,7 @@ class RouterProcessIT {
                 new BenchTarget.Member("router-0", "router", health(0)),
                 new BenchTarget.Member("router-1", "router", health(1))));
     BenchOptions options = BenchOptions.of("sample", "base", 300).sending(20_000);
-    BenchReport report =
-        Bench.run(target, options, RequestMix.only("command", 16), (phase, replied) -> {});
+    BenchReport report = Bench.run(target, options, COMMANDS, (phase, replied) -> {});
     assertEquals(new BenchReport.Requests(20_000, 20_000, 0, 0, 0, 0, 0, 0, 1), report.requests());
     assertTrue(report.requests().exactlyOnce());
     assertEquals(2, report.nodes().size());
@@ -184,7 +185,7 @@ class RouterProcessIT {
           new Bench.Load(
               new BenchTarget(List.of(client(router)), List.of(member)),
               BenchOptions.of("sample", "base", 30).sending(1_000L * (router + 1)),
-              RequestMix.only("command", 16)));
+              COMMANDS));
     }
     List<BenchReport> reports = Bench.run(loads, (phase, replied) -> {});
     for (int router = 0; router < 2; router++) {

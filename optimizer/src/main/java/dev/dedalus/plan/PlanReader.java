@@ -21,7 +21,9 @@ final class PlanReader {
   static final String LOAD = "loadMicrosPerRequest";
   static final String ROUTER_LOAD = "routerLoadMicrosPerRequest";
 
-  private static final int ROUTERS_MAX = 100;
+  /** What a manifest may allow. */
+  static final int ROUTERS_MAX = 100;
+
   private static final List<String> FIELDS =
       List.of(
           "format",

@@ -12,9 +12,6 @@ import java.util.OptionalInt;
 
 /** Why goals cannot be met, and what to change. */
 final class Shortfall {
-  /** What a manifest may allow. */
-  private static final int ROUTERS_MAX = 100;
-
   private final Task task;
   private final Explorer explorer;
   private final Search search;
@@ -115,7 +112,7 @@ final class Shortfall {
   /** No part that has to stay whole is in the way: the routers are, or the sockets of all. */
   private PlanResult.Unreachable connections(Structure structure, Plan best) {
     int most = task.goals().routersMax();
-    Search wider = withoutBudget(Math.max(most, ROUTERS_MAX));
+    Search wider = withoutBudget(Math.max(most, PlanReader.ROUTERS_MAX));
     return reach(wider, further(wider, structure))
         .map(enough -> enough.counts().getFirst())
         .filter(routers -> routers > most)

@@ -14,7 +14,6 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Request;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Drives a running protocol with the requests of its workload. */
@@ -84,7 +83,6 @@ public final class LoadRun {
    * @throws CommandException if one is never answered
    */
   public static RequestMix mix(Inputs inputs) throws CommandException {
-    List<RequestMix.Kind> kinds = new ArrayList<>();
     for (Workload.RequestLoad load : inputs.workload().requests()) {
       boolean answered =
           inputs.program().requests().stream()
@@ -95,9 +93,8 @@ public final class LoadRun {
         throw CommandException.input(
             load.name() + " is never answered: leave it out of the workload to drive the others");
       }
-      kinds.add(new RequestMix.Kind(load.name(), load.share(), load.payloadBytes()));
     }
-    return new RequestMix(kinds, answering(inputs.program()));
+    return RequestMix.of(inputs.workload(), answering(inputs.program()));
   }
 
   /** The exit status that a report deserves; says what was not as it should be. */
