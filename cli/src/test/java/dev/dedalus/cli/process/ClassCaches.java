@@ -20,7 +20,7 @@ import java.util.spi.ToolProvider;
  */
 record ClassCaches(String classPath, Path command, Path node) {
   private static final Path FOLDER = Path.of("target", "class-caches").toAbsolutePath();
-  private static final Path PLAN =
+  static final Path PLAN =
       CliProcess.ROOT.resolve(
           "optimizer/src/test/resources/dev/dedalus/plan/golden/voting-8-pods.json");
   private static final ClassCaches MADE = make();
