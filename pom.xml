@@ -378,7 +378,7 @@
 
   <profiles>
     <profile>
-      <!-- After ./build test: only what that does not run. -->
+      <!-- After ./build verify -DskipITs: only what that does not run. -->
       <id>tested</id>
       <build>
         <plugins>

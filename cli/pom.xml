@@ -97,7 +97,8 @@
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <excludes>
-            <!-- Takes minutes more; -Dit.test=PaxosIT runs it. -->
+            <!-- These take minutes more; -Dit.test=PaxosIT runs one. -->
+            <exclude>**/MovePauseIT.java</exclude>
             <exclude>**/PaxosIT.java</exclude>
           </excludes>
         </configuration>

@@ -55,6 +55,7 @@ class ChartsE2E {
   }
 
   @Test
+  @Thorough
   void replicasMayBeAddedAndTheOperatorRemoved() {
     charts.installOperator("--set", "replicas=2");
     assertEquals(2, pods().lines().count());
@@ -71,6 +72,7 @@ class ChartsE2E {
   }
 
   @Test
+  @Thorough
   void withAListOfNamespacesTheOperatorHasRightsInTheseOnly() {
     cluster.kubectl("create", "namespace", "team-a");
     try {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Stores are scaled by their manifests alone: every key comes along, and clients are answered. */
 @NeedsCluster(nodes = 3)
+@Thorough
 class MoveE2E {
   private static final String NAMESPACE = "move";
   private static final String NAME = "store";
@@ -41,14 +42,12 @@ class MoveE2E {
     scale(6, 8);
   }
 
-  @Thorough
   @Test
   void everyItemComesAlongEachTime() throws Exception {
     scale(8, 14, 20, 8);
   }
 
   /** The protocol goes on without it, and the move once it is back. */
-  @Thorough
   @Test
   void aMachineDiesMeanwhile() throws Exception {
     KeyValues store = KeyValues.ofItems(cluster, NAMESPACE);

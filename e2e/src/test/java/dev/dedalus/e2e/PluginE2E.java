@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code kubectl dedalus} with an operator: nothing runs before a plan is approved. */
 @NeedsCluster(nodes = 3)
+@Thorough
 class PluginE2E {
   private static final String NAMESPACE = "plugin";
   private static final String SAMPLE = "crds/samples/voting-small.yaml";

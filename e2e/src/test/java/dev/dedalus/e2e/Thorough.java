@@ -7,8 +7,8 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Takes a minute or more, and quicker tests show most of the same with every change: left out but
- * for {@code ./build e2e -De2e.leftOut=none}.
+ * Takes long, and quicker tests show most of the same with every change: left out but for {@code
+ * ./build e2e -De2e.leftOut=none}.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
