@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.cli.Main;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,8 +29,6 @@ import org.junit.jupiter.api.io.TempDir;
  * -Doutstanding=600} doubles the load.
  */
 class FloorBenchmark {
-  private static final Path STORED =
-      Path.of("src/test/resources/dev/dedalus/floor/floor-benchmark.json");
   private static final double DEARER_MAX = 1.1;
   private static final int ROUNDS = Integer.getInteger("rounds", 3);
   private static final int STORED_OUTSTANDING = 300;
@@ -90,15 +87,16 @@ class FloorBenchmark {
     List<String> dearer = new ArrayList<>();
     for (Map.Entry<String, String> sample : samples.entrySet()) {
       double ratio = median(ratios.getOrDefault(sample.getKey(), List.of()), Double::doubleValue);
-      double stored = stored(sample.getKey(), ratio);
+      double stored =
+          OUTSTANDING == STORED_OUTSTANDING ? StoredRatios.of(sample.getKey(), ratio) : 0;
       table.append(
           String.format(
               Locale.ROOT,
-              "%s: %.1f times %s, stored %.1f%n",
+              "%s: %.1f times %s, stored %s%n",
               sample.getKey(),
               ratio,
               sample.getValue() + BY_HAND,
-              stored));
+              stored > 0 ? stored : "none for this load and processor"));
       if (stored > 0 && ratio > DEARER_MAX * stored) {
         dearer.add(sample.getKey());
       }
@@ -177,23 +175,5 @@ class FloorBenchmark {
         measured.findValues("forces").stream().anyMatch(forces -> forces.asDouble() > 0),
         "whether " + sample + " has forced anything to disk");
     return Figures.of(measured);
-  }
-
-  /** The stored ratio; 0 where there is none. */
-  private static double stored(String sample, double ratio) throws IOException {
-    if (OUTSTANDING != STORED_OUTSTANDING) {
-      return 0;
-    }
-    JsonMapper mapper = new JsonMapper();
-    ObjectNode stored =
-        Files.exists(STORED)
-            ? (ObjectNode) mapper.readTree(STORED.toFile())
-            : mapper.createObjectNode();
-    if (Boolean.getBoolean("accept")) {
-      stored.put(sample, Math.round(ratio * 10) / 10.0);
-      Files.createDirectories(STORED.getParent());
-      Files.writeString(STORED, stored.toPrettyString() + "\n");
-    }
-    return stored.path(sample).doubleValue();
   }
 }
