@@ -8,7 +8,6 @@ import dev.dedalus.testcluster.TestClusterException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,11 +48,14 @@ class ForeignPodE2E {
 
   @Test
   void onlyTheClientsPortIsOpen() {
-    List<String> open =
-        addresses().parallelStream()
-            .flatMap(
-                address -> Stream.of("7400", "8080", "9400").filter(port -> opens(address, port)))
-            .toList();
+    List<String> open = new ArrayList<>();
+    for (String address : addresses()) {
+      for (String port : List.of("7400", "8080", "9400")) {
+        if (opens(address, port)) {
+          open.add(port);
+        }
+      }
+    }
     assertEquals(List.of("8080", "8080"), open, "those of both routers");
   }
 
