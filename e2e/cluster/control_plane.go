@@ -53,6 +53,7 @@ func (c *cluster) startControlPlane(entry *os.File, controllers bool, hostPorts 
 				return err
 			}
 		}
+		s.Binds = append(s.Binds, kubernetesBinds(exe)...)
 		pki, data, port, audit = "/tc/pki", "/tc/etcd", "6443", "/tc/logs/audit.log"
 		bin = func(n string) []string { return []string{"/tc/bin/" + n} }
 		s.Forward = "127.0.0.1:6443"

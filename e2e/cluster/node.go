@@ -35,6 +35,7 @@ func (c *cluster) startNode(i int) error {
 			{Name: "kube-proxy", Args: []string{"/tc/bin/kube-proxy", "--config=/tc/etc/proxy.yaml"}},
 			{Name: "agent", Args: []string{"/tc/bin/tc", "_agent", "network", "/tc/etc/agent.conf", name}},
 		}}
+	s.Binds = append(s.Binds, kubernetesBinds(exe)...)
 	if err := c.spawn(name, s); err != nil {
 		return err
 	}

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** The cluster that {@code e2e/cluster} builds from source; its README says how it works. */
+/** The cluster that {@code e2e/cluster} builds; its README says how it works. */
 final class SourceCluster implements TestCluster {
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
