@@ -119,7 +119,7 @@ final class Desk {
 
   /** Ends all open requests without a reply. */
   void giveUp() {
-    for (OpenRequest request : open.which(any -> true)) {
+    for (OpenRequest request : open.due(OpenRequest.NEVER)) {
       counters.timedOut.increment();
       String detail = "no reply to " + request.entry().form().name() + " before the router's end";
       end(request, new Refused(RefusalReason.TIME_OUT, detail));
@@ -163,7 +163,7 @@ final class Desk {
     nowMillis = now;
     wheel.advance(now);
     long tick = now / TimerWheel.TICK_MILLIS;
-    open.which(request -> request.isDue(tick)).forEach(request -> expire(request, tick));
+    open.due(tick).forEach(request -> expire(request, tick));
     counters.unanswered.set(windows.unanswered());
     counters.sessions.set(sessions.size());
   }
@@ -191,6 +191,7 @@ final class Desk {
       open.add(request);
       await(request, submission);
       planOtherInstance(request, request.nextRepeatMillis());
+      open.plan(request);
       dispatch.send(request);
     } else {
       dispatch.send(request);
@@ -206,6 +207,7 @@ final class Desk {
     }
     counters.repeated.increment();
     await(request, again);
+    open.plan(request);
     dispatch.send(request);
   }
 
@@ -270,6 +272,7 @@ final class Desk {
           "no reply to " + request.entry().form().name() + " within " + over.waitMillis() + " ms";
       over.waiter().ended(request.id(), new Refused(RefusalReason.TIME_OUT, detail));
     }
+    open.plan(request);
     if (request.waiters() == 0) {
       close(request);
       open.giveBack(request);

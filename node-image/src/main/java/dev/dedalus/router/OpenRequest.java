@@ -17,7 +17,7 @@ final class OpenRequest {
   private static final int NONE = -1;
 
   /** Later than everything. */
-  private static final long NEVER = Long.MAX_VALUE;
+  static final long NEVER = Long.MAX_VALUE;
 
   private Session session;
   private long id;
@@ -71,7 +71,6 @@ final class OpenRequest {
 
   /** Takes what the client sent. */
   void fill(Submission submission) {
-
     row.clear();
     entry.rows().write(row, session.client(), id, submission.low(), submission.fields());
   }
@@ -168,9 +167,9 @@ final class OpenRequest {
     dueTick = Math.min(dueTick, atTick);
   }
 
-  /** Whether something may be due. */
-  boolean isDue(long tick) {
-    return dueTick <= tick;
+  /** When something may be due. */
+  long dueTick() {
+    return dueTick;
   }
 
   /** Whether another instance is to be considered now; says so once. */

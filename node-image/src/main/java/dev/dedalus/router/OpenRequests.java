@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +17,10 @@ final class OpenRequests {
   private final Table places = new Table(3);
   private final Deque<OpenRequest> spare = new ArrayDeque<>();
   private @Nullable OpenRequest[] requests = new OpenRequest[16];
+
+  /** By place. Apart from the requests, so that a tick need not fetch each of them from memory. */
+  private long[] dueTicks = new long[requests.length];
+
   private OpenRequest.@Nullable Waiting latest;
 
   /** The open request of a session with this id. */
@@ -62,16 +65,23 @@ final class OpenRequests {
     int place = places.add();
     if (place >= requests.length) {
       requests = Arrays.copyOf(requests, 2 * place);
+      dueTicks = Arrays.copyOf(dueTicks, requests.length);
     }
     requests[place] = request;
     request.place(place);
     request.session().opened();
   }
 
+  /** Notes when something is due for an open request; to be called whenever that has changed. */
+  void plan(OpenRequest request) {
+    dueTicks[request.place()] = request.dueTick();
+  }
+
   /** It is not open any more. */
   void remove(OpenRequest request) {
     places.remove(request.place());
     requests[request.place()] = null;
+    dueTicks[request.place()] = OpenRequest.NEVER;
     request.session().closed();
   }
 
@@ -81,11 +91,12 @@ final class OpenRequests {
     spare.addLast(request);
   }
 
-  /** Those for which something holds, in no order that means anything. */
-  List<OpenRequest> which(Predicate<OpenRequest> holds) {
+  /** Those for which something may be due by a tick, in no order that means anything. */
+  List<OpenRequest> due(long tick) {
     List<OpenRequest> found = new ArrayList<>();
-    for (OpenRequest request : requests) {
-      if (request != null && holds.test(request)) {
+    for (int place = 0; place < dueTicks.length; place++) {
+      OpenRequest request = dueTicks[place] <= tick ? requests[place] : null;
+      if (request != null) {
         found.add(request);
       }
     }

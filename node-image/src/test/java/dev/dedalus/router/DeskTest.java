@@ -160,6 +160,30 @@ class DeskTest {
   }
 
   @Test
+  void eachOfManyRequestsTimesOutAtItsOwnTime() {
+    Session session = desk.session(ANNA).orElseThrow();
+    int count = 100;
+    for (int id = 1; id <= count; id++) {
+      command(desk, session, id, (count + 1L - id) * TimerWheel.TICK_MILLIS);
+    }
+    for (int tick = 1; tick <= count; tick++) {
+      desk.advance((long) tick * TimerWheel.TICK_MILLIS);
+      assertEquals(List.of((count + 1 - tick) + " TIME_OUT"), ended);
+      ended.clear();
+    }
+  }
+
+  @Test
+  void repeatThatWaitsLessTimesOutFirst() {
+    Session session = desk.session(ANNA).orElseThrow();
+    command(desk, session, 7, 5_000);
+    command(desk, session, 7, 100);
+    desk.advance(100);
+    committed(desk, 7);
+    assertEquals(List.of("7 TIME_OUT", "7 committed(7, 0x78)"), ended);
+  }
+
+  @Test
   void refusesBeyondTheWindow() {
     Desk narrow = desk(Limits.standard().withWindow(2));
     Session session = narrow.session(ANNA).orElseThrow();
