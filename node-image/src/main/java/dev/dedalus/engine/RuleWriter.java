@@ -2,7 +2,6 @@ package dev.dedalus.engine;
 
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
-import static java.lang.constant.ConstantDescs.INIT_NAME;
 import static java.lang.constant.ConstantDescs.MTD_void;
 
 import dev.dedalus.evaluate.Instruction;
@@ -18,7 +17,6 @@ import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.instruction.SwitchCase;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
-import java.lang.invoke.MethodHandles;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -29,7 +27,6 @@ final class RuleWriter {
   /** Longer methods are not compiled by the virtual machine. */
   static final int METHOD_BYTES_MAX = 8_000;
 
-  private static final ClassDesc CODE = BodyWriter.desc(RuleCode.class);
   private static final ClassDesc SELF = ClassDesc.of(RuleCode.class.getPackageName(), "Rules");
   private static final MethodTypeDesc ON_CHANGE = MethodTypeDesc.of(CD_void, CD_int, CD_int);
   private static final int STATIC = ClassFile.ACC_STATIC | ClassFile.ACC_PRIVATE;
@@ -58,16 +55,9 @@ final class RuleWriter {
   static RuleCode compile(
       List<Integer> order, Stores stores, Joins joins, Codec codec, Turns turns) {
     RuleWriter writer = new RuleWriter(order, stores, joins, codec, turns);
-    byte[] bytes = ClassFile.of().build(SELF, writer::write);
+    byte[] bytes = GeneratedClass.write(SELF, RuleCode.class, writer::write);
     checkLengths(ClassFile.of().parse(bytes));
-    try {
-      MethodHandles.Lookup loaded =
-          MethodHandles.lookup()
-              .defineHiddenClassWithClassData(bytes, writer.constants.objects(), true);
-      return (RuleCode) loaded.lookupClass().getDeclaredConstructor().newInstance();
-    } catch (ReflectiveOperationException defect) {
-      throw new IllegalStateException("generated code does not load", defect);
-    }
+    return GeneratedClass.load(bytes, RuleCode.class, writer.constants.objects());
   }
 
   private static void checkLengths(ClassModel code) {
@@ -79,19 +69,7 @@ final class RuleWriter {
     }
   }
 
-  /** Makes a class a final one that extends another, with a constructor that takes nothing. */
-  static void extend(ClassBuilder type, ClassDesc parent) {
-    type.withFlags(ClassFile.ACC_FINAL | ClassFile.ACC_SUPER)
-        .withSuperclass(parent)
-        .withMethodBody(
-            INIT_NAME,
-            MTD_void,
-            0,
-            code -> code.aload(0).invokespecial(parent, INIT_NAME, MTD_void).return_());
-  }
-
   private void write(ClassBuilder type) {
-    extend(type, CODE);
     for (int i = 0; i < joins.momentary().size(); i++) {
       Joins.Start start = joins.momentary().get(i);
       type.withMethodBody("run" + i, MTD_void, STATIC, code -> writeAll(code, start, null));

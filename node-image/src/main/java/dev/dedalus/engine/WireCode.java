@@ -7,11 +7,9 @@ import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.transport.RowBytes;
 import java.lang.classfile.ClassBuilder;
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.TypeKind;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
-import java.lang.invoke.MethodHandles;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,7 +22,6 @@ abstract class WireCode {
   /** More leaves make a method too long to be compiled. */
   static final int LEAVES_MAX = 64;
 
-  private static final ClassDesc CODE = BodyWriter.desc(WireCode.class);
   private static final ClassDesc COLUMNS = BodyWriter.desc(WireColumns.class);
   private static final ClassDesc SELF = ClassDesc.of(WireCode.class.getPackageName(), "Leaves");
 
@@ -50,20 +47,14 @@ abstract class WireCode {
 
   private static WireCode load(List<WireForm> forms) {
     byte[] bytes =
-        ClassFile.of()
-            .build(
-                SELF,
-                type -> {
-                  RuleWriter.extend(type, CODE);
-                  writeMethod(type, "read", WireInput.class, forms);
-                  writeMethod(type, "write", RowBytes.class, forms);
-                });
-    try {
-      Class<?> loaded = MethodHandles.lookup().defineHiddenClass(bytes, true).lookupClass();
-      return (WireCode) loaded.getDeclaredConstructor().newInstance();
-    } catch (ReflectiveOperationException defect) {
-      throw new IllegalStateException("generated code does not load", defect);
-    }
+        GeneratedClass.write(
+            SELF,
+            WireCode.class,
+            type -> {
+              writeMethod(type, "read", WireInput.class, forms);
+              writeMethod(type, "write", RowBytes.class, forms);
+            });
+    return GeneratedClass.load(bytes, WireCode.class, List.of());
   }
 
   private static void writeMethod(

@@ -135,12 +135,12 @@ final class WireColumns {
 
   int readString(WireInput in, int at, long[] row, int from, int leaf)
       throws MalformedFrameException {
-    int end = readBytes(in, at, row, from, leaf);
+    int length = in.fitting((int) Bytes.LITTLE_INT.get(in.array(), at));
     int start = at + Integer.BYTES;
-    if (!isAscii(in.array(), start, end - start) && !isUtf8(in.array(), start, end - start)) {
+    if (!isAscii(in.array(), start, length) && !isUtf8(in.array(), start, length)) {
       throw new MalformedFrameException("a string is not UTF-8");
     }
-    return end;
+    return readBytes(in, at, row, from, leaf);
   }
 
   int readSet(WireInput in, int at, long[] row, int from, int leaf) throws MalformedFrameException {
