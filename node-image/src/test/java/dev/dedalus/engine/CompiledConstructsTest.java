@@ -63,6 +63,26 @@ class CompiledConstructsTest {
     }
   }
 
+  @Test
+  void sendsTheSameWithoutRequests() {
+    CheckedProgram program =
+        program(
+                """
+                  program gossip;
+                  channel told(by: node, n: int);
+                  component peer[3] {
+                    timer beat every 100ms;
+                    table knows(n: int) init (0) keep max(n);
+                    told@p(me, n + 1) :~ beat(), knows(n), peer(p), self(me).
+                    knows(n)          :- told(_, n).
+                  }
+                """)
+            .orElseThrow();
+    for (long seed = 0; seed < 10; seed++) {
+      assertTrue(CompiledLibraryTest.run(Placement.asWritten(program), seed) > 0);
+    }
+  }
+
   static Optional<CheckedProgram> program(String text) {
     return Parser.parse("random.ded", text)
         .program()

@@ -76,7 +76,7 @@ final class TwinNetwork {
 
   /** Clients send requests, some at a time; in the end all have arrived. */
   void runRequests() {
-    for (int i = 0; i < REQUESTS; i++) {
+    for (int i = 0; i < REQUESTS && !program.requests().isEmpty(); i++) {
       for (int burst = random.nextInt(4); burst >= 0; burst--) {
         Request request = program.requests().get(random.nextInt(program.requests().size()));
         int instance = random.nextInt(program.component(request.component()).instances());
