@@ -176,7 +176,9 @@ final class Agent {
     for (String timer : timers.take(clock.nanos())) {
       arrivals.add(new Fact(timer, Row.EMPTY));
     }
-    arrivals.addAll(keyedTimers.take(size.most() - arrivals.size(), clock.nanos()));
+    // Timers that are due again and again must leave room for what would end them.
+    int room = size.most() - arrivals.size();
+    arrivals.addAll(keyedTimers.take(room - Math.min(waiting(), room / 2), clock.nanos()));
     while (!waiting.isEmpty() && arrivals.size() < size.most()) {
       Fact fact = waiting.remove();
       if (requests.contains(fact.relation())) {

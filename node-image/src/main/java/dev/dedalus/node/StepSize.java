@@ -22,11 +22,15 @@ final class StepSize {
     return size;
   }
 
-  /** A step has taken so many arrivals, and so long. */
+  /**
+   * A step has taken so many arrivals, and so long. Only a full one shows that there is time for
+   * more: after a lull, what has piled up elsewhere comes at once.
+   */
   void took(int arrivals, long nanos) {
-    size =
-        nanos > NANOS
-            ? (int) Math.max(MIN, Math.min(arrivals, size) * NANOS / nanos)
-            : Math.min(MAX, 2 * size);
+    if (nanos > NANOS) {
+      size = (int) Math.max(MIN, Math.min(arrivals, size) * NANOS / nanos);
+    } else if (arrivals >= size) {
+      size = Math.min(MAX, 2 * size);
+    }
   }
 }

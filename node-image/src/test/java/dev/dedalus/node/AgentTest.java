@@ -149,6 +149,44 @@ class AgentTest {
   }
 
   @Test
+  void aSlowNodeHasShortStepsAfterALullToo() {
+    assertFalse(agent.pass());
+    nanosPerArrival = 100_000;
+    takeAll(StepSize.MAX);
+    for (int lull = 0; lull < Integer.SIZE; lull++) {
+      takeAll(1);
+    }
+    steps.clear();
+    takeAll(StepSize.MAX);
+    long longest = steps.stream().mapToLong(List::size).max().orElseThrow() * nanosPerArrival;
+    assertTrue(longest <= 2 * StepSize.NANOS, longest + " ns");
+  }
+
+  @Test
+  void keyedTimersThatAreAlwaysDueLeaveRoomForArrivals() {
+    assertFalse(agent.pass());
+    nanosPerArrival = 100_000;
+    for (int id = 0; id < StepSize.MAX; id++) {
+      agent.arrived(put(id));
+    }
+    assertFalse(agent.pass());
+    now += 5_000_000;
+    agent.arrived(put(-1));
+    assertFalse(agent.pass());
+    assertEquals(put(-1), steps.getLast().getLast());
+  }
+
+  /** These start no timers. */
+  private void takeAll(int arrivals) {
+    for (int id = 0; id < arrivals; id++) {
+      agent.arrived(new Fact("note", Row.of(Value.of(id))));
+    }
+    while (agent.pass()) {
+      assertTrue(steps.size() < StepSize.MAX);
+    }
+  }
+
+  @Test
   void behindAGateAPassTakesOneBatchAndTheFirstOneIsTheFirstStep() {
     Agent behind = behind(HandedOver.ORDERED, 1, List.of());
     assertFalse(behind.pass());
