@@ -59,6 +59,12 @@ class OverloadBenchmark {
   private static final Duration RECOVERY = Duration.ofSeconds(5);
   private static final int METRICS_MILLIS_MAX = 5_000;
 
+  /** By these a proposer says that it leads, or wants to. */
+  private static final String CLAIMS = "(paxos::)?(alive|p1a)";
+
+  /** Acceptors send these for a new ballot, be it of the same leader. */
+  private static final String RECOVERIES = "paxos::piece|p1b";
+
   private static final Terminal TERMINAL = new Terminal(System.out, System.err, false, "dedalus");
 
   private record Twins(LocalProtocol tried, LocalProtocol spared, RequestMix mix) {
@@ -101,14 +107,15 @@ class OverloadBenchmark {
       twins.drive(usual.settling(SETTLING), usual);
       machines.begin(twins.processes());
       Reports before = twins.drive(usual, usual);
-      List<Double> claimsBefore = claims(tried);
+      List<Double> claimsBefore = sent(tried, CLAIMS);
+      List<Double> recoveriesBefore = sent(tried, RECOVERIES);
       BenchOptions open =
           BenchOptions.of(sample, "base", OUTSTANDING_OPEN)
               .offering((int) (TIMES * before.tried().throughput().mean()))
               .lasting(Duration.ZERO, OVERLOADED);
       Reports during = twins.drive(open, usual.lasting(Duration.ZERO, OVERLOADED));
       Reports after = twins.drive(usual, usual);
-      List<Double> claims = claims(tried);
+      List<Double> claims = sent(tried, CLAIMS);
       long claiming =
           IntStream.range(0, claims.size())
               .filter(i -> claims.get(i) > claimsBefore.get(i))
@@ -120,6 +127,7 @@ class OverloadBenchmark {
           () -> assertEquals(ExitStatus.DONE, LoadRun.status(during.tried(), TERMINAL)),
           () -> assertEquals(ExitStatus.DONE, LoadRun.status(after.tried(), TERMINAL)),
           () -> assertEquals(1, claiming, "proposers that led or wanted to"),
+          () -> assertEquals(recoveriesBefore, sent(tried, RECOVERIES), "slots read for a ballot"),
           () -> assertTrue(during.ratio() >= KEPT_MIN, "answers enough meanwhile"),
           () -> assertTrue(after.ratio() >= KEPT_MIN, "answers enough afterwards"));
     }
@@ -129,14 +137,14 @@ class OverloadBenchmark {
     return LocalProtocol.start(plan, OptionalInt.empty(), TERMINAL, StopSignal.none());
   }
 
-  /** How often each process has said that it leads, or wants to. */
-  private static List<Double> claims(LocalProtocol protocol) {
+  /** How many messages of some relations each process has sent. */
+  private static List<Double> sent(LocalProtocol protocol, String relations) {
     return protocol.target().processes().stream()
         .map(process -> MetricsText.ask(process.health(), METRICS_MILLIS_MAX))
         .map(page -> page.sums("dedalus_messages_sent_total", "relation"))
         .map(sent ->
             sent.entrySet().stream()
-                .filter(relation -> relation.getKey().matches("(paxos::)?(alive|p1a)"))
+                .filter(relation -> relation.getKey().matches(relations))
                 .mapToDouble(Map.Entry::getValue)
                 .sum())
         .toList();
