@@ -59,9 +59,10 @@ final class InboundRowSink implements RowSink {
   }
 
   @Override
-  public void read(int relation, WireInput in, boolean isNew) throws MalformedFrameException {
+  public void read(int shard, int relation, WireInput in, boolean isNew)
+      throws MalformedFrameException {
     if (!throughGate[relation]) {
-      Objects.requireNonNull(machine).read(relation, in, isNew);
+      Objects.requireNonNull(machine).read(shard, relation, in, isNew);
       return;
     }
     Row row = relations.rows(relation).read(in);

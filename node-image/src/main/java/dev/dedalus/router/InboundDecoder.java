@@ -69,7 +69,8 @@ final class InboundDecoder implements RowSink {
   }
 
   @Override
-  public void read(int relation, WireInput in, boolean isNew) throws MalformedFrameException {
+  public void read(int shard, int relation, WireInput in, boolean isNew)
+      throws MalformedFrameException {
     frame = in;
     int from = in.position();
     long id = 0;

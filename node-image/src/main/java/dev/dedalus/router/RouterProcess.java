@@ -270,7 +270,7 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
     if (OversizedReply.isNotice(row)) {
       OversizedReply reply = OversizedReply.read(relations, row);
       tracker.replyTooLarge(
-          reply.client(), reply.id(), relations.relation(reply.relation()).name());
+          reply.client(), reply.id(), relations.relation(relations.relationOf(reply.tag())).name());
     } else {
       forwarder.answered(row);
     }

@@ -87,8 +87,9 @@ record Batch(long first, int count, int bytes, Frame frame) {
     sink.begin();
     try {
       for (int i = 0; i < count; i++) {
-        int relation = relations.checked(in.readUnsignedShortLe());
-        sink.read(relation, in, i >= before);
+        int tag = relations.checked(in.readUnsignedShortLe());
+        int relation = relations.relationOf(tag);
+        sink.read(relations.shardOf(tag), relation, in, i >= before);
         if (i >= before) {
           received[relation].increment();
         }

@@ -60,9 +60,9 @@ final class Outbox {
    *
    * @return false if the message is too large for a frame and was dropped
    */
-  boolean append(int relation, @Nullable ClientValue client, Row row) {
-    relations.writeRow(encoded.clear(), relation, client, row);
-    boolean fits = append(relation, encoded.array(), encoded.writerIndex());
+  boolean append(int tag, @Nullable ClientValue client, Row row) {
+    relations.writeRow(encoded.clear(), relations.relationOf(tag), client, row);
+    boolean fits = append(tag, encoded.array(), encoded.writerIndex());
     if (encoded.capacity() > FRAME_BYTES_MIN) {
       encoded = Unpooled.buffer(0);
     }
@@ -74,11 +74,11 @@ final class Outbox {
    *
    * @return false if the message is too large for a frame and was dropped
    */
-  boolean append(int relation, RowBytes row) {
-    return append(relation, row.array(), row.size());
+  boolean append(int tag, RowBytes row) {
+    return append(tag, row.array(), row.size());
   }
 
-  private boolean append(int relation, byte[] row, int length) {
+  private boolean append(int tag, byte[] row, int length) {
     int size = Short.BYTES + length;
     if (size > MESSAGES_BYTES_MAX - open.size()) {
       seal();
@@ -87,7 +87,7 @@ final class Outbox {
       }
     }
     int at = open.reserve(size);
-    Bytes.LITTLE_SHORT.set(open.array(), at, (short) relation);
+    Bytes.LITTLE_SHORT.set(open.array(), at, (short) tag);
     System.arraycopy(row, 0, open.array(), at + Short.BYTES, length);
     openCount++;
     if (open.size() > BATCH_BYTES) {

@@ -17,25 +17,26 @@ import java.util.Optional;
  * frame. It travels as a row of {@link RouterRelations#ANSWER} with the ticket 0, which no request
  * has. A router that does not know the notice therefore ignores it.
  *
- * @param relation the number of the reply relation in {@link WireRelations}
+ * @param tag the reply's relation and shard; see {@link WireRelations#tag}
  * @param id the id of the request that the reply answers
  */
-public record OversizedReply(int relation, ClientValue client, long id) {
+public record OversizedReply(int tag, ClientValue client, long id) {
   private static final Value TICKET = Value.of(0);
   private static final Relation.Column ID = new Relation.Column("id", Type.Basic.INT);
   private static final int CONTENT_BYTES = 3 * Long.BYTES;
 
   /** Returns the notice for a reply, or empty if the reply has no id. */
   static Optional<OversizedReply> of(
-      WireRelations relations, int relation, ClientValue client, Row row) {
-    int column = relations.relation(relation).columns().indexOf(ID);
+      WireRelations relations, int tag, ClientValue client, Row row) {
+    int column = relations.relation(relations.relationOf(tag)).columns().indexOf(ID);
     return column < 0
         ? Optional.empty()
-        : Optional.of(new OversizedReply(relation, client, ((IntValue) row.get(column)).value()));
+        : Optional.of(new OversizedReply(tag, client, ((IntValue) row.get(column)).value()));
   }
 
   /** Returns the notice for an encoded message, or empty if it is not a reply with an id. */
-  static Optional<OversizedReply> of(WireRelations relations, int relation, RowBytes message) {
+  static Optional<OversizedReply> of(WireRelations relations, int tag, RowBytes message) {
+    int relation = relations.relationOf(tag);
     Relation declared = relations.relation(relation);
     int column = declared.columns().indexOf(ID);
     if (declared.kind() != Relation.Kind.REPLY || column < 0) {
@@ -44,7 +45,7 @@ public record OversizedReply(int relation, ClientValue client, long id) {
     WireInput in = new WireInput(message.array(), 0, message.size());
     ClientValue client = new ClientValue(in.readLong(), in.readLong());
     relations.rows(relation).skip(in, 0, column);
-    return Optional.of(new OversizedReply(relation, client, in.readLongLe()));
+    return Optional.of(new OversizedReply(tag, client, in.readLongLe()));
   }
 
   /** Returns whether a row of {@link RouterRelations#ANSWER} is a notice. */
@@ -55,19 +56,21 @@ public record OversizedReply(int relation, ClientValue client, long id) {
   /** Decodes a row for which {@link #isNotice} holds. */
   public static OversizedReply read(WireRelations relations, Row answer)
       throws MalformedFrameException {
-    long relation = ((IntValue) answer.get(1)).value();
+    long tag = ((IntValue) answer.get(1)).value();
     ByteBuffer content = ByteBuffer.wrap(((BytesValue) answer.get(2)).array());
-    if (relation < 0 || relation >= relations.size() || content.remaining() != CONTENT_BYTES) {
+    if (tag >>> Short.SIZE != 0 || content.remaining() != CONTENT_BYTES) {
       throw new MalformedFrameException("invalid notice of an oversized reply");
     }
     return new OversizedReply(
-        (int) relation, new ClientValue(content.getLong(), content.getLong()), content.getLong());
+        relations.checked((int) tag),
+        new ClientValue(content.getLong(), content.getLong()),
+        content.getLong());
   }
 
   /** Returns the row of {@link RouterRelations#ANSWER}. */
   Row row() {
     ByteBuffer content = ByteBuffer.allocate(CONTENT_BYTES);
     content.putLong(client.high()).putLong(client.low()).putLong(id);
-    return Row.of(TICKET, Value.of(relation), BytesValue.wrap(content.array()));
+    return Row.of(TICKET, Value.of(tag), BytesValue.wrap(content.array()));
   }
 }

@@ -141,12 +141,12 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   }
 
   @Override
-  public void send(String to, int relation, @Nullable ClientValue client, Row row) {
+  public void send(String to, int tag, @Nullable ClientValue client, Row row) {
     Peer peer = peer(to);
-    boolean fits = peer.outbox().append(relation, client, row);
-    appended(peer, relation, fits);
+    boolean fits = peer.outbox().append(tag, client, row);
+    appended(peer, relations.relationOf(tag), fits);
     if (!fits && client != null) {
-      OversizedReply.of(relations, relation, client, row).ifPresent(notice -> send(peer, notice));
+      OversizedReply.of(relations, tag, client, row).ifPresent(notice -> send(peer, notice));
     }
   }
 
@@ -160,12 +160,12 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   }
 
   @Override
-  public void send(int to, int relation, RowBytes row) {
+  public void send(int to, int tag, RowBytes row) {
     Peer peer = numbered.get(to);
-    boolean fits = peer.outbox().append(relation, row);
-    appended(peer, relation, fits);
+    boolean fits = peer.outbox().append(tag, row);
+    appended(peer, relations.relationOf(tag), fits);
     if (!fits) {
-      OversizedReply.of(relations, relation, row).ifPresent(notice -> send(peer, notice));
+      OversizedReply.of(relations, tag, row).ifPresent(notice -> send(peer, notice));
     }
   }
 

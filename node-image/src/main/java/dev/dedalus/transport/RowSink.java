@@ -14,11 +14,12 @@ public interface RowSink {
   /**
    * Reads a row.
    *
+   * @param shard the message's shard, which is one that this process receives
    * @param relation the relation's number
    * @param isNew false for a duplicate, which is only skipped
    * @throws MalformedFrameException if the bytes are not a row of the relation
    */
-  void read(int relation, WireInput in, boolean isNew) throws MalformedFrameException;
+  void read(int shard, int relation, WireInput in, boolean isNew) throws MalformedFrameException;
 
   /** Discards all rows of the current frame, which is malformed. */
   void drop();

@@ -14,10 +14,10 @@ public interface Transport {
    * treated as failed: the messages in its channel are dropped and counted as lost.
    *
    * @param to the receiver's physical name
-   * @param relation the relation's number
+   * @param tag the relation and the shard; see {@link WireRelations#tag}
    * @param client the session for a reply, and null for any other message
    */
-  void send(String to, int relation, @Nullable ClientValue client, Row row);
+  void send(String to, int tag, @Nullable ClientValue client, Row row);
 
   /** The number that identifies a peer in {@link #send(int, int, RowBytes)}. */
   int number(String peer);
@@ -27,7 +27,7 @@ public interface Transport {
    *
    * @param to the receiver's number
    */
-  void send(int to, int relation, RowBytes row);
+  void send(int to, int tag, RowBytes row);
 
   /**
    * Returns the level of a peer's latest known incarnation. Messages that were staged for one known

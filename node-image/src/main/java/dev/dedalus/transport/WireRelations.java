@@ -26,15 +26,37 @@ import org.jspecify.annotations.Nullable;
  * replies and channels, including generated ones, are numbered from 0 in the order of their names
  * (by UTF-16 code unit). The channels of a gate also have the columns that {@link Gate#travelling}
  * adds. Both ends of a connection use the same numbers because they run the same plan.
+ *
+ * <p>A message begins with a 16-bit <em>tag</em>. In a plan with one shard, the tag is the relation
+ * number. With more shards, its upper 6 bits are the shard, and its lower 10 bits the relation
+ * number.
  */
 public final class WireRelations {
+  private static final int SHARD_SHIFT = 10;
+
+  /** The most relations that a plan with several shards can send, including the routers' own. */
+  public static final int SHARDED_RELATIONS_MAX = 1 << SHARD_SHIFT;
+
+  private final int relationBits;
+  private final int shards;
   private final Relation[] relations;
   private final RowCodec[] rows;
   private final Map<String, Integer> numbers = new HashMap<>();
   private final ValueCodec.OfClient client = new ValueCodec.OfClient();
 
-  /** Numbers the relations of a placement. */
+  /** Numbers the relations for a process that receives the messages of all shards. */
   public WireRelations(Placement placement) {
+    this(placement, 1);
+  }
+
+  /**
+   * Numbers the relations for a process to which messages of other shards are malformed.
+   *
+   * @throws IllegalArgumentException if the plan has shards and too many relations for a tag
+   */
+  WireRelations(Placement placement, int shards) {
+    this.shards = shards;
+    this.relationBits = shards > 1 ? SHARD_SHIFT : Short.SIZE;
     TreeMap<String, Relation> all = new TreeMap<>(placement.program().globals());
     all.putAll(placement.generated());
     for (Gate gate : placement.gates()) {
@@ -52,6 +74,11 @@ public final class WireRelations {
     all.values().removeIf(relation -> !travels(relation));
     NodeCodec nodes = new NodeCodec(instances(placement.program()));
     relations = all.values().toArray(Relation[]::new);
+    if (shards > 1 && relations.length > SHARDED_RELATIONS_MAX) {
+      throw new IllegalArgumentException(
+          "a plan with shards can send at most %d relations, but this plan sends %d"
+              .formatted(SHARDED_RELATIONS_MAX, relations.length));
+    }
     rows = new RowCodec[relations.length];
     for (int i = 0; i < relations.length; i++) {
       rows[i] =
@@ -101,10 +128,25 @@ public final class WireRelations {
     return number;
   }
 
-  /** Appends a message: relation number (2 bytes), session (16 bytes, replies only), and row. */
+  /** The tag of the messages of a relation in a shard. */
+  public int tag(int relation, int shard) {
+    return shard << relationBits | relation;
+  }
+
+  /** The relation number in a tag. */
+  public int relationOf(int tag) {
+    return tag & ((1 << relationBits) - 1);
+  }
+
+  /** The shard in a tag, which is 0 in a plan with one shard. */
+  public int shardOf(int tag) {
+    return tag >>> relationBits;
+  }
+
+  /** Appends a message: tag (2 bytes), session (16 bytes, replies only), and row. */
   public void write(ByteBuf out, WireMessage message) {
     int number = number(message.relation().name());
-    write(out, number, message.client().orElse(null), message.row());
+    write(out, tag(number, message.shard()), message.client().orElse(null), message.row());
   }
 
   /**
@@ -112,12 +154,12 @@ public final class WireRelations {
    *
    * @param to the session for a reply, and null for any other message
    */
-  void write(ByteBuf out, int number, @Nullable ClientValue to, Row row) {
-    out.writeShortLE(number);
-    writeRow(out, number, to, row);
+  void write(ByteBuf out, int tag, @Nullable ClientValue to, Row row) {
+    out.writeShortLE(tag);
+    writeRow(out, relationOf(tag), to, row);
   }
 
-  /** Appends a message without its relation number. */
+  /** Appends a message without its tag. */
   void writeRow(ByteBuf out, int number, @Nullable ClientValue to, Row row) {
     if (to != null) {
       client.write(out, to);
@@ -132,21 +174,29 @@ public final class WireRelations {
    */
   public WireMessage read(ByteBuf in) throws MalformedFrameException {
     try {
-      int number = checked(in.readUnsignedShortLE());
+      int tag = checked(in.readUnsignedShortLE());
+      int number = relationOf(tag);
       Optional<ClientValue> to =
           relations[number].kind() == Kind.REPLY ? Optional.of(client.read(in)) : Optional.empty();
-      return new WireMessage(relations[number], to, rows[number].read(in));
+      return new WireMessage(relations[number], to, rows[number].read(in), shardOf(tag));
     } catch (IndexOutOfBoundsException end) {
       throw new MalformedFrameException("a message ends too soon");
     }
   }
 
-  /** Validates and returns the relation number that precedes a message. */
-  int checked(int number) throws MalformedFrameException {
+  /** Validates and returns the tag of a received message. */
+  int checked(int tag) throws MalformedFrameException {
+    int number = relationOf(tag);
+    int shard = shardOf(tag);
     if (number >= relations.length) {
       throw new MalformedFrameException(
           "relation " + number + " of " + relations.length + " does not exist");
     }
-    return number;
+    if (shard >= shards) {
+      throw new MalformedFrameException(
+          "a message is for shard %d, but this process has the shards %d to %d"
+              .formatted(shard, 0, shards - 1));
+    }
+    return tag;
   }
 }

@@ -148,16 +148,21 @@ final class MemoryNode implements MemoryTransport {
     WireInput in = new WireInput(box.array(), box.readerIndex(), box.writerIndex());
     rows.begin();
     while (in.left() > 0) {
-      rows.read(in.readUnsignedShortLe(), in, true);
+      int tag = in.readUnsignedShortLe();
+      rows.read(relations.shardOf(tag), relations.relationOf(tag), in, true);
     }
     rows.end();
   }
 
   @Override
-  public void send(String to, int relation, @Nullable ClientValue client, Row row) {
+  public void send(String to, int tag, @Nullable ClientValue client, Row row) {
     relations.write(
         network.box(to),
-        new WireMessage(relations.relation(relation), Optional.ofNullable(client), row));
+        new WireMessage(
+            relations.relation(relations.relationOf(tag)),
+            Optional.ofNullable(client),
+            row,
+            relations.shardOf(tag)));
   }
 
   @Override
@@ -166,9 +171,9 @@ final class MemoryNode implements MemoryTransport {
   }
 
   @Override
-  public void send(int to, int relation, RowBytes row) {
+  public void send(int to, int tag, RowBytes row) {
     ByteBuf out = network.box(to);
-    out.writeShortLE(relation);
+    out.writeShortLE(tag);
     row.write(out);
   }
 }

@@ -178,7 +178,7 @@ final class StepLoopNetwork {
             .to(machine, fact -> to.cameThroughGate(sent.from(), fact));
     try {
       rows.begin();
-      rows.read(relation, relations.rows(relation).bytes(sent.fact().row()), true);
+      rows.read(0, relation, relations.rows(relation).bytes(sent.fact().row()), true);
       rows.end();
     } catch (MalformedFrameException wrong) {
       throw new AssertionError(wrong);

@@ -61,7 +61,7 @@ class InboundDecoderTest {
     WireInput in = new WireInput(out.array(), 0, out.writerIndex());
     decoder.begin();
     for (int i = 0; i < messages.length; i++) {
-      decoder.read(in.readUnsignedShortLe(), in, i >= before);
+      decoder.read(0, in.readUnsignedShortLe(), in, i >= before);
     }
   }
 
@@ -90,7 +90,7 @@ class InboundDecoderTest {
     WireInput wrong = new WireInput(bytes, 0, bytes.length);
     assertThrows(
         MalformedFrameException.class,
-        () -> decoder.read(relations.number("committed"), wrong, true));
+        () -> decoder.read(0, relations.number("committed"), wrong, true));
     decoder.drop();
     decoder.end();
     assertEquals(List.of(), taken);

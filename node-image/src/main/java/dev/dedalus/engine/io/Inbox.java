@@ -46,7 +46,8 @@ public final class Inbox implements RowSink {
   }
 
   @Override
-  public void read(int relation, WireInput in, boolean isNew) throws MalformedFrameException {
+  public void read(int shard, int relation, WireInput in, boolean isNew)
+      throws MalformedFrameException {
     int width = columns[relation].width();
     queue.reserve(width + 1);
     columns[relation].read(in, queue.cells, queue.tail + 1);

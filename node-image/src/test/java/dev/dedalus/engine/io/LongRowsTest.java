@@ -164,11 +164,11 @@ class LongRowsTest {
     for (int sent = 0, taken = 0; taken < LENGTH_MAX; ) {
       for (int i = 0; i < 3 && sent < LENGTH_MAX; i++, sent++) {
         inbox.begin();
-        inbox.read(0, rows.bytes(row(sent, sent)), true);
+        inbox.read(0, 0, rows.bytes(row(sent, sent)), true);
         inbox.end();
       }
       inbox.begin();
-      inbox.read(0, rows.bytes(row(sent + 1, taken)), true);
+      inbox.read(0, 0, rows.bytes(row(sent + 1, taken)), true);
       inbox.drop();
       inbox.take(2, new long[1]);
       assertEquals(2, table.size());
