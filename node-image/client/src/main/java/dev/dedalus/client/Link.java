@@ -198,20 +198,7 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
           listener.refused(refused.id(), refused.reason(), refused.detail());
         }
       }
-      case OPEN,
-          REQUESTS,
-          HELLO,
-          WELCOME,
-          REFUSE,
-          BATCH,
-          CONFIRM,
-          LIVES,
-          POSITION,
-          STORAGE,
-          QUOTA_QUERY,
-          QUOTA_GRANT,
-          REPAIR,
-          REPAIR_DATA ->
+      default ->
           throw new MalformedFrameException("a router must not send a " + frame.type() + " frame");
     }
   }

@@ -55,21 +55,7 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
       switch (frame.type()) {
         case OPEN -> open(ctx, Open.read(frame));
         case REQUESTS -> take(frame);
-        case OPENED,
-            REPLIES,
-            REFUSED,
-            HELLO,
-            WELCOME,
-            REFUSE,
-            BATCH,
-            CONFIRM,
-            LIVES,
-            POSITION,
-            STORAGE,
-            QUOTA_QUERY,
-            QUOTA_GRANT,
-            REPAIR,
-            REPAIR_DATA ->
+        default ->
             throw new MalformedFrameException(
                 "a client must not send a " + frame.type() + " frame");
       }
