@@ -10,12 +10,15 @@ import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.health.StorageStatus.Cause;
 import dev.dedalus.admin.health.StorageStatus.State;
 import dev.dedalus.cli.Outcome;
+import dev.dedalus.storage.PeerPositionsFile;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -161,6 +164,11 @@ class LostDiskIT {
     try (Running running = start(data(), program)) {
       assertEquals("stored", ask(running, "put", "tea"));
       running.command().await(() -> !log("verify", data()).out().contains("item 0"), "both rows");
+      // Closing kills the processes, and a killed peer forgets the reports that it has not stored.
+      byte[] before = storedPositions(older);
+      running
+          .command()
+          .await(() -> !Arrays.equals(before, storedPositions(data())), "the peer's memory");
     }
     Files.move(directory(NODE), work.resolve("newer"));
     copy(older.resolve("nodes").resolve(NODE), directory(NODE));
@@ -233,6 +241,16 @@ class LostDiskIT {
             () -> StorageStatus.ask(health, 10_000).filter(now -> now.state() == state).isPresent(),
             node + " " + state);
     return StorageStatus.ask(health, 10_000).orElseThrow();
+  }
+
+  /** Returns the file in which the other replica stores the position of {@link #NODE}. */
+  private static byte[] storedPositions(Path data) {
+    Path file = data.resolve("nodes").resolve("store-1-0").resolve(PeerPositionsFile.NAME);
+    try {
+      return Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
   }
 
   private static void copy(Path from, Path to) throws IOException {
