@@ -8,7 +8,8 @@ import java.util.Set;
  * Holds back a starting node until the peers that may remember its WAL position have had their say.
  * The node waits for a peer until its handshake completes, a connection attempt fails, or {@link
  * #WAIT_MILLIS_MAX} has passed. It waits for the parts of its restart group without a limit, since
- * it cannot run without them anyway. Used by the network's thread.
+ * it cannot run without them anyway. Afterwards the node stays connected to these peers, so that it
+ * can report its position even if it has no messages for them. Used by the network's thread.
  */
 final class Witnesses {
   /** How long a peer that neither answers nor refuses the connection can delay the start. */
@@ -57,7 +58,7 @@ final class Witnesses {
 
   /** Whether connection attempts to a peer continue even if there is nothing to send. */
   boolean wants(Peer peer) {
-    return unchecked.contains(peer.name());
+    return storage.witnesses().contains(peer.name());
   }
 
   /** Records a completed handshake, in which the peer has stated what it remembers. */
@@ -68,7 +69,7 @@ final class Witnesses {
 
   /** Ends the wait for a peer, which has answered or cannot be reached. */
   void stopWaitingFor(Peer peer) {
-    if (hasAddresses || !wants(peer)) {
+    if (hasAddresses || !unchecked.contains(peer.name())) {
       awaited.remove(peer.name());
       update();
     }
@@ -78,6 +79,7 @@ final class Witnesses {
     waiting = !awaited.isEmpty();
     if (blocks && !waiting && Collections.disjoint(unchecked, network.settings().group())) {
       blocks = false;
+      network.reportPosition();
       network.resumeUnlessBlocked();
     }
   }

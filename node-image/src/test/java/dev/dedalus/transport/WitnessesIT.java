@@ -27,10 +27,16 @@ class WitnessesIT {
   private static final class FixedStorage implements LocalStorage {
     private final PeerPositions positions = new PeerPositions(Map.of());
     private final WalPosition position;
+    private final Set<String> witnesses;
     private volatile boolean fenced;
 
     private FixedStorage(long offset) {
-      position = new WalPosition(1, 1, offset, 0);
+      this(offset, Set.of("witness"));
+    }
+
+    private FixedStorage(long offset, Set<String> witnesses) {
+      this.position = new WalPosition(1, 1, offset, 0);
+      this.witnesses = witnesses;
     }
 
     @Override
@@ -40,7 +46,7 @@ class WitnessesIT {
 
     @Override
     public Set<String> witnesses() {
-      return Set.of("witness");
+      return witnesses;
     }
 
     @Override
@@ -123,6 +129,32 @@ class WitnessesIT {
     memory.positions().remember("node", new WalPosition(1, 1, 7, 0));
     start("witness", Epoch.starting(1, random), memory);
     node.await(network -> older.isFenced() && network.isBlocked());
+  }
+
+  @Test
+  void restartedWitnessLearnsThePositionWithoutAMessage() throws Exception {
+    TestPeer first = start("witness", Epoch.starting(1, random), LocalStorage.none());
+    start("node", Epoch.starting(1, random), new FixedStorage(7));
+    awaitPosition(first);
+    first.close();
+    TestPeer second = start("witness", Epoch.starting(2, random), LocalStorage.none());
+    awaitPosition(second);
+    assertEquals(Optional.of(7L), remembered(second));
+  }
+
+  @Test
+  void witnessThatAnswersFirstLearnsThePositionWhenTheWaitEnds() throws Exception {
+    TestPeer witness = start("witness", Epoch.starting(1, random), LocalStorage.none());
+    ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    opened.add(silent);
+    addresses.put("silent", new Address("127.0.0.1", silent.getLocalPort()));
+    start("node", Epoch.starting(1, random), new FixedStorage(7, Set.of("witness", "silent")));
+    awaitPosition(witness);
+    assertEquals(Optional.of(7L), remembered(witness));
+  }
+
+  private static void awaitPosition(TestPeer witness) throws Exception {
+    witness.await(network -> network.storage().positions().recall("node").isPresent());
   }
 
   private static Optional<Long> remembered(TestPeer witness) throws Exception {
