@@ -178,6 +178,7 @@ final class CarriedColumn {
         table.init(),
         key,
         table.keep(),
+        table.shardedBy(),
         table.span());
   }
 
@@ -218,6 +219,7 @@ final class CarriedColumn {
                   new Declaration.Request(
                       request.name(),
                       longer(request.columns(), request.span()),
+                      request.shardedBy(),
                       request.target(),
                       request.replies(),
                       request.exemptFromQuota(),

@@ -20,7 +20,16 @@ record DerivedRelation(String component, String relation) implements Comparable<
             switch (relation.kind()) {
               case CHANNEL -> Optional.of(new DerivedRelation("", name));
               case LOCAL, TIMER -> Optional.of(new DerivedRelation(component, name));
-              case REQUEST, REPLY, FACT, COMPONENT, SELF, ORDINAL, INCARNATION -> Optional.empty();
+              case REQUEST,
+                  REPLY,
+                  FACT,
+                  COMPONENT,
+                  SELF,
+                  ORDINAL,
+                  SHARD,
+                  SHARD_COUNT,
+                  INCARNATION ->
+                  Optional.empty();
             });
   }
 

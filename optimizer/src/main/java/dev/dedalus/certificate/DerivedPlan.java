@@ -154,6 +154,7 @@ final class DerivedPlan {
         ObjectNode route =
             switch (part.distribution()) {
               case Distribution.Single _ -> route(name, from, part.name(), "designated");
+              case Distribution.ByShard _ -> route(name, from, part.name(), "shard");
               case Distribution.Any _ -> route(name, from, part.name(), "any");
               case Distribution.ByKey(var keys) when !keys.containsKey(name) ->
                   route(name, from, part.name(), "all");

@@ -278,6 +278,7 @@ final class Hydroflow {
                 List.of(),
                 List.of(),
                 Optional.empty(),
+                Optional.empty(),
                 Span.NONE)
             : new Declaration.RuleStatement(
                 new Rule(

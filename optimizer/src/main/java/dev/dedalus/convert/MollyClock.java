@@ -79,6 +79,7 @@ final class MollyClock {
               List.of(List.of(Trees.number(0))),
               List.of(),
               Optional.of(new Declaration.Keep(true, "n", Span.NONE)),
+              Optional.empty(),
               Span.NONE));
       statements.add(
           new Declaration.RuleStatement(

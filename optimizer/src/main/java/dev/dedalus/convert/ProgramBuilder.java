@@ -170,7 +170,8 @@ final class ProgramBuilder {
     List<Declaration.Column> columns =
         columns(relation, message.columns(), message.request() ? 1 : 0);
     return message.request()
-        ? new Declaration.Request(relation, columns, message.target(), List.of(), false, Span.NONE)
+        ? new Declaration.Request(
+            relation, columns, Optional.empty(), message.target(), List.of(), false, Span.NONE)
         : new Declaration.Channel(relation, columns, List.of(), Span.NONE);
   }
 

@@ -2,6 +2,7 @@ package dev.dedalus.evaluate;
 
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
@@ -33,6 +34,7 @@ final class ConstantRelations {
   private final NodeValue self;
   private final long incarnation;
   private final boolean recovering;
+  private final Shard shard;
   private final Set<String> functions;
 
   ConstantRelations(Placement placement, Part part, NodeValue self, StepSettings settings) {
@@ -43,6 +45,7 @@ final class ConstantRelations {
     this.self = self;
     this.incarnation = settings.incarnation();
     this.recovering = settings.recovering();
+    this.shard = settings.shard();
     this.functions = program.functions().keySet();
   }
 
@@ -138,6 +141,8 @@ final class ConstantRelations {
           }
         }
       }
+      case SHARD -> facts.add(new Fact(relation.name(), Row.of(Value.of(shard.index()))));
+      case SHARD_COUNT -> facts.add(new Fact(relation.name(), Row.of(Value.of(shard.count()))));
       case INCARNATION -> {
         if (relation.arity() > 0) {
           facts.add(new Fact(relation.name(), Row.of(Value.of(incarnation))));

@@ -34,7 +34,8 @@ import java.util.function.UnaryOperator;
  */
 final class JoinOrder {
   /** One row each: what is computed from it is computed once for all who get a message. */
-  private static final Set<String> SINGLE = Set.of("self", "incarnation");
+  private static final Set<String> SINGLE =
+      Set.of("self", "incarnation", "self::shard", "self::shards");
 
   private final Catalog catalog;
   private final PlainRule rule;

@@ -1,6 +1,7 @@
 package dev.dedalus.evaluate;
 
 import dev.dedalus.function.FunctionRegistry;
+import dev.dedalus.placement.Shard;
 
 /**
  * What a node's steps depend on besides its program.
@@ -8,25 +9,35 @@ import dev.dedalus.function.FunctionRegistry;
  * @param functions the Java functions that declared functions name
  * @param incarnation what {@code incarnation(n)} holds; grows at each start of the node
  * @param recovering whether the node has lost its disk and has not been ready since
+ * @param shard what {@code shard(g)} and {@code shards(n)} hold
  */
 public record StepSettings(
-    FunctionRegistry functions, StepLimits limits, long incarnation, boolean recovering) {
+    FunctionRegistry functions,
+    StepLimits limits,
+    long incarnation,
+    boolean recovering,
+    Shard shard) {
   /** The language's functions and limits, incarnation 1. */
   public static final StepSettings STANDARD =
-      new StepSettings(FunctionRegistry.INSTALLED, StepLimits.STANDARD, 1, false);
+      new StepSettings(FunctionRegistry.INSTALLED, StepLimits.STANDARD, 1, false, Shard.WHOLE);
 
   /** The same at another start of the node. */
   public StepSettings withIncarnation(long other) {
-    return new StepSettings(functions, limits, other, recovering);
+    return new StepSettings(functions, limits, other, recovering, shard);
   }
 
   /** The same for a node that does, or does not, recover from a lost disk. */
   public StepSettings withRecovering(boolean other) {
-    return new StepSettings(functions, limits, incarnation, other);
+    return new StepSettings(functions, limits, incarnation, other, shard);
   }
 
   /** The same with other limits. */
   public StepSettings withLimits(StepLimits other) {
-    return new StepSettings(functions, other, incarnation, recovering);
+    return new StepSettings(functions, other, incarnation, recovering, shard);
+  }
+
+  /** Returns these settings for another shard. */
+  public StepSettings withShard(Shard other) {
+    return new StepSettings(functions, limits, incarnation, recovering, other);
   }
 }

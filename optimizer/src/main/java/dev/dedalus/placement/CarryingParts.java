@@ -14,9 +14,11 @@ import java.util.List;
 public final class CarryingParts {
   private CarryingParts() {}
 
-  /** The other physical nodes of a node's group; none if it carries nothing. */
+  /**
+   * The other physical nodes of a node's group; none if it carries nothing, or if it hosts shards.
+   */
   public static List<PhysicalNode> othersOf(Placement placement, PhysicalNode node) {
-    return carries(placement, placement.part(node.part()))
+    return placement.shards() == 1 && carries(placement, placement.part(node.part()))
         ? placement.nodes().stream()
             .filter(other -> other.logical().equals(node.logical()) && !other.equals(node))
             .filter(other -> carries(placement, placement.part(other.part())))

@@ -9,6 +9,9 @@ public sealed interface Distribution {
   /** One partition takes everything. */
   record Single() implements Distribution {}
 
+  /** Each partition hosts a {@link ShardRange}, and a message stays in the shard that sent it. */
+  record ByShard() implements Distribution {}
+
   /** Any partition may take any arrival: the whole row is hashed. */
   record Any() implements Distribution {}
 

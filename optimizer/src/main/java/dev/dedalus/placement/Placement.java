@@ -22,16 +22,28 @@ import java.util.TreeMap;
  * @param generated channels, and relations that rules derive, that rewrites added, by name
  * @param parts in order; parts of one component stand together
  * @param gates between parts; a part is at one of them at most
+ * @param shards the number of copies of the program; above 1, each component is one part that is
+ *     distributed {@link Distribution.ByShard}
  */
 public record Placement(
     CheckedProgram program,
     SortedMap<String, Relation> generated,
     List<Part> parts,
-    List<Gate> gates) {
+    List<Gate> gates,
+    int shards) {
   public Placement {
     generated = Collections.unmodifiableSortedMap(new TreeMap<>(generated));
     parts = List.copyOf(parts);
     gates = List.copyOf(gates);
+  }
+
+  /** Creates a placement with a single shard. */
+  public Placement(
+      CheckedProgram program,
+      SortedMap<String, Relation> generated,
+      List<Part> parts,
+      List<Gate> gates) {
+    this(program, generated, parts, gates, 1);
   }
 
   /** The program as written: one part per component, one partition each. */
@@ -47,7 +59,52 @@ public record Placement(
 
   /** The same program and gates with other parts, and what rules of these need. */
   public Placement with(SortedMap<String, Relation> relations, List<Part> others) {
-    return new Placement(program, relations, others, gates);
+    return new Placement(program, relations, others, gates, shards);
+  }
+
+  /**
+   * Returns this placement with several shards, all of them in one partition of each component.
+   *
+   * @throws IllegalArgumentException if the count is invalid, the program is not sharded, or this
+   *     placement is not the unoptimized one
+   */
+  public Placement withShards(int count) {
+    if (count == 1
+        || !Shard.isCount(count)
+        || !program.sharding().isDeclared()
+        || !equals(asWritten(program))) {
+      throw new IllegalArgumentException("the placement cannot have " + count + " shards");
+    }
+    return new Placement(
+        program, generated, parts.stream().map(part -> byShard(part, 1)).toList(), gates, count);
+  }
+
+  /**
+   * Returns this placement with the shards of a component dealt to a number of partitions.
+   *
+   * @throws IllegalArgumentException if a partition would have no shard
+   */
+  public Placement withShardPartitions(String component, int partitions) {
+    if (shards == 1 || partitions < 1 || partitions > shards) {
+      throw new IllegalArgumentException(
+          shards + " shards cannot have " + partitions + " partitions");
+    }
+    Part dealt = byShard(part(component), partitions);
+    return with(
+        generated,
+        parts.stream().map(part -> part.name().equals(component) ? dealt : part).toList());
+  }
+
+  private static Part byShard(Part part, int partitions) {
+    return new Part(
+        part.name(), part.component(), part.rules(), partitions, new Distribution.ByShard());
+  }
+
+  /** Returns the shards that a node hosts. */
+  public ShardRange shardsOf(PhysicalNode node) {
+    return shards == 1
+        ? ShardRange.WHOLE
+        : ShardRange.ofPartition(node.partition(), part(node.part()).partitions(), shards);
   }
 
   /** The same with other parts, whose rules need one more relation. */

@@ -16,9 +16,11 @@ import java.util.stream.IntStream;
 public final class Routing {
   private final Map<String, Map<String, Part>> readers = new HashMap<>();
   private final Map<String, Integer> instances = new HashMap<>();
+  private final int shards;
 
   /** Prepares the routes of a placement. */
   public Routing(Placement placement) {
+    this.shards = placement.shards();
     for (Part part : placement.parts()) {
       instances.put(part.component(), placement.program().component(part.component()).instances());
       for (var rule : part.rules()) {
@@ -47,6 +49,14 @@ public final class Routing {
    *     component without a reader
    */
   public List<PhysicalNode> route(String relation, NodeValue location, Row row) {
+    return route(relation, location, row, Shard.WHOLE);
+  }
+
+  /** Like {@link #route(String, NodeValue, Row)}, for a message of a given shard. */
+  public List<PhysicalNode> route(String relation, NodeValue location, Row row, Shard shard) {
+    if (shard.count() != shards) {
+      throw new IllegalArgumentException(shard + " is not one of " + shards + " shards");
+    }
     Map<String, Part> ofComponent = readers.get(location.component());
     Part part = ofComponent == null ? null : ofComponent.get(relation);
     if (part == null
@@ -54,7 +64,11 @@ public final class Routing {
         || location.ordinal() >= instances.getOrDefault(location.component(), 0)) {
       return List.of();
     }
-    return partitions(part, relation, row)
+    IntStream partitions =
+        shards == 1
+            ? partitions(part, relation, row)
+            : IntStream.of(shard.partition(part.partitions()));
+    return partitions
         .mapToObj(partition ->
             new PhysicalNode(part.name(), part.component(), location.ordinal(), partition))
         .toList();
@@ -63,6 +77,8 @@ public final class Routing {
   /** Which partitions of a part have a row: of what arrives, or of what they carry. */
   public static IntStream partitions(Part part, String relation, Row row) {
     return switch (part.distribution()) {
+      case Distribution.ByShard _ ->
+          throw new IllegalArgumentException("the shard selects the partition of " + part.name());
       case Distribution.Single ignored -> IntStream.of(0);
       case Distribution.Any ignored when part.partitions() == 1 -> IntStream.of(0);
       case Distribution.Any ignored ->

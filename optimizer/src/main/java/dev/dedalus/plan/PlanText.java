@@ -122,6 +122,7 @@ public final class PlanText {
     String count = " partitions " + part.partitions() + " by ";
     return switch (part.distribution()) {
       case Distribution.Single ignored -> "";
+      case Distribution.ByShard _ -> count + "shard";
       case Distribution.Any ignored -> count + "any";
       case Distribution.ByKey ignored -> count + String.join(", ", keys(part));
     };

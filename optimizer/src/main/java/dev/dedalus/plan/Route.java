@@ -23,6 +23,7 @@ public record Route(String relation, String from, String to, Kind kind, List<Str
   public String choice() {
     return switch (kind) {
       case KEY -> "by " + String.join(", ", key);
+      case SHARD -> "by shard";
       case ANY -> "anywhere";
       case ALL -> "to all";
       case DESIGNATED, SESSION -> "";
@@ -33,6 +34,8 @@ public record Route(String relation, String from, String to, Kind kind, List<Str
   public enum Kind {
     /** The message's key. */
     KEY,
+    /** The shard of the message, which for a request is the shard of its key. */
+    SHARD,
     /** Nothing: any partition will do. */
     ANY,
     /** Nothing: every partition gets it. */

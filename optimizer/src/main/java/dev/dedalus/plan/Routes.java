@@ -71,6 +71,8 @@ public final class Routes {
         switch (to.distribution()) {
           case Distribution.Single ignored ->
               new Route(name, from, to.name(), Route.Kind.DESIGNATED, List.of());
+          case Distribution.ByShard _ ->
+              new Route(name, from, to.name(), Route.Kind.SHARD, List.of());
           case Distribution.Any ignored ->
               new Route(name, from, to.name(), Route.Kind.ANY, List.of());
           case Distribution.ByKey byKey when !byKey.keys().containsKey(name) ->

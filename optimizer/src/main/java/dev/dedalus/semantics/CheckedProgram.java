@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param requests in order
  * @param functions declared functions by name
  * @param components in order
+ * @param sharding the {@code sharded by} clauses
  * @param durable whether nodes have after a crash what their components keep; else, where nothing
  *     is logged, they have nothing
  */
@@ -28,6 +29,7 @@ public record CheckedProgram(
     List<Request> requests,
     SortedMap<String, Function> functions,
     List<Component> components,
+    Sharding sharding,
     boolean durable) {
   public CheckedProgram {
     parameters = java.util.Collections.unmodifiableSortedMap(new java.util.TreeMap<>(parameters));
@@ -45,17 +47,19 @@ public record CheckedProgram(
       List<Request> requests,
       SortedMap<String, Function> functions,
       List<Component> components) {
-    this(source, parameters, globals, requests, functions, components, true);
+    this(source, parameters, globals, requests, functions, components, Sharding.of(source), true);
   }
 
   /** The same where all is logged: after a crash nodes have what their components keep. */
   public CheckedProgram logged() {
-    return new CheckedProgram(source, parameters, globals, requests, functions, components, true);
+    return new CheckedProgram(
+        source, parameters, globals, requests, functions, components, sharding, true);
   }
 
   /** The same where nothing is logged: after a crash nodes have nothing. */
   public CheckedProgram ephemeral() {
-    return new CheckedProgram(source, parameters, globals, requests, functions, components, false);
+    return new CheckedProgram(
+        source, parameters, globals, requests, functions, components, sharding, false);
   }
 
   /**

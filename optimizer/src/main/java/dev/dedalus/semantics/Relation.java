@@ -67,6 +67,10 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
     SELF,
     /** {@code ordinal(addr, i)}. */
     ORDINAL,
+    /** {@code shard(g)}: the index of the node's shard. */
+    SHARD,
+    /** {@code shards(n)}: the number of shards. */
+    SHARD_COUNT,
     /**
      * A relation that changes only when the node starts: {@code incarnation(n)}, or the relation
      * without columns that {@code recovers from peers as} names.
@@ -90,7 +94,7 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
    */
   public boolean isBuiltIn() {
     return switch (kind) {
-      case FACT, COMPONENT, SELF, ORDINAL, INCARNATION -> true;
+      case FACT, COMPONENT, SELF, ORDINAL, SHARD, SHARD_COUNT, INCARNATION -> true;
       case REQUEST, REPLY, CHANNEL, TIMER, LOCAL -> false;
     };
   }

@@ -11,6 +11,14 @@ public sealed interface Declaration {
   /** A named, typed column: {@code id: int}. */
   record Column(String name, TypeName type, Span span) {}
 
+  /** A reference to a declared column, as in {@code sharded by key}. */
+  record ColumnName(String name, Span span) {
+    /** Returns the position of the column, or -1 if there is none of this name. */
+    public int indexIn(List<Column> columns) {
+      return columns.stream().map(Column::name).toList().indexOf(name);
+    }
+  }
+
   /** {@code participants: int = 3 in 1..99}, in the program's head. */
   record Parameter(
       String name,
@@ -54,10 +62,11 @@ public sealed interface Declaration {
     }
   }
 
-  /** {@code request put(id: int) to any proposer -> done, failed exempt from quota;}. */
+  /** {@code request get(id: int, k: int) sharded by k to any store -> found exempt from quota;}. */
   record Request(
       String name,
       List<Column> columns,
+      Optional<ColumnName> shardedBy,
       Optional<Target> target,
       List<String> replies,
       boolean exemptFromQuota,
@@ -72,9 +81,11 @@ public sealed interface Declaration {
   /** {@code to any proposer} or {@code to all proposer}. */
   record Target(boolean all, String component, Span span) {}
 
-  /** {@code reply done(id: int);}. */
-  record Reply(String name, List<Column> columns, Span span) implements Declaration {
+  /** {@code reply granted(id: int, token: int) per shard (token);}. */
+  record Reply(String name, List<Column> columns, List<ColumnName> perShard, Span span)
+      implements Declaration {
     public Reply {
+      perShard = List.copyOf(perShard);
       columns = List.copyOf(columns);
     }
   }
@@ -90,6 +101,7 @@ public sealed interface Declaration {
       List<List<Term>> init,
       List<String> key,
       Optional<Keep> keep,
+      Optional<ColumnName> shardedBy,
       Span span)
       implements Declaration {
     public Table {

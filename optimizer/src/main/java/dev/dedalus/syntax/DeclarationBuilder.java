@@ -42,6 +42,7 @@ final class DeclarationBuilder {
           new Declaration.Reply(
               reply.relation().getText(),
               columns(reply.relation(), reply.columns()),
+              reply.name().stream().map(this::columnName).toList(),
               spans.of(reply));
       case DedalusParser.TableContext table ->
           new TableBuilder(errors, spans, terms, rules)
@@ -136,6 +137,7 @@ final class DeclarationBuilder {
     return new Declaration.Request(
         request.relation().getText(),
         columns(request.relation(), request.columns()),
+        Optional.ofNullable(request.shardKey()).map(key -> columnName(key.name())),
         Optional.ofNullable(request.target())
             .map(target ->
                 new Declaration.Target(
@@ -143,6 +145,10 @@ final class DeclarationBuilder {
         request.relations() == null ? List.of() : names(request.relations()),
         request.EXEMPT_FROM_QUOTA() != null,
         spans.of(request));
+  }
+
+  private Declaration.ColumnName columnName(DedalusParser.NameContext name) {
+    return new Declaration.ColumnName(name.getText(), spans.of(name));
   }
 
   private Declaration forget(DedalusParser.ForgetContext forget) {

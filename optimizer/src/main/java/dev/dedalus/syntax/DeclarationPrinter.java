@@ -29,10 +29,9 @@ final class DeclarationPrinter {
         out.append('.');
       }
       case Declaration.Function function -> function(function);
-      case Declaration.Channel channel ->
-          message("channel ", channel.name(), channel.columns(), channel.rows());
+      case Declaration.Channel channel -> channel(channel);
       case Declaration.Request request -> request(request);
-      case Declaration.Reply reply -> message("reply ", reply.name(), reply.columns(), List.of());
+      case Declaration.Reply reply -> reply(reply);
       case Declaration.Table table -> table(table);
       case Declaration.Timer timer -> timer(timer);
       case Declaration.RuleStatement(Rule rule) -> {
@@ -52,14 +51,24 @@ final class DeclarationPrinter {
     TermPrinter.columns(columns, List.of(), out);
   }
 
-  private void message(
-      String keyword,
-      String name,
-      List<Declaration.Column> columns,
-      List<Declaration.Column> rows) {
-    out.append(keyword).append(name);
-    columns(columns, rows);
+  private void channel(Declaration.Channel channel) {
+    out.append("channel ").append(channel.name());
+    columns(channel.columns(), channel.rows());
     out.append(';');
+  }
+
+  private void reply(Declaration.Reply reply) {
+    out.append("reply ").append(reply.name());
+    columns(reply.columns(), List.of());
+    if (!reply.perShard().isEmpty()) {
+      List<String> names = reply.perShard().stream().map(Declaration.ColumnName::name).toList();
+      out.append(" per shard (").append(String.join(", ", names)).append(')');
+    }
+    out.append(';');
+  }
+
+  private void shardKey(Declaration.ColumnName key) {
+    out.append(" sharded by ").append(key.name());
   }
 
   private void forget(Declaration.Forget forget) {
@@ -144,6 +153,7 @@ final class DeclarationPrinter {
   private void request(Declaration.Request request) {
     out.append("request ").append(request.name());
     columns(request.columns(), List.of());
+    request.shardedBy().ifPresent(this::shardKey);
     request
         .target()
         .ifPresent(target ->
@@ -174,6 +184,7 @@ final class DeclarationPrinter {
         .keep()
         .ifPresent(keep ->
             out.append(keep.max() ? " keep max(" : " keep min(").append(keep.column()).append(')'));
+    table.shardedBy().ifPresent(this::shardKey);
     out.append(';');
   }
 

@@ -60,6 +60,7 @@ public enum DiagnosticCode {
   REJECT_KIND("DED-0619", Severity.ERROR, "unknown kind of error reply"),
   TABLE_MERGE("DED-0620", Severity.ERROR, "table cannot be merged from peers"),
 
+  SHARDING("DED-0621", Severity.ERROR, "invalid sharding declaration"),
   TEST_OUTCOME("DED-1101", Severity.ERROR, "test cannot fail"),
   FAULT_ORDER("DED-1102", Severity.ERROR, "fault events out of order"),
 

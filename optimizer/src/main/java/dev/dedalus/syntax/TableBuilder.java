@@ -27,6 +27,7 @@ final class TableBuilder {
     List<List<Term>> init = List.of();
     List<String> key = List.of();
     Optional<Declaration.Keep> keep = Optional.empty();
+    Optional<Declaration.ColumnName> shardedBy = Optional.empty();
     Set<String> seen = new HashSet<>();
     for (DedalusParser.TableClauseContext clause : table.tableClause()) {
       once(clause, seen);
@@ -37,16 +38,19 @@ final class TableBuilder {
         init = clause.row().stream().map(row -> terms.terms(row.terms())).toList();
       } else if (clause.keep() != null) {
         keep = Optional.of(keep(clause.keep()));
+      } else if (clause.shardKey() != null) {
+        DedalusParser.NameContext column = clause.shardKey().name();
+        shardedBy = Optional.of(new Declaration.ColumnName(column.getText(), spans.of(column)));
       } else {
         key = clause.name().stream().map(RuleContext::getText).toList();
       }
     }
     String name = table.relation().getText();
-    return new Declaration.Table(name, columns, until, init, key, keep, spans.of(table));
+    return new Declaration.Table(name, columns, until, init, key, keep, shardedBy, spans.of(table));
   }
 
   private void once(DedalusParser.TableClauseContext clause, Set<String> seen) {
-    String word = clause.getStart().getText();
+    String word = clause.shardKey() != null ? "sharded by" : clause.getStart().getText();
     if (!seen.add(word)) {
       errors.add(
           DiagnosticCode.SYNTAX,

@@ -39,7 +39,7 @@ final class TokenText {
     if (token.getType() == Token.EOF) {
       return "the end of the file";
     }
-    String text = token.getText();
+    String text = token.getType() == DedalusLexer.SHARDED_BY ? "sharded by" : token.getText();
     if (text.length() > LONGEST) {
       text = text.substring(0, LONGEST) + "..";
     }
@@ -138,12 +138,15 @@ final class TokenText {
   }
 
   private static String literal(int type) {
-    if (type == DedalusLexer.EXEMPT_FROM_QUOTA) {
-      return "`exempt from quota`";
-    }
-    return Optional.ofNullable(DedalusLexer.VOCABULARY.getLiteralName(type))
-        .map(text -> "`" + text.substring(1, text.length() - 1) + "`")
-        .orElse("another word");
+    return switch (type) {
+      case DedalusLexer.EXEMPT_FROM_QUOTA -> "`exempt from quota`";
+      case DedalusLexer.SHARDED_BY -> "`sharded by`";
+      case DedalusLexer.PER_SHARD -> "`per shard`";
+      default ->
+          Optional.ofNullable(DedalusLexer.VOCABULARY.getLiteralName(type))
+              .map(text -> "`" + text.substring(1, text.length() - 1) + "`")
+              .orElse("another word");
+    };
   }
 
   private static String join(List<String> words) {

@@ -209,8 +209,7 @@ class RuleSemanticsTest {
 
   @Test
   void incarnationIsGiven() {
-    StepSettings third =
-        new StepSettings(StepSettings.STANDARD.functions(), StepLimits.STANDARD, 3, false);
+    StepSettings third = StepSettings.STANDARD.withIncarnation(3);
     TestNode node =
         TestNode.program("component n { out@s(i) :~ a(_), incarnation(i), self(s). }", third);
     assertEquals(List.of("out(3)"), node.step(a(0)));

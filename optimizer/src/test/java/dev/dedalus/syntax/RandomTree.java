@@ -43,11 +43,12 @@ final class RandomTree {
           new Declaration.Request(
               name(),
               columns(),
+              optional(this::columnName),
               optional(this::target),
               some(2, this::name),
               random.nextBoolean(),
               NONE);
-      case 6 -> new Declaration.Reply(name(), columns(), NONE);
+      case 6 -> new Declaration.Reply(name(), columns(), some(2, this::columnName), NONE);
       case 7 -> table();
       case 8 -> timer();
       case 9 -> new Declaration.Forget(name(), some(3, () -> term(1)), body(), NONE);
@@ -73,7 +74,12 @@ final class RandomTree {
         some(2, () -> some(2, () -> term(2))),
         some(2, this::word),
         optional(() -> new Declaration.Keep(random.nextBoolean(), word(), NONE)),
+        optional(this::columnName),
         NONE);
+  }
+
+  private Declaration.ColumnName columnName() {
+    return new Declaration.ColumnName(word(), NONE);
   }
 
   private Declaration timer() {

@@ -87,6 +87,7 @@ public final class PlanTable {
   private static String key(Plan plan, Part part) {
     return switch (part.distribution()) {
       case Distribution.Single ignored -> "";
+      case Distribution.ByShard _ -> "shard";
       case Distribution.Any ignored -> "any";
       case Distribution.ByKey byKey -> {
         List<String> keys = new ArrayList<>();

@@ -116,7 +116,7 @@ public final class Destinations {
   public static boolean isByKey(Part reader, String relation) {
     return reader.partitions() > 1
         && switch (reader.distribution()) {
-          case Distribution.Single _ -> false;
+          case Distribution.Single _, Distribution.ByShard _ -> false;
           case Distribution.Any _ -> true;
           case Distribution.ByKey byKey -> byKey.keys().containsKey(relation);
         };

@@ -65,8 +65,12 @@ channel
   ;
 
 request
-  : REQUEST relation LEFT_PARENTHESIS columns? RIGHT_PARENTHESIS target? ( ARROW relations )?
-    EXEMPT_FROM_QUOTA?
+  : REQUEST relation LEFT_PARENTHESIS columns? RIGHT_PARENTHESIS shardKey? target?
+    ( ARROW relations )? EXEMPT_FROM_QUOTA?
+  ;
+
+shardKey
+  : SHARDED_BY name
   ;
 
 target
@@ -75,6 +79,7 @@ target
 
 reply
   : REPLY relation LEFT_PARENTHESIS columns? RIGHT_PARENTHESIS
+    ( PER_SHARD LEFT_PARENTHESIS name ( COMMA name )* RIGHT_PARENTHESIS )?
   ;
 
 table
@@ -86,6 +91,7 @@ tableClause
   | INIT row ( COMMA row )*
   | KEY LEFT_PARENTHESIS name ( COMMA name )* RIGHT_PARENTHESIS
   | keep
+  | shardKey
   ;
 
 row
@@ -319,8 +325,11 @@ FALSE : 'false' ;
 NOBODY : 'nobody' ;
 ANYTHING : '_' ;
 
-// One token, so that a rule named `exempt` can still follow a request that has no `;`.
+// One token each, so that a rule named `exempt`, `sharded` or `per` can still follow a declaration
+// that has no `;`.
 EXEMPT_FROM_QUOTA : 'exempt' [ \t\r\n]+ 'from' [ \t\r\n]+ 'quota' ;
+SHARDED_BY : 'sharded' [ \t\r\n]+ 'by' [ \t\r\n] ;
+PER_SHARD : 'per' [ \t\r\n]+ 'shard' ;
 
 NOW : ':-' ;
 NEXT : ':+' ;

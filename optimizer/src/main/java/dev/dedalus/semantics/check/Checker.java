@@ -117,6 +117,7 @@ public final class Checker {
   }
 
   private void wholeProgram() {
+    ShardingCheck.check(source.declarations(), program, report);
     Usage usage = Usage.of(components);
     RequestChecks requestChecks = new RequestChecks(program, usage, report);
     for (Declaration declaration : source.declarations()) {

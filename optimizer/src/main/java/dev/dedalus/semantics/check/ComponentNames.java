@@ -9,6 +9,7 @@ import dev.dedalus.syntax.Span;
 import dev.dedalus.value.Type;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,6 +18,14 @@ import java.util.TreeMap;
  * heads a {@code :-} or {@code :+} rule.
  */
 final class ComponentNames {
+  /** The built-in relations of shards. A program's own relation of the same name hides each. */
+  static final Map<String, Relation.Kind> SHARD_NAMES =
+      Map.of(
+          "shard", Relation.Kind.SHARD,
+          "self::shard", Relation.Kind.SHARD,
+          "shards", Relation.Kind.SHARD_COUNT,
+          "self::shards", Relation.Kind.SHARD_COUNT);
+
   private final ProgramScope program;
   private final TypeNames types;
   private final DiagnosticCollector report;
@@ -41,6 +50,7 @@ final class ComponentNames {
     names.builtIn();
     component.body().forEach(names::declare);
     component.body().forEach(names::derive);
+    SHARD_NAMES.forEach(names::builtInUnlessHidden);
     ReplicaCounts sizes = ReplicaCounts.of(component, program.constants(), report);
     return new ComponentScope(
         component,
@@ -59,6 +69,12 @@ final class ComponentNames {
     add(Signature.builtIn("ordinal", Relation.Kind.ORDINAL, Span.NONE, address, number));
     Signature.Column starts = Signature.column("number", Type.Basic.INT);
     add(Signature.builtIn("incarnation", Relation.Kind.INCARNATION, Span.NONE, starts));
+  }
+
+  private void builtInUnlessHidden(String name, Relation.Kind kind) {
+    if (!program.isGlobal(name) && !relations.containsKey(name)) {
+      add(Signature.builtIn(name, kind, Span.NONE, Signature.column("number", Type.Basic.INT)));
+    }
   }
 
   private void add(Signature signature) {

@@ -161,6 +161,7 @@ final class IncludedNames {
         table.init().stream().map(row -> fixed(e, row)).toList(),
         table.key(),
         table.keep(),
+        table.shardedBy(),
         table.span());
   }
 
@@ -268,6 +269,7 @@ final class IncludedNames {
   /** What the file means by a name that it reads or sends. */
   private String read(String e, String name) {
     String own = own(e, name);
-    return !relations.contains(own) && relations.contains(name) ? name : own;
+    boolean outside = relations.contains(name) || ComponentNames.SHARD_NAMES.containsKey(name);
+    return !relations.contains(own) && outside ? name : own;
   }
 }

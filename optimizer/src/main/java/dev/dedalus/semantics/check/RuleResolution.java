@@ -133,7 +133,8 @@ final class RuleResolution {
     boolean derived =
         switch (signature.kind()) {
           case CHANNEL, REPLY, LOCAL -> true;
-          case REQUEST, TIMER, FACT, COMPONENT, SELF, ORDINAL, INCARNATION -> false;
+          case REQUEST, TIMER, FACT, COMPONENT, SELF, ORDINAL, SHARD, SHARD_COUNT, INCARNATION ->
+              false;
         };
     if (derived) {
       arity(signature, head.arguments().size(), head.span(), "give each column a value");

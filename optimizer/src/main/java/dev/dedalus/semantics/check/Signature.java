@@ -66,10 +66,10 @@ record Signature(
     return new Signature(name, kind, List.of(columns), List.of(), false, true, span);
   }
 
-  /** Whether it is {@code self}, {@code ordinal} or {@code incarnation}. */
+  /** Whether it is a built-in relation of every component, such as {@code self}. */
   boolean isOfEveryComponent() {
     return switch (kind) {
-      case SELF, ORDINAL, INCARNATION -> true;
+      case SELF, ORDINAL, SHARD, SHARD_COUNT, INCARNATION -> true;
       case REQUEST, REPLY, CHANNEL, TIMER, LOCAL, FACT, COMPONENT -> false;
     };
   }
@@ -133,7 +133,7 @@ record Signature(
       case LOCAL -> table ? "table" : "relation";
       case FACT -> "fact";
       case COMPONENT -> "component";
-      case SELF, ORDINAL, INCARNATION -> "built-in relation";
+      case SELF, ORDINAL, SHARD, SHARD_COUNT, INCARNATION -> "built-in relation";
     };
   }
 }

@@ -56,10 +56,11 @@ class CheckerTest {
                     "command",
                     List.of(column("id", "int")),
                     Optional.empty(),
+                    Optional.empty(),
                     List.of("ok"),
                     false,
                     Span.NONE),
-                new Declaration.Reply("ok", List.of(column("id", "int")), Span.NONE),
+                new Declaration.Reply("ok", List.of(column("id", "int")), List.of(), Span.NONE),
                 new Declaration.Channel(
                     "ask",
                     List.of(column("c", "client"), column("id", "int")),
