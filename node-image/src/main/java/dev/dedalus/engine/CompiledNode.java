@@ -1,6 +1,7 @@
 package dev.dedalus.engine;
 
 import dev.dedalus.engine.codegen.RuleGenerator;
+import dev.dedalus.engine.codegen.SharedRuleClasses;
 import dev.dedalus.engine.io.DurableState;
 import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.engine.io.NetworkBridge;
@@ -46,6 +47,7 @@ import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -54,6 +56,7 @@ import dev.dedalus.wal.DurableRowSink;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -99,9 +102,20 @@ public final class CompiledNode {
       long ticks,
       long rows) {}
 
-  private CompiledNode(
-      Placement placement, Part part, StepRules given, StepSettings settings, int cogroupRowsMax) {
-    this.given = given;
+  /**
+   * Compiles a node.
+   *
+   * @param cogroupRowsMax the limit on the rows of a cogroup
+   * @param shared the classes of the process's other shards; empty if it has only one
+   */
+  CompiledNode(
+      Placement placement,
+      PhysicalNode node,
+      StepSettings settings,
+      int cogroupRowsMax,
+      Optional<SharedRuleClasses> shared) {
+    Part part = placement.part(node.part());
+    this.given = StepRules.of(placement, node, settings);
     this.limits = settings.limits();
     this.catalog = given.catalog();
     this.codec = new LeafCodec(new NodeDictionary(placement.program()), new BlobPool());
@@ -136,7 +150,7 @@ public final class CompiledNode {
             cogroupRowsMax);
     this.storedRows = new StoredRowCount(given, stores);
     fillConstants();
-    this.code = RuleGenerator.compile(plan.order(), stores, joins, codec, worklist);
+    this.code = RuleGenerator.compile(plan.order(), stores, joins, codec, worklist, shared);
     this.constantRules = joins.constant().size();
     StageSchedule schedule =
         new StageSchedule(given, plan, joins, stores, code, codec, worklist, stageOf);
@@ -205,18 +219,24 @@ public final class CompiledNode {
    * @throws dev.dedalus.evaluate.StepException if the constant relations have too many rows
    */
   public static CompiledNode of(Placement placement, PhysicalNode node, StepSettings settings) {
-    return of(placement, node, settings, CogroupOperator.ROWS_MAX);
+    return new CompiledNode(placement, node, settings, CogroupOperator.ROWS_MAX, Optional.empty());
   }
 
-  /** Compiles a node with a given limit on the rows of a cogroup. */
-  static CompiledNode of(
-      Placement placement, PhysicalNode node, StepSettings settings, int cogroupRowsMax) {
-    return new CompiledNode(
-        placement,
-        placement.part(node.part()),
-        StepRules.of(placement, node, settings),
-        settings,
-        cogroupRowsMax);
+  /** Like {@link #of}, for each shard that the node hosts, in order. They share generated code. */
+  public static List<CompiledNode> ofShards(
+      Placement placement, PhysicalNode node, StepSettings settings) {
+    List<Shard> shards = placement.shardsOf(node).shards();
+    Optional<SharedRuleClasses> shared =
+        shards.size() > 1 ? Optional.of(new SharedRuleClasses()) : Optional.empty();
+    return shards.stream()
+        .map(settings::withShard)
+        .map(own -> new CompiledNode(placement, node, own, CogroupOperator.ROWS_MAX, shared))
+        .toList();
+  }
+
+  /** Returns the generated class, for tests. */
+  Class<?> generatedClass() {
+    return code.getClass();
   }
 
   /** Returns the node's cogroup operators, for tests. */

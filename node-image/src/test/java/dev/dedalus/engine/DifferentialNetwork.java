@@ -1,5 +1,6 @@
 package dev.dedalus.engine;
 
+import dev.dedalus.engine.codegen.SharedRuleClasses;
 import dev.dedalus.engine.operators.CogroupOperator;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.NodeState;
@@ -28,6 +29,7 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -56,6 +58,7 @@ final class DifferentialNetwork {
   private final SplittableRandom random;
   private final List<Twin> nodes = new ArrayList<>();
   private final TreeMap<PhysicalNode, Twin> byNode = new TreeMap<>(PhysicalNode.ORDER);
+  private final Optional<SharedRuleClasses> shared;
   private long steps;
   private long messages;
 
@@ -73,6 +76,8 @@ final class DifferentialNetwork {
     this.firstSettings = StepSettings.STANDARD.withLimits(limits);
     this.program = placement.program();
     this.cogroupRowsMax = cogroupRowsMax;
+    // Every other run uses the generated code of a process with several shards.
+    this.shared = seed % 2 == 0 ? Optional.empty() : Optional.of(new SharedRuleClasses());
     this.routing = new Routing(placement);
     this.random = new SplittableRandom(seed);
     for (PhysicalNode node : placement.nodes()) {
@@ -164,7 +169,7 @@ final class DifferentialNetwork {
       this.placement = placement;
       this.kept = new DurableStateReplay(placement, node);
       this.function = StepFunction.of(placement, node, firstSettings);
-      this.compiled = CompiledNode.of(placement, node, firstSettings, cogroupRowsMax);
+      this.compiled = new CompiledNode(placement, node, firstSettings, cogroupRowsMax, shared);
       kept.start(compiled);
       this.state = function.start();
       this.isBehindGate = function.isBehindGate();
@@ -233,7 +238,7 @@ final class DifferentialNetwork {
     }
 
     private void begin(StepSettings settings) {
-      compiled = CompiledNode.of(placement, node, settings, cogroupRowsMax);
+      compiled = new CompiledNode(placement, node, settings, cogroupRowsMax, shared);
       kept.start(compiled);
     }
 

@@ -31,7 +31,7 @@ import java.util.stream.IntStream;
 final class BodyGenerator {
   private final CodeBuilder code;
   private final NodeStores stores;
-  private final ClassConstants constants;
+  private final RuleObjects objects;
   private final StageWorklist worklist;
   private final TermGenerator terms;
   private final SmallRowSetGenerator smallSets;
@@ -41,18 +41,18 @@ final class BodyGenerator {
   BodyGenerator(
       CodeBuilder code,
       NodeStores stores,
-      ClassConstants constants,
+      RuleObjects objects,
       LeafCodec codec,
       StageWorklist worklist,
       RuleContext context) {
     this.code = code;
     this.stores = stores;
-    this.constants = constants;
+    this.objects = objects;
     this.worklist = worklist;
     this.context = context;
-    this.terms = new TermGenerator(code, constants, codec);
-    this.smallSets = new SmallRowSetGenerator(code, constants, terms);
-    this.heads = new HeadGenerator(code, constants, terms, context);
+    this.terms = new TermGenerator(code, objects, codec);
+    this.smallSets = new SmallRowSetGenerator(code, objects, terms);
+    this.heads = new HeadGenerator(code, objects, terms, context);
   }
 
   /** Emits a body for one row of its first literal, whose number is in a local variable. */
@@ -78,7 +78,7 @@ final class BodyGenerator {
     int from = code.allocateLocal(TypeKind.INT);
     SmallRowSet smallSet = context.smallSet(store);
     if (smallSet == null) {
-      RuntimeMember.TABLE_CELLS.emit(code.loadConstant(constants.of(context.table(stores, store))));
+      RuntimeMember.TABLE_CELLS.emit(objects.load(code, context.table(stores, store)));
     } else {
       smallSets.cells(smallSet);
     }
@@ -103,10 +103,9 @@ final class BodyGenerator {
       if (smallSet != null) {
         smallSets.size(smallSet);
       } else if (context.rows(stores, store) != null) {
-        RuntimeMember.RELATION_SIZE.emit(code.loadConstant(constants.of(stores.rows(store))));
+        RuntimeMember.RELATION_SIZE.emit(objects.load(code, stores.rows(store)));
       } else {
-        RuntimeMember.TABLE_SIZE.emit(
-            code.loadConstant(constants.of(context.table(stores, store))));
+        RuntimeMember.TABLE_SIZE.emit(objects.load(code, context.table(stores, store)));
       }
       code.ifeq(fail);
     }
@@ -163,7 +162,7 @@ final class BodyGenerator {
     terms.store(index.key, terms.slots(lookup.key()));
     RuntimeMember first =
         index.key.length == 0 ? RuntimeMember.INDEX_FIRST_OF_ALL : RuntimeMember.INDEX_FIRST;
-    first.emit(code.loadConstant(constants.of(index))).istore(row);
+    first.emit(objects.load(code, index)).istore(row);
     Label loop = code.newBoundLabel();
     Label next = code.newLabel();
     code.iload(row).iflt(fail);
@@ -180,7 +179,7 @@ final class BodyGenerator {
     heads.read(context.table(stores, lookup.store()), row, values);
     write(lookup.next(), next);
     code.labelBinding(next);
-    code.loadConstant(constants.of(index)).iload(row);
+    objects.load(code, index).iload(row);
     RuntimeMember.INDEX_NEXT.emit(code).istore(row).goto_(loop);
   }
 
@@ -209,9 +208,9 @@ final class BodyGenerator {
     terms.store(table.key, terms.slots(contains.key()));
     CountedRelation rows = context.rows(stores, contains.store());
     if (rows == null) {
-      RuntimeMember.TABLE_FIND.emit(code.loadConstant(constants.of(table)));
+      RuntimeMember.TABLE_FIND.emit(objects.load(code, table));
     } else {
-      RuntimeMember.RELATION_FIND.emit(code.loadConstant(constants.of(rows)));
+      RuntimeMember.RELATION_FIND.emit(objects.load(code, rows));
     }
     code.istore(row);
     Label holds = code.newLabel();
@@ -236,7 +235,7 @@ final class BodyGenerator {
     int at = code.allocateLocal(TypeKind.LONG);
     terms.load(low.pieces().getFirst());
     code.lstore(at);
-    code.loadConstant(constants.of(worklist.budget)).loadConstant(enumerate.head()).lload(at);
+    objects.load(code, worklist.budget).loadConstant(enumerate.head()).lload(at);
     terms.load(high.pieces().getFirst());
     RuntimeMember.BUDGET_COUNT_RANGE.emit(code.loadConstant(enumerate.nested() ? 1 : 0));
     terms.bind(enumerate.slot(), new Operand(Type.Basic.INT, List.of(new Operand.Piece.Local(at))));
@@ -255,11 +254,11 @@ final class BodyGenerator {
   private void write(Instruction.Elements elements, Label fail) {
     Operand set = terms.value(elements.set(), fail);
     SetEncoding.Cursor cursor = terms.cursor(set.type());
-    code.loadConstant(constants.of(cursor));
+    objects.load(code, cursor);
     terms.load(set.pieces().getFirst());
     RuntimeMember.CURSOR_OPEN.emit(code.l2i());
     Label loop = code.newBoundLabel();
-    RuntimeMember.CURSOR_NEXT.emit(code.loadConstant(constants.of(cursor))).ifeq(fail);
+    RuntimeMember.CURSOR_NEXT.emit(objects.load(code, cursor)).ifeq(fail);
     Type element = ((Type.SetOf) set.type()).element();
     terms.match(elements.pattern(), terms.read(element, cursor.element, 0), loop);
     write(elements.next(), loop);

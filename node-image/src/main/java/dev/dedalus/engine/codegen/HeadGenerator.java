@@ -18,7 +18,7 @@ import java.util.SortedMap;
  */
 final class HeadGenerator {
   private final CodeBuilder code;
-  private final ClassConstants constants;
+  private final RuleObjects objects;
   private final TermGenerator terms;
   private final RuleContext context;
   private final List<Read> reads = new ArrayList<>();
@@ -26,10 +26,9 @@ final class HeadGenerator {
   /** A row that the body has read: the local variable with its number, and its leaves. */
   private record Read(Table table, int row, List<Operand.Piece> leaves) {}
 
-  HeadGenerator(
-      CodeBuilder code, ClassConstants constants, TermGenerator terms, RuleContext context) {
+  HeadGenerator(CodeBuilder code, RuleObjects objects, TermGenerator terms, RuleContext context) {
     this.code = code;
-    this.constants = constants;
+    this.objects = objects;
     this.terms = terms;
     this.context = context;
   }
@@ -57,20 +56,20 @@ final class HeadGenerator {
   /** Emits the derivation or retraction of a row. */
   void write(HeadSink head, List<Operand> columns) {
     if (head instanceof HeadSinks.Forget(CountedRelation rows) && row(rows, columns).isPresent()) {
-      code.loadConstant(constants.of(rows)).iload(row(rows, columns).orElseThrow());
+      objects.load(code, rows).iload(row(rows, columns).orElseThrow());
       RuntimeMember.RELATION_ALLOW_FORGET.emit(code);
     } else if (head instanceof HeadSinks.NextTick(CountedRelation rows)
         && !context.isTransient()
         && row(rows, columns).isPresent()) {
-      code.loadConstant(constants.of(rows)).iload(row(rows, columns).orElseThrow());
+      objects.load(code, rows).iload(row(rows, columns).orElseThrow());
       sign();
       RuntimeMember.RELATION_SUPPORT_NEXT.emit(code);
     } else if (head instanceof SmallRowSet smallSet) {
-      new SmallRowSetGenerator(code, constants, terms).derive(smallSet, columns);
+      new SmallRowSetGenerator(code, objects, terms).derive(smallSet, columns);
     } else {
       terms.store(head.key(), columns);
       // Typed as the interface, because most implementations are not visible from this package.
-      code.loadConstant(constants.of(head, HeadSink.class));
+      objects.load(code, head, HeadSink.class);
       if (context.isTransient()) {
         RuntimeMember.HEAD_DERIVE.emit(code);
       } else {

@@ -42,7 +42,7 @@ public final class HiddenClasses {
    *
    * @param lookup of the package that the class is named in; it determines what the class may
    *     access
-   * @param constants the objects of its {@link ClassConstants}
+   * @param constants the class data
    */
   public static <T> T load(
       MethodHandles.Lookup lookup, byte[] bytes, Class<T> parent, List<Object> constants) {

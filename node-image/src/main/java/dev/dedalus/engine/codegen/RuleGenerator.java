@@ -1,7 +1,9 @@
 package dev.dedalus.engine.codegen;
 
+import static java.lang.classfile.ClassFile.ACC_PRIVATE;
 import static java.lang.constant.ConstantDescs.CD_int;
 import static java.lang.constant.ConstantDescs.CD_void;
+import static java.lang.constant.ConstantDescs.INIT_NAME;
 import static java.lang.constant.ConstantDescs.MTD_void;
 
 import dev.dedalus.engine.operators.CogroupAggregate;
@@ -30,13 +32,14 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Generates the class for each {@link RuleShard}, with one method for each join order of each rule.
+ * Generates the class for each {@link RuleChunk}, with one method for each join order of each rule.
  */
 public final class RuleGenerator {
   /** The JIT compiler does not compile longer methods. */
@@ -44,7 +47,6 @@ public final class RuleGenerator {
 
   private static final ClassDesc SELF = ClassDesc.of(RuleGenerator.class.getPackageName(), "Rules");
   private static final MethodTypeDesc ON_CHANGE = MethodTypeDesc.of(CD_void, CD_int, CD_int);
-  private static final int STATIC = ClassFile.ACC_STATIC | ClassFile.ACC_PRIVATE;
 
   private final List<Integer> order;
   private final NodeStores stores;
@@ -52,17 +54,19 @@ public final class RuleGenerator {
 
   private final LeafCodec codec;
   private final StageWorklist worklist;
-  private final ClassConstants constants = new ClassConstants();
+  private final RuleObjects objects;
 
   private RuleGenerator(
       List<Integer> order,
       NodeStores stores,
-      RuleShard shard,
+      RuleChunk chunk,
       LeafCodec codec,
-      StageWorklist worklist) {
+      StageWorklist worklist,
+      boolean shared) {
+    this.objects = new RuleObjects(SELF, shared);
     this.order = order;
     this.stores = stores;
-    this.joins = shard.joins();
+    this.joins = chunk.joins();
 
     this.codec = codec;
     this.worklist = worklist;
@@ -72,6 +76,7 @@ public final class RuleGenerator {
    * Generates and loads the code.
    *
    * @param order all stores in dependency order
+   * @param shared the classes of the process's other shards; empty if it has only one
    * @throws NotCompiledException if a rule is too long
    */
   public static CompiledRuleSet compile(
@@ -79,32 +84,56 @@ public final class RuleGenerator {
       NodeStores stores,
       JoinPlans joins,
       LeafCodec codec,
-      StageWorklist worklist) {
-    List<RuleShard> shards = RuleShard.of(joins);
-    Function<RuleShard, CompiledRuleSet> generator =
-        shard -> new RuleGenerator(order, stores, shard, codec, worklist).load();
-    return shards.size() == 1
-        ? generator.apply(shards.getFirst())
-        : new ShardedRuleSet(shards, stores.size(), generator);
+      StageWorklist worklist,
+      Optional<SharedRuleClasses> shared) {
+    List<RuleChunk> chunks = RuleChunk.of(joins);
+    Function<RuleChunk, CompiledRuleSet> generator =
+        chunk ->
+            shared
+                .flatMap(classes ->
+                    new RuleGenerator(order, stores, chunk, codec, worklist, true).share(classes))
+                .orElseGet(
+                    () -> new RuleGenerator(order, stores, chunk, codec, worklist, false).load());
+    return chunks.size() == 1
+        ? generator.apply(chunks.getFirst())
+        : new ChunkedRuleSet(chunks, stores.size(), generator);
   }
 
   private CompiledRuleSet load() {
+    return HiddenClasses.load(
+        MethodHandles.lookup(), generate(this::write), CompiledRuleSet.class, objects.objects());
+  }
+
+  /** Returns empty if the code is too long with fields, which take more bytes than constants. */
+  private Optional<CompiledRuleSet> share(SharedRuleClasses classes) {
+    try {
+      byte[] bytes =
+          generate(type -> {
+            write(type);
+            objects.writeFields(type);
+          });
+      return Optional.of(classes.instantiate(bytes, objects.objects()));
+    } catch (NotCompiledException tooLong) {
+      return Optional.empty();
+    }
+  }
+
+  private static byte[] generate(Consumer<ClassBuilder> members) {
     byte[] bytes;
     try {
-      bytes = HiddenClasses.write(SELF, CompiledRuleSet.class, this::write);
+      bytes = HiddenClasses.write(SELF, CompiledRuleSet.class, members);
     } catch (IllegalArgumentException tooLarge) {
       // The class file library reports a method or a constant pool over its 64 KiB limit this way.
       throw new NotCompiledException("the rules do not fit in a class: " + tooLarge.getMessage());
     }
     checkLengths(ClassFile.of().parse(bytes));
-    return HiddenClasses.load(
-        MethodHandles.lookup(), bytes, CompiledRuleSet.class, constants.objects());
+    return bytes;
   }
 
   private static void checkLengths(ClassModel code) {
     for (MethodModel method : code.methods()) {
       int length = method.code().map(found -> ((CodeAttribute) found).codeLength()).orElse(0);
-      if (length > METHOD_BYTES_MAX) {
+      if (length > METHOD_BYTES_MAX && !method.methodName().equalsString(INIT_NAME)) {
         throw new NotCompiledException("a rule takes " + length + " bytes of code");
       }
     }
@@ -114,16 +143,16 @@ public final class RuleGenerator {
     for (int i = 0; i < joins.transients().size(); i++) {
       JoinPlans.Start start = joins.transients().get(i);
       type.withMethodBody(
-          "runTransient" + i, MTD_void, STATIC, code -> writeAll(code, start, null));
+          "runTransient" + i, MTD_void, ACC_PRIVATE, code -> writeAll(code, start, null));
     }
     for (int i = 0; i < joins.constant().size(); i++) {
       Instruction rule = joins.constant().get(i);
-      type.withMethodBody("runConstant" + i, MTD_void, STATIC, code -> writeOnce(code, rule));
+      type.withMethodBody("runConstant" + i, MTD_void, ACC_PRIVATE, code -> writeOnce(code, rule));
     }
     for (int i = 0; i < joins.incremental().size(); i++) {
       JoinPlans.Start start = joins.incremental().get(i);
       type.withMethodBody(
-          "runIncremental" + i, ON_CHANGE, STATIC, code -> writeChange(code, start));
+          "runIncremental" + i, ON_CHANGE, ACC_PRIVATE, code -> writeChange(code, start));
     }
     MethodTypeDesc number = MethodTypeDesc.of(CD_void, CD_int);
     for (int i = 0; i < joins.cogrouped().size(); i++) {
@@ -131,7 +160,7 @@ public final class RuleGenerator {
     }
     for (int i = 0; i < joins.recursive().size(); i++) {
       JoinPlans.Start start = joins.recursive().get(i);
-      type.withMethodBody("runRecursive" + i, number, STATIC, code -> writeOne(code, start));
+      type.withMethodBody("runRecursive" + i, number, ACC_PRIVATE, code -> writeOne(code, start));
     }
     type.withMethodBody(
         "runRecursive",
@@ -141,7 +170,7 @@ public final class RuleGenerator {
             choose(
                 code,
                 IntStream.range(0, joins.recursive().size()),
-                i -> code.iload(2).invokestatic(SELF, "runRecursive" + i, number)));
+                i -> code.aload(0).iload(2).invokevirtual(SELF, "runRecursive" + i, number)));
     type.withMethodBody(
         "runCogroup",
         number,
@@ -150,7 +179,7 @@ public final class RuleGenerator {
             choose(
                 code,
                 IntStream.range(0, joins.cogrouped().size()),
-                i -> code.invokestatic(SELF, "runCogroup" + i + "_", MTD_void)));
+                i -> code.aload(0).invokevirtual(SELF, "runCogroup" + i + "_", MTD_void)));
     type.withMethodBody(
         "runTransient",
         number,
@@ -181,13 +210,13 @@ public final class RuleGenerator {
   }
 
   private static void call(CodeBuilder code, String name, int number) {
-    code.invokestatic(SELF, name + number, MTD_void);
+    code.aload(0).invokevirtual(SELF, name + number, MTD_void);
   }
 
   private void callFollowers(CodeBuilder code, int store) {
     for (int i = 0; i < joins.incremental().size(); i++) {
       if (joins.incremental().get(i).store() == store) {
-        code.iload(2).iload(3).invokestatic(SELF, "runIncremental" + i, ON_CHANGE);
+        code.aload(0).iload(2).iload(3).invokevirtual(SELF, "runIncremental" + i, ON_CHANGE);
       }
     }
   }
@@ -200,7 +229,7 @@ public final class RuleGenerator {
       code.iload(1);
       // A table takes 4 bytes for each value between the first and the last, a lookup 8 for each
       // case.
-      if (cases.getLast().caseValue() - cases.getFirst().caseValue() < 2 * RuleShard.JOINS_MAX) {
+      if (cases.getLast().caseValue() - cases.getFirst().caseValue() < 2 * RuleChunk.JOINS_MAX) {
         code.tableswitch(end, cases);
       } else {
         code.lookupswitch(end, cases);
@@ -221,12 +250,15 @@ public final class RuleGenerator {
     for (int i = 0; i < rules.size(); i++) {
       JoinPlans.Start start = rules.get(i);
       type.withMethodBody(
-          "runCogroup" + plan + "_" + i, MTD_void, STATIC, code -> writeAll(code, start, cogroups));
+          "runCogroup" + plan + "_" + i,
+          MTD_void,
+          ACC_PRIVATE,
+          code -> writeAll(code, start, cogroups));
     }
     type.withMethodBody(
         "runCogroup" + plan + "_",
         MTD_void,
-        STATIC,
+        ACC_PRIVATE,
         code -> {
           for (int store : order) {
             for (int i = 0; i < rules.size(); i++) {
@@ -235,7 +267,7 @@ public final class RuleGenerator {
               }
             }
             for (CogroupAggregate fold : cogroups.folds(store)) {
-              RuntimeMember.AGGREGATE_FOLD.emit(code.loadConstant(constants.of(fold)));
+              RuntimeMember.AGGREGATE_FOLD.emit(objects.load(code, fold));
             }
           }
           code.return_();
@@ -246,7 +278,7 @@ public final class RuleGenerator {
   private void writeAll(
       CodeBuilder code, JoinPlans.Start start, @Nullable CogroupOperator cogroups) {
     BodyGenerator body =
-        new BodyGenerator(code, stores, constants, codec, worklist, RuleContext.in(cogroups));
+        new BodyGenerator(code, stores, objects, codec, worklist, RuleContext.in(cogroups));
     Occurrence join = start.occurrence();
     Label end = code.newLabel();
     body.skipIfEmpty(join.joined(), end);
@@ -257,7 +289,7 @@ public final class RuleGenerator {
               .threshold()
               .get()
               .in(stores.table(start.store()), stores.columns(start.store()), codec);
-      code.loadConstant(constants.of(search));
+      objects.load(code, search);
       RuntimeMember.EXTREME_ROW.emit(code).istore(row).iload(row).iflt(end);
       body.from(start, row, end);
       code.labelBinding(end).return_();
@@ -269,9 +301,9 @@ public final class RuleGenerator {
     SmallRowSet smallSet = cogroups == null ? null : cogroups.smallSet(start.store());
     code.iload(row);
     if (smallSet == null) {
-      RuntimeMember.TABLE_TOP.emit(code.loadConstant(constants.of(stores.table(start.store()))));
+      RuntimeMember.TABLE_TOP.emit(objects.load(code, stores.table(start.store())));
     } else {
-      RuntimeMember.SMALL_SET_TOP.emit(code.loadConstant(constants.of(smallSet)));
+      RuntimeMember.SMALL_SET_TOP.emit(objects.load(code, smallSet));
     }
     code.if_icmpge(end);
     body.from(start, row, next);
@@ -283,10 +315,10 @@ public final class RuleGenerator {
   private void writeOne(CodeBuilder code, JoinPlans.Start start) {
     Occurrence join = start.occurrence();
     RuleContext context = RuleContext.in(stores.recursionOf(start.head()));
-    BodyGenerator body = new BodyGenerator(code, stores, constants, codec, worklist, context);
+    BodyGenerator body = new BodyGenerator(code, stores, objects, codec, worklist, context);
     Label end = code.newLabel();
     body.skipIfEmpty(join.joined(), end);
-    body.from(start, 0, end);
+    body.from(start, code.parameterSlot(0), end);
     code.labelBinding(end).return_();
   }
 
@@ -295,10 +327,15 @@ public final class RuleGenerator {
     Occurrence join = start.occurrence();
     BodyGenerator body =
         new BodyGenerator(
-            code, stores, constants, codec, worklist, new RuleContext(0, 1, join.negated(), null));
+            code,
+            stores,
+            objects,
+            codec,
+            worklist,
+            new RuleContext(code.parameterSlot(0), code.parameterSlot(1), join.negated(), null));
     Label end = code.newLabel();
     body.skipIfEmpty(join.joined(), end);
-    body.from(start, 0, end);
+    body.from(start, code.parameterSlot(0), end);
     code.labelBinding(end).return_();
   }
 
@@ -309,7 +346,7 @@ public final class RuleGenerator {
     code.loadConstant(Table.NONE).istore(none).iconst_1().istore(sign);
     BodyGenerator body =
         new BodyGenerator(
-            code, stores, constants, codec, worklist, new RuleContext(none, sign, false, null));
+            code, stores, objects, codec, worklist, new RuleContext(none, sign, false, null));
     Label end = code.newLabel();
     body.write(rule, end);
     code.labelBinding(end).return_();

@@ -10,30 +10,30 @@ import java.util.stream.IntStream;
 /** Generates inline scans of, and insertions into, a {@link SmallRowSet}. */
 final class SmallRowSetGenerator {
   private final CodeBuilder code;
-  private final ClassConstants constants;
+  private final RuleObjects objects;
   private final TermGenerator terms;
 
-  SmallRowSetGenerator(CodeBuilder code, ClassConstants constants, TermGenerator terms) {
+  SmallRowSetGenerator(CodeBuilder code, RuleObjects objects, TermGenerator terms) {
     this.code = code;
-    this.constants = constants;
+    this.objects = objects;
     this.terms = terms;
   }
 
   /** Pushes the number of rows. */
   void size(SmallRowSet smallSet) {
-    RuntimeMember.SMALL_SET_TOP.emit(code.loadConstant(constants.of(smallSet)));
+    RuntimeMember.SMALL_SET_TOP.emit(objects.load(code, smallSet));
   }
 
   /** Pushes the array of all rows. */
   void cells(SmallRowSet smallSet) {
-    RuntimeMember.SMALL_SET_CELLS.emit(code.loadConstant(constants.of(smallSet)));
+    RuntimeMember.SMALL_SET_CELLS.emit(objects.load(code, smallSet));
   }
 
   /** Emits the insertion of a row unless it is present, like {@link SmallRowSet#derive()}. */
   void derive(SmallRowSet smallSet, List<Operand> values) {
     Label absent = code.newLabel();
     Label done = code.newLabel();
-    RuntimeMember.SMALL_SET_COUNT.emit(code.loadConstant(constants.of(smallSet)));
+    RuntimeMember.SMALL_SET_COUNT.emit(objects.load(code, smallSet));
     each(
         smallSet,
         IntStream.range(0, smallSet.key.length).toArray(),
@@ -41,7 +41,8 @@ final class SmallRowSetGenerator {
         absent,
         (row, next) -> code.goto_(done));
     int to = code.allocateLocal(TypeKind.INT);
-    code.labelBinding(absent).loadConstant(constants.of(smallSet));
+    code.labelBinding(absent);
+    objects.load(code, smallSet);
     RuntimeMember.SMALL_SET_APPEND.emit(code).istore(to).iload(to).iflt(done);
     cells(smallSet);
     for (Operand.Piece piece : Operand.pieces(values)) {

@@ -30,13 +30,13 @@ import java.util.TreeMap;
  */
 final class TermGenerator {
   private final CodeBuilder code;
-  private final ClassConstants constants;
+  private final RuleObjects objects;
   private final LeafCodec codec;
   private final Map<Integer, Operand> slots = new HashMap<>();
 
-  TermGenerator(CodeBuilder code, ClassConstants constants, LeafCodec codec) {
+  TermGenerator(CodeBuilder code, RuleObjects objects, LeafCodec codec) {
     this.code = code;
-    this.constants = constants;
+    this.objects = objects;
     this.codec = codec;
   }
 
@@ -81,7 +81,7 @@ final class TermGenerator {
     int at = 0;
     for (Operand value : values) {
       for (Operand.Piece piece : value.pieces()) {
-        code.loadConstant(constants.of(to)).loadConstant(at++);
+        objects.load(code, to).loadConstant(at++);
         load(piece);
         code.lastore();
       }
@@ -93,7 +93,7 @@ final class TermGenerator {
     List<Operand.Piece> pieces = new ArrayList<>();
     for (int leaf = 0; leaf < LeafColumn.of(type).size(); leaf++) {
       int local = code.allocateLocal(TypeKind.LONG);
-      code.loadConstant(constants.of(from)).loadConstant(first + leaf).laload().lstore(local);
+      objects.load(code, from).loadConstant(first + leaf).laload().lstore(local);
       pieces.add(new Operand.Piece.Local(local));
     }
     return new Operand(type, pieces);
@@ -161,7 +161,7 @@ final class TermGenerator {
     FunctionCall call =
         new FunctionCall(function, arguments.stream().map(Operand::type).toList(), codec);
     store(call.arguments, arguments);
-    RuntimeMember.FUNCTION_APPLY.emit(code.loadConstant(constants.of(call))).ifeq(fail);
+    RuntimeMember.FUNCTION_APPLY.emit(objects.load(code, call)).ifeq(fail);
     return call;
   }
 
@@ -244,7 +244,7 @@ final class TermGenerator {
         load(right.pieces().get(i));
         code.lcmp();
       } else {
-        code.loadConstant(constants.of(new LeafComparison(leaf, codec)));
+        objects.load(code, new LeafComparison(leaf, codec));
         load(left.pieces().get(i));
         load(right.pieces().get(i));
         RuntimeMember.LEAF_COMPARE.emit(code);

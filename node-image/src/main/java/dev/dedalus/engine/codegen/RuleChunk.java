@@ -5,33 +5,33 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The join orders that go into one generated class. Most nodes have one shard. A large node needs
+ * The join orders that go into one generated class. Most nodes have one chunk. A large node needs
  * several, because a class has a limited constant pool, and the methods that dispatch to its rules
  * must stay short enough for the JIT compiler.
  */
-record RuleShard(JoinPlans joins) {
+record RuleChunk(JoinPlans joins) {
 
-  /** The number of join orders of each kind in a shard. Dispatch takes up to 16 bytes for each. */
+  /** The number of join orders of each kind in a chunk. Dispatch takes up to 17 bytes for each. */
   static final int JOINS_MAX = 400;
 
-  /** Divides the join orders of a node, keeping their order. The first shard has all cogroups. */
-  static List<RuleShard> of(JoinPlans all) {
-    List<RuleShard> shards = new ArrayList<>();
+  /** Divides the join orders of a node, keeping their order. The first chunk has all cogroups. */
+  static List<RuleChunk> of(JoinPlans all) {
+    List<RuleChunk> chunks = new ArrayList<>();
 
     while (true) {
-      int from = shards.size() * JOINS_MAX;
+      int from = chunks.size() * JOINS_MAX;
 
       JoinPlans joins =
           new JoinPlans(
               slice(all.transients(), from),
               slice(all.incremental(), from),
               slice(all.constant(), from),
-              shards.isEmpty() ? all.cogrouped() : List.of(),
+              chunks.isEmpty() ? all.cogrouped() : List.of(),
               slice(all.recursive(), from));
-      if (!shards.isEmpty() && isEmpty(joins)) {
-        return shards;
+      if (!chunks.isEmpty() && isEmpty(joins)) {
+        return chunks;
       }
-      shards.add(new RuleShard(joins));
+      chunks.add(new RuleChunk(joins));
     }
   }
 

@@ -6,24 +6,24 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * The rules of a large node, which forwards each call to the class of the right {@link RuleShard}.
+ * The rules of a large node, which forwards each call to the class of the right {@link RuleChunk}.
  */
-final class ShardedRuleSet extends CompiledRuleSet {
+final class ChunkedRuleSet extends CompiledRuleSet {
 
   private final CompiledRuleSet[] classes;
 
   /** For each store, the classes with incremental rules that read it. */
   private final CompiledRuleSet[][] readers;
 
-  ShardedRuleSet(
-      List<RuleShard> shards, int stores, Function<RuleShard, CompiledRuleSet> generator) {
-    this.classes = shards.stream().map(generator).toArray(CompiledRuleSet[]::new);
+  ChunkedRuleSet(
+      List<RuleChunk> chunks, int stores, Function<RuleChunk, CompiledRuleSet> generator) {
+    this.classes = chunks.stream().map(generator).toArray(CompiledRuleSet[]::new);
     this.readers = new CompiledRuleSet[stores][];
     for (int store = 0; store < stores; store++) {
       int read = store;
       readers[store] =
           IntStream.range(0, classes.length)
-              .filter(i -> shards.get(i).reads(read))
+              .filter(i -> chunks.get(i).reads(read))
               .mapToObj(i -> classes[i])
               .toArray(CompiledRuleSet[]::new);
     }
@@ -31,7 +31,7 @@ final class ShardedRuleSet extends CompiledRuleSet {
 
   @Override
   public void runTransient(int rule) {
-    classes[rule / RuleShard.JOINS_MAX].runTransient(rule % RuleShard.JOINS_MAX);
+    classes[rule / RuleChunk.JOINS_MAX].runTransient(rule % RuleChunk.JOINS_MAX);
   }
 
   @Override
@@ -43,12 +43,12 @@ final class ShardedRuleSet extends CompiledRuleSet {
 
   @Override
   public void runConstant(int rule) {
-    classes[rule / RuleShard.JOINS_MAX].runConstant(rule % RuleShard.JOINS_MAX);
+    classes[rule / RuleChunk.JOINS_MAX].runConstant(rule % RuleChunk.JOINS_MAX);
   }
 
   @Override
   public void runRecursive(int rule, int row) {
-    classes[rule / RuleShard.JOINS_MAX].runRecursive(rule % RuleShard.JOINS_MAX, row);
+    classes[rule / RuleChunk.JOINS_MAX].runRecursive(rule % RuleChunk.JOINS_MAX, row);
   }
 
   @Override
