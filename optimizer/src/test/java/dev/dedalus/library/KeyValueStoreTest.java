@@ -60,6 +60,37 @@ class KeyValueStoreTest {
   }
 
   @Test
+  void conditionalRequestsReportTheCurrentValue() {
+    SimulatedService store = new SimulatedService(SimulatedService.asWritten("kv"), 0);
+    assertEquals("was_absent(1)", store.call(1, "delete_if", "k", ""));
+    assertEquals("was_absent(2)", store.call(2, "compare_exchange", "k", "", "a"));
+    assertEquals("was_created(3)", store.call(3, "create", "k", ""));
+    assertEquals("was_present(4, \"\")", store.call(4, "create", "k", "b"));
+    assertEquals("was_different(5, \"\")", store.call(5, "compare_exchange", "k", "b", "c"));
+    assertEquals("was_swapped(6)", store.call(6, "compare_exchange", "k", "", "c"));
+    assertEquals("was_different(7, \"c\")", store.call(7, "delete_if", "k", ""));
+    assertEquals("found(8, \"c\")", store.call(8, "get", "k"));
+    assertEquals("was_deleted(9)", store.call(9, "delete_if", "k", "c"));
+    assertEquals("absent(10)", store.call(10, "get", "k"));
+    assertEquals("was_created(11)", store.call(11, "create", "k", "c"));
+
+    assertEquals("was_deleted(9)", store.call(9, "delete_if", "k", "c"), "a retry");
+    assertEquals("found(12, \"c\")", store.call(12, "get", "k"));
+  }
+
+  /** A tombstone has the empty value. It is retained here because a replica is down. */
+  @Test
+  void conditionalRequestsTreatATombstoneAsAbsent() {
+    ReplicaGroup store = new ReplicaGroup(SimulatedService.asWritten("kv"), 0);
+    store.network().crash(ReplicaGroup.replica(1));
+    assertEquals("deleted(1)", store.call(1, 1, "delete", "k"));
+    assertEquals("was_absent(2)", store.call(1, 2, "delete_if", "k", ""));
+    assertEquals("was_absent(3)", store.call(1, 3, "compare_exchange", "k", "", "a"));
+    assertEquals(1, store.rows(0, "data").size());
+    assertEquals("was_created(4)", store.call(1, 4, "create", "k", "a"));
+  }
+
+  @Test
   void aRepeatedCommandIsCarriedOutOnceAndAnsweredAsBefore() {
     aRepeatedCommandIsCarriedOutOnceAndAnsweredAsBefore(SEEDS.quick());
   }

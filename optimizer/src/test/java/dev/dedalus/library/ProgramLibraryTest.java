@@ -45,7 +45,7 @@ class ProgramLibraryTest {
           entry(
               "chain",
               List.of(
-                  "DED-0904 the program 41", "DED-0904 the program 44", "DED-0903 the program 81")),
+                  "DED-0904 the program 41", "DED-0904 the program 44", "DED-0903 the program 82")),
           // A row of each session; a vote is for a request to prepare, which is sent once.
           entry("twopc", List.of("DED-0904 the program 35", "DED-0903 the program 105")));
 
