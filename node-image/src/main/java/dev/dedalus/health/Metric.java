@@ -129,6 +129,14 @@ public enum Metric {
   ROUTER_REQUEST_SECONDS("dedalus.router.request.seconds", "Request latency at the home router"),
   /** Sessions in use. */
   ROUTER_SESSIONS("dedalus.router.sessions", "Sessions in use"),
+  /** Requests admitted for a shard, by shard. Only in a sharded plan, like the next three. */
+  ROUTER_SHARD_REQUESTS("dedalus.router.shard.requests", "Requests admitted for a shard"),
+  /** Requests that a shard answered, by shard. */
+  ROUTER_SHARD_REPLIES("dedalus.router.shard.replies", "Requests that a shard answered"),
+  /** Requests that are currently in flight, by shard. */
+  ROUTER_SHARD_UNANSWERED("dedalus.router.shard.unanswered", "Requests in flight at a shard"),
+  /** Replies that were dropped because they came from another shard than their request's. */
+  ROUTER_REPLIES_FOREIGN("dedalus.router.replies.foreign", "Dropped replies of another shard"),
   /** Requests from clients, by kind: http or binary. */
   CLIENT_REQUESTS("dedalus.client.requests", "Requests from clients"),
   /** Client connections that were closed because of malformed input. */

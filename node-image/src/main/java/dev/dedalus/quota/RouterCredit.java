@@ -7,7 +7,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The credit that a router has at the nodes. Used by the router's thread.
+ * The credit that a router has at nodes that host the same shards. Used by the router's thread.
  *
  * <p>The router <em>charges</em> a request when it sends it, and <em>settles</em> it when the
  * request ends. A query carries the total that is settled. The node's answer reflects those
@@ -58,6 +58,7 @@ public final class RouterCredit {
   /** A total up to which every node is known to allow charges. */
   private long covered;
 
+  private long smallestGrantBytes;
   private @Nullable String exceeded;
 
   /**
@@ -96,6 +97,11 @@ public final class RouterCredit {
       }
     }
     return true;
+  }
+
+  /** Returns the size of the smallest grant, whether or not it has been used. */
+  long smallestGrantBytes() {
+    return smallestGrantBytes;
   }
 
   /** Records that a request has been sent. */
@@ -145,9 +151,11 @@ public final class RouterCredit {
 
   private void summarize() {
     covered = Long.MAX_VALUE;
+    smallestGrantBytes = Long.MAX_VALUE;
     exceeded = null;
     for (Account account : accounts) {
       covered = Math.min(covered, account.end());
+      smallestGrantBytes = Math.min(smallestGrantBytes, account.bytes());
       if (exceeded == null && nowMillis - account.answeredMillis <= EXCEEDED_MILLIS) {
         exceeded = account.reason;
       }

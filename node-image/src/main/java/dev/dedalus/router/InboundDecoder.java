@@ -24,12 +24,13 @@ final class InboundDecoder implements RowSink {
     /**
      * Receives a node's reply.
      *
+     * @param shard the index of the shard that sent the reply
      * @param id the id of the answered request, or 0 if the reply has no id column
      */
-    void replied(ClientValue client, long id, Answer.Replied answer);
+    void replied(int shard, ClientValue client, long id, Answer.Replied answer);
 
     /** Receives a node's built-in error reply. */
-    void rejected(ClientValue client, ProgramRejection rejection);
+    void rejected(int shard, ClientValue client, ProgramRejection rejection);
 
     /** Receives a message that is not a reply. */
     void arrived(String relation, Row row);
@@ -47,7 +48,7 @@ final class InboundDecoder implements RowSink {
 
   private final @Nullable ClientValue[] sessions = new ClientValue[SESSIONS_KEPT];
 
-  /** Four entries for each message: its relation, start offset, end offset and request id. */
+  /** Four entries for each message: its tag, start offset, end offset and request id. */
   private long[] found = new long[1024];
 
   private int size;
@@ -83,7 +84,7 @@ final class InboundDecoder implements RowSink {
       id = readId(reply, in);
     }
     if (isNew) {
-      keep(relation, from, in.position(), id);
+      keep(relations.tag(relation, shard), from, in.position(), id);
     }
   }
 
@@ -99,11 +100,11 @@ final class InboundDecoder implements RowSink {
     return id;
   }
 
-  private void keep(int relation, int from, int end, long id) {
+  private void keep(int tag, int from, int end, long id) {
     if (size == found.length) {
       found = Arrays.copyOf(found, 2 * size);
     }
-    found[size] = relation;
+    found[size] = tag;
     found[size + 1] = from;
     found[size + 2] = end;
     found[size + 3] = id;
@@ -119,15 +120,16 @@ final class InboundDecoder implements RowSink {
   public void end() {
     WireInput in = frame;
     for (int at = 0; at < size && in != null; at += 4) {
-      int relation = (int) found[at];
+      int relation = relations.relationOf((int) found[at]);
+      int shard = relations.shardOf((int) found[at]);
       in.between((int) found[at + 1], (int) found[at + 2]);
       ReplyType reply = replies[relation];
       if (reply != null) {
         ClientValue client = session(in.readLong(), in.readLong());
-        taker.replied(client, found[at + 3], answer(relation, reply, in));
+        taker.replied(shard, client, found[at + 3], answer(relation, reply, in));
       } else if (isRejection(relation)) {
         ClientValue client = session(in.readLong(), in.readLong());
-        taker.rejected(client, ProgramRejection.of(relations.rows(relation).row(in)));
+        taker.rejected(shard, client, ProgramRejection.of(relations.rows(relation).row(in)));
       } else {
         taker.arrived(relations.relation(relation).name(), relations.rows(relation).row(in));
       }

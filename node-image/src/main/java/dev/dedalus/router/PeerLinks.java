@@ -1,6 +1,7 @@
 package dev.dedalus.router;
 
 import dev.dedalus.client.FlushPass;
+import dev.dedalus.client.Link;
 import dev.dedalus.health.SingleWriterCounter;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.router.request.NodeLinks;
@@ -58,8 +59,8 @@ final class PeerLinks implements NodeLinks, RouterLinks, FlushPass.Flushable {
   }
 
   @Override
-  public Link to(PhysicalNode node, String relation) {
-    return new NodeLink(node.name(), relations.number(relation));
+  public Link to(PhysicalNode node, String relation, int shard) {
+    return new NodeLink(node.name(), relations.tag(relations.number(relation), shard));
   }
 
   @Override
@@ -72,12 +73,12 @@ final class PeerLinks implements NodeLinks, RouterLinks, FlushPass.Flushable {
     private static final int UNKNOWN = -1;
 
     private final String name;
-    private final int relation;
+    private final int tag;
     private int number = UNKNOWN;
 
-    NodeLink(String name, int relation) {
+    NodeLink(String name, int tag) {
       this.name = name;
-      this.relation = relation;
+      this.tag = tag;
     }
 
     /** Looks up the peer's number lazily, so the network learns of a node at its first message. */
@@ -87,7 +88,7 @@ final class PeerLinks implements NodeLinks, RouterLinks, FlushPass.Flushable {
         number = network.number(name);
       }
       stage();
-      network.send(number, relation, row);
+      network.send(number, tag, row);
     }
 
     @Override

@@ -53,5 +53,19 @@ final class RouterMetrics {
     Metric.CLIENT_CONNECTIONS_REFUSED.count(registry, clients.slow, "cause", "not reading");
     Metric.CLIENT_READS.count(registry, clients.reads);
     Metric.CLIENT_WRITES.count(registry, clients.writes);
+    if (counters.shards.size() > 1) {
+      registerShards(registry, counters);
+    }
+  }
+
+  private static void registerShards(PrometheusMeterRegistry registry, RequestCounters counters) {
+    Metric.ROUTER_REPLIES_FOREIGN.count(registry, counters.repliesForeign);
+    for (int index = 0; index < counters.shards.size(); index++) {
+      RequestCounters.OfShard shard = counters.shards.get(index);
+      String[] label = {"shard", Integer.toString(index)};
+      Metric.ROUTER_SHARD_REQUESTS.count(registry, shard.requests, label);
+      Metric.ROUTER_SHARD_REPLIES.count(registry, shard.replies, label);
+      Metric.ROUTER_SHARD_UNANSWERED.gauge(registry, shard.unanswered::get, label);
+    }
   }
 }

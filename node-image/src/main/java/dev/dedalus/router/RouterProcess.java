@@ -5,11 +5,8 @@ import dev.dedalus.client.FlushPass;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.health.HealthServer;
 import dev.dedalus.health.ProcessMetrics;
-import dev.dedalus.placement.CarryingParts;
-import dev.dedalus.placement.PhysicalNode;
-import dev.dedalus.placement.Routing;
 import dev.dedalus.process.PortAnnouncement;
-import dev.dedalus.quota.RouterCredit;
+import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.binary.BinaryApi;
 import dev.dedalus.router.http.HttpApi;
 import dev.dedalus.router.request.Answer;
@@ -67,7 +64,7 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
   private final PeerNetwork network;
   private final PeerLinks peers;
   private final InboundDecoder decoder;
-  private final RouterCredit credit;
+  private final CreditLedger credit;
   private final RequestTracker tracker;
   private final RequestForwarder forwarder;
   private final ClientServer clients;
@@ -97,16 +94,12 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
     network.listen();
 
     RouterLimits limits = settings.limits();
-    Routing routing = new Routing(settings.placement());
     long startNanos = System.nanoTime();
-    this.credit =
-        new RouterCredit(
-            CarryingParts.nodes(settings.placement()).stream().map(PhysicalNode::name).toList(),
-            network::queryQuota);
-    this.tracker = new RequestTracker(entries, routing, peers, credit, limits, 0);
+    this.credit = CreditLedger.of(settings.placement(), network::queryQuota);
+    this.tracker = new RequestTracker(entries, settings.placement(), peers, credit, limits, 0);
     SessionNumbers numbers = new SessionNumbers(settings.router(), settings.routers(), random);
     this.forwarder =
-        new RequestForwarder(settings.router(), tracker, entries, replies, peers, limits.window());
+        new RequestForwarder(settings.router(), tracker, entries, replies, peers, limits);
     ClientCounters counters = new ClientCounters();
     RouterMetrics.register(registry, tracker, counters, peers.passes());
     Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, loop).join();
@@ -242,13 +235,13 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
   }
 
   @Override
-  public void replied(ClientValue client, long id, Answer.Replied answer) {
-    tracker.replied(client, id, answer);
+  public void replied(int shard, ClientValue client, long id, Answer.Replied answer) {
+    tracker.replied(shard, client, id, answer);
   }
 
   @Override
-  public void rejected(ClientValue client, ProgramRejection rejection) {
-    tracker.rejected(client, rejection.id(), rejection.refusal());
+  public void rejected(int shard, ClientValue client, ProgramRejection rejection) {
+    tracker.rejected(shard, client, rejection.id(), rejection.refusal());
   }
 
   @Override
@@ -270,7 +263,10 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
     if (OversizedReply.isNotice(row)) {
       OversizedReply reply = OversizedReply.read(relations, row);
       tracker.replyTooLarge(
-          reply.client(), reply.id(), relations.relation(relations.relationOf(reply.tag())).name());
+          relations.shardOf(reply.tag()),
+          reply.client(),
+          reply.id(),
+          relations.relation(relations.relationOf(reply.tag())).name());
     } else {
       forwarder.answered(row);
     }

@@ -46,7 +46,7 @@ public final class WireRelations {
 
   /** Numbers the relations for a process that receives the messages of all shards. */
   public WireRelations(Placement placement) {
-    this(placement, 1);
+    this(placement, placement.shards());
   }
 
   /**

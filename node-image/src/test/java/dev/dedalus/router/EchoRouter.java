@@ -3,7 +3,6 @@ package dev.dedalus.router;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.frame.FrameLayout;
-import dev.dedalus.placement.Routing;
 import dev.dedalus.router.binary.BinaryApi;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.http.HttpApi;
@@ -64,12 +63,7 @@ final class EchoRouter implements AutoCloseable {
             node -> true);
     tracker =
         new RequestTracker(
-            entries,
-            new Routing(SampleProgram.placement()),
-            echo,
-            SampleProgram.unlimitedCredit(),
-            limits,
-            0);
+            entries, SampleProgram.placement(), echo, SampleProgram.unlimitedCredit(), limits, 0);
     desks[0] = tracker;
     long start = System.nanoTime();
     var _ =
@@ -84,7 +78,8 @@ final class EchoRouter implements AutoCloseable {
           throw new AssertionError("there is one router only");
         };
     RequestForwarder forwarder =
-        new RequestForwarder(0, tracker, entries, SampleProgram.replies(), none, 10);
+        new RequestForwarder(
+            0, tracker, entries, SampleProgram.replies(), none, limits.withWindow(10));
     RequestSink sink = new RoutingRequestSink(tracker, numbers, forwarder);
     FlushPass pass = new FlushPass(loop);
     HttpApi http = new HttpApi("sample", catalogue, entries, sink, limits);

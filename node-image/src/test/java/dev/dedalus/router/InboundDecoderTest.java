@@ -31,12 +31,12 @@ class InboundDecoderTest {
           SampleProgram.replies(),
           new InboundDecoder.Listener() {
             @Override
-            public void rejected(ClientValue client, ProgramRejection rejection) {
+            public void rejected(int shard, ClientValue client, ProgramRejection rejection) {
               throw new AssertionError("the sample program sends no error reply");
             }
 
             @Override
-            public void replied(ClientValue client, long id, Answer.Replied answer) {
+            public void replied(int shard, ClientValue client, long id, Answer.Replied answer) {
               Row row = answer.reply().codec().row(answer.row());
               taken.add(client + " " + id + " " + answer.reply().name() + row);
             }

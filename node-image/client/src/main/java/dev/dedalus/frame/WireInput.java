@@ -38,6 +38,12 @@ public final class WireInput {
     end = size;
   }
 
+  /** Reads the first bytes of another array from now on, without copying them. */
+  public void wrap(byte[] other, int size) {
+    bytes = other;
+    between(0, size);
+  }
+
   /** The array that holds the body. */
   public byte[] array() {
     return bytes;

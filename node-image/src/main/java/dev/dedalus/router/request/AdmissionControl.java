@@ -1,16 +1,19 @@
 package dev.dedalus.router.request;
 
 import dev.dedalus.client.RefusalReason;
+import dev.dedalus.placement.Shard;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Limits the number of unanswered requests at each entry part. */
+/** Limits the number of unanswered requests of one shard at each entry part. */
 final class AdmissionControl {
   private final int requestsMax;
+  private final String shardName;
   private final Map<String, int[]> unanswered = new HashMap<>();
   private final Map<String, Answer.Refused> refusals = new HashMap<>();
 
-  AdmissionControl(int requestsMax) {
+  AdmissionControl(int requestsMax, Shard shard) {
+    this.shardName = shard.count() == 1 ? "" : "shard " + shard.index() + " of ";
     this.requestsMax = requestsMax;
   }
 
@@ -32,6 +35,7 @@ final class AdmissionControl {
             new Answer.Refused(
                 RefusalReason.BUSY,
                 "too many requests to "
+                    + shardName
                     + full
                     + " are in flight; the request was not sent, retry it later"));
   }

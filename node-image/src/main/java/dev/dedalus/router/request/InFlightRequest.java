@@ -23,6 +23,7 @@ final class InFlightRequest {
   private Session session;
   private long id;
   private RequestType entry;
+  private int shard;
   private int place;
   private final RowBytes row = new RowBytes(ROW_BYTES_KEPT);
   private final List<Waiting> waiting = new ArrayList<>(1);
@@ -37,6 +38,11 @@ final class InFlightRequest {
 
   /** The earliest tick at which a retry or a timeout may be due. */
   private long dueTick = NEVER;
+
+  /** The neighbors in the list of {@link GeneratedIds}, which alone uses these fields. */
+  @Nullable InFlightRequest older;
+
+  @Nullable InFlightRequest newer;
 
   /**
    * A waiter and its timeout.
@@ -115,6 +121,15 @@ final class InFlightRequest {
 
   RequestType entry() {
     return entry;
+  }
+
+  /** Returns the index of the shard of the request's key. */
+  int shard() {
+    return shard;
+  }
+
+  void shard(int index) {
+    shard = index;
   }
 
   /** Returns the row that nodes receive, in the wire encoding. */

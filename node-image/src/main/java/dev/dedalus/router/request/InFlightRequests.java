@@ -30,6 +30,10 @@ final class InFlightRequests {
     return place == Table.NONE ? null : requests[place];
   }
 
+  int size() {
+    return places.size();
+  }
+
   private void key(ClientValue client, long id) {
     places.key[0] = client.high();
     places.key[1] = client.low();
@@ -82,7 +86,7 @@ final class InFlightRequests {
     places.remove(request.place());
     requests[request.place()] = null;
     dueTicks[request.place()] = InFlightRequest.NEVER;
-    request.session().closed();
+    request.session().closed(request);
   }
 
   /** Returns a request that is no longer used to the pool. */

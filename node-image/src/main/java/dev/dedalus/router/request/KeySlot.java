@@ -19,6 +19,7 @@ final class KeySlot {
   private final Key key;
   private final boolean isPlain;
   private final RowBytes canonical = new RowBytes(KEY_BYTES_KEPT);
+  private final WireInput input = new WireInput(new byte[0], 0, 0);
 
   KeySlot(RequestRows rows, Key key) {
     this.rows = rows;
@@ -48,8 +49,9 @@ final class KeySlot {
     return CanonicalBytes.slot(canonical.array(), canonical.size());
   }
 
-  private static WireInput input(RowBytes row) {
-    return new WireInput(row.array(), 0, row.size());
+  private WireInput input(RowBytes row) {
+    input.wrap(row.array(), row.size());
+    return input;
   }
 
   /** Appends the length and the canonical bytes of a value. */

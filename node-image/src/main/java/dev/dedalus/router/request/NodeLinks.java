@@ -20,6 +20,6 @@ public interface NodeLinks {
    */
   long passNanos();
 
-  /** Returns the link for a relation's messages to a node. */
-  Link to(PhysicalNode node, String relation);
+  /** Returns the link for a relation's messages to a node's shard with the given index. */
+  Link to(PhysicalNode node, String relation, int shard);
 }

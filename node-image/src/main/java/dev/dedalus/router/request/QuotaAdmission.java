@@ -2,21 +2,22 @@ package dev.dedalus.router.request;
 
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.quota.RouterCredit;
+import dev.dedalus.quota.ShardCredit;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Applies the storage quota to requests (docs/quota.md). A request that the nodes' credit does not
- * cover is held until there is credit or the quota is exceeded. {@link AdmissionControl} bounds the
- * number of held requests, because they count as unanswered.
+ * Applies the storage quota to the requests of one shard (docs/quota.md). A request that the nodes'
+ * credit does not cover is held until there is credit or the quota is exceeded. {@link
+ * AdmissionControl} bounds the number of held requests, because they count as unanswered.
  */
 final class QuotaAdmission {
-  private final RouterCredit credit;
+  private final ShardCredit credit;
   private final SequencedSet<InFlightRequest> held = new LinkedHashSet<>();
 
-  QuotaAdmission(RouterCredit credit) {
+  QuotaAdmission(ShardCredit credit) {
     this.credit = credit;
   }
 
@@ -71,7 +72,7 @@ final class QuotaAdmission {
       credit.settle(cost(request));
     } else if (!held.remove(request)) {
       credit.settle(cost(request));
-      credit.refresh(true);
+      credit.askForMore();
     }
   }
 
@@ -89,7 +90,7 @@ final class QuotaAdmission {
         credit.charge(cost(first));
         send.accept(held.removeFirst());
       } else {
-        credit.refresh(true);
+        credit.askForMore();
         return;
       }
     }

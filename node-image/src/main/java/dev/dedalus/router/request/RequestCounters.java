@@ -4,8 +4,10 @@ import dev.dedalus.client.RefusalReason;
 import dev.dedalus.health.SingleWriterCounter;
 import dev.dedalus.health.SingleWriterHistogram;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * The counters of a request tracker. The loop's thread increments them, and any thread may read
@@ -33,6 +35,9 @@ public final class RequestCounters {
   /** Replies that were dropped because they had no recipient. */
   public final SingleWriterCounter repliesDropped = new SingleWriterCounter();
 
+  /** Replies that were dropped because they came from another shard than their request's. */
+  public final SingleWriterCounter repliesForeign = new SingleWriterCounter();
+
   /** Requests rejected because too many were unanswered. */
   public final SingleWriterCounter refused = new SingleWriterCounter();
 
@@ -47,7 +52,23 @@ public final class RequestCounters {
 
   private final Map<RefusalReason, SingleWriterCounter> errors = new EnumMap<>(RefusalReason.class);
 
-  RequestCounters() {
+  /** The counters of one shard. */
+  public static final class OfShard {
+    /** Requests that were admitted, whether or not they had to wait for credit. */
+    public final SingleWriterCounter requests = new SingleWriterCounter();
+
+    /** Requests that the shard answered with a reply or an error reply. */
+    public final SingleWriterCounter replies = new SingleWriterCounter();
+
+    /** Requests without an answer, as of the last tick. */
+    public final SingleWriterCounter unanswered = new SingleWriterCounter();
+  }
+
+  /** The counters of each shard, by index. */
+  public final List<OfShard> shards;
+
+  RequestCounters(int shardCount) {
+    shards = Stream.generate(OfShard::new).limit(shardCount).toList();
     for (RefusalReason reason : RefusalReason.values()) {
       errors.put(reason, new SingleWriterCounter());
     }

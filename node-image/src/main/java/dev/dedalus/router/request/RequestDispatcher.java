@@ -1,5 +1,6 @@
 package dev.dedalus.router.request;
 
+import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Routing;
 import java.util.List;
 
@@ -12,8 +13,12 @@ final class RequestDispatcher {
    *
    * @param entries all request types, indexed by number
    */
-  RequestDispatcher(List<RequestType> entries, Routing routing, NodeLinks nodes) {
-    routes = entries.stream().map(entry -> new Route(entry, routing, nodes)).toList();
+  RequestDispatcher(List<RequestType> entries, Placement placement, NodeLinks nodes) {
+    Routing routing = new Routing(placement);
+    routes =
+        entries.stream()
+            .map(entry -> new Route(entry, routing, placement.shards(), nodes))
+            .toList();
   }
 
   /**

@@ -36,7 +36,7 @@ final class RequestFingerprints {
               + " above all earlier ones");
 
   private final KeyFingerprints keys = new KeyFingerprints(KEYS_MAX);
-  private final RecentFingerprints recent = new RecentFingerprints();
+  private final RecentRequests recent = new RecentRequests();
   private final MessageDigest sha256 = sha256();
   private final CRC32C checksum = new CRC32C();
 

@@ -32,24 +32,31 @@ public final class RequestForwarder {
   private final List<ReplyType> replies;
   private final RouterLinks routers;
   private final int waitingMax;
+  private final int[] waitingByShard;
   private final Map<Long, Waiting> waiting = new HashMap<>();
   private long lastTicket;
 
-  private record Waiting(long id, Waiter waiter, TimerWheel.Deadline deadline) {}
+  private record Waiting(long id, int shard, Waiter waiter, TimerWheel.Deadline deadline) {}
 
+  /**
+   * Creates a forwarder.
+   *
+   * @param limits the window also limits the forwarded requests of each shard
+   */
   public RequestForwarder(
       int self,
       RequestTracker tracker,
       List<RequestType> entries,
       List<ReplyType> replies,
       RouterLinks routers,
-      int waitingMax) {
+      RouterLimits limits) {
     this.self = self;
     this.tracker = tracker;
     this.entries = List.copyOf(entries);
     this.replies = List.copyOf(replies);
     this.routers = routers;
-    this.waitingMax = waitingMax;
+    this.waitingByShard = new int[tracker.counters().shards.size()];
+    this.waitingMax = limits.windowPerShard(waitingByShard.length);
   }
 
   /** Forwards a request to its session's home router. */
@@ -60,7 +67,8 @@ public final class RequestForwarder {
     }
     long ticket = 0;
     if (entry.form().answered()) {
-      if (waiting.size() >= waitingMax) {
+      int shard = tracker.shard(client, entry, request);
+      if (waitingByShard[shard] >= waitingMax) {
         String detail =
             "too many requests to router-"
                 + home
@@ -68,7 +76,7 @@ public final class RequestForwarder {
         request.waiter().ended(request.id(), new Answer.Refused(RefusalReason.BUSY, detail));
         return;
       }
-      ticket = await(home, request);
+      ticket = await(home, shard, request);
     }
     routers.send(
         home,
@@ -112,6 +120,7 @@ public final class RequestForwarder {
     if (request == null) {
       return;
     }
+    waitingByShard[request.shard()]--;
     request.deadline().cancel();
     int outcome = (int) number(row, 1);
     request.waiter().ended(request.id(), read(outcome, row.get(2)));
@@ -131,6 +140,7 @@ public final class RequestForwarder {
       request.waiter().ended(request.id(), new Answer.Refused(RefusalReason.TIME_OUT, detail));
     }
     waiting.clear();
+    Arrays.fill(waitingByShard, 0);
   }
 
   private Answer read(int outcome, Value content) throws MalformedFrameException {
@@ -146,13 +156,14 @@ public final class RequestForwarder {
     return new Answer.Refused(reason, reason.detail(message));
   }
 
-  private long await(int home, Submission request) {
+  private long await(int home, int shard, Submission request) {
     long ticket = ++lastTicket;
     TimerWheel.Deadline deadline =
         tracker.schedule(
             request.timeoutMillis() + GRACE_MILLIS,
             () -> {
               waiting.remove(ticket);
+              waitingByShard[shard]--;
               String detail =
                   "router-"
                       + home
@@ -161,7 +172,8 @@ public final class RequestForwarder {
                   .waiter()
                   .ended(request.id(), new Answer.Refused(RefusalReason.TIME_OUT, detail));
             });
-    waiting.put(ticket, new Waiting(request.id(), request.waiter(), deadline));
+    waitingByShard[shard]++;
+    waiting.put(ticket, new Waiting(request.id(), shard, request.waiter(), deadline));
     return ticket;
   }
 

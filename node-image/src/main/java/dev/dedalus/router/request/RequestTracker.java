@@ -3,8 +3,8 @@ package dev.dedalus.router.request;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.frame.WireInput;
-import dev.dedalus.placement.Routing;
-import dev.dedalus.quota.RouterCredit;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.request.Answer.Refused;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.HashSet;
@@ -50,10 +50,10 @@ public final class RequestTracker {
   private final TimerWheel wheel;
   private final SessionTable sessions;
   private final InFlightRequests open = new InFlightRequests();
-  private final AdmissionControl admission;
-  private final QuotaAdmission quota;
-  private final RetryPolicy retryPolicy = new RetryPolicy();
-  private final RequestCounters counters = new RequestCounters();
+  private final ShardKeys shardKeys;
+  private final ShardStates shards;
+  private final ReplyOrigins origins;
+  private final RequestCounters counters;
   private final RequestFingerprints fingerprints = new RequestFingerprints();
 
   /** The names of the replies that answer some type of request. */
@@ -70,19 +70,21 @@ public final class RequestTracker {
    */
   public RequestTracker(
       List<RequestType> entries,
-      Routing routing,
+      Placement placement,
       NodeLinks nodes,
-      RouterCredit credit,
+      CreditLedger credit,
       RouterLimits limits,
       long nowMillis) {
     this.nodes = nodes;
-    this.quota = new QuotaAdmission(credit);
-    this.dispatcher = new RequestDispatcher(entries, routing, nodes);
+    this.dispatcher = new RequestDispatcher(entries, placement, nodes);
     this.limits = limits;
     this.nowMillis = nowMillis;
     this.wheel = new TimerWheel(nowMillis);
     this.sessions = new SessionTable(limits.sessions());
-    this.admission = new AdmissionControl(limits.window());
+    this.shardKeys = new ShardKeys(placement, entries);
+    this.shards = new ShardStates(placement.shards(), limits, credit);
+    this.counters = new RequestCounters(placement.shards());
+    this.origins = new ReplyOrigins(placement.shards(), counters);
     entries.forEach(entry -> answers.addAll(entry.form().replies()));
   }
 
@@ -101,32 +103,29 @@ public final class RequestTracker {
     sessions.closeIfUnused(session);
   }
 
-  /** Sends a request with the session's next id. Requests {@code to any} go round-robin. */
+  /**
+   * Sends a request with the session's next id. In an unsharded plan, requests {@code to any} go
+   * round-robin.
+   */
   void submitNext(
       Session session, RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter) {
-    long low = session.low(open);
-    if (stopping) {
-      refuseStopping(session, low, waiter);
-      return;
+    GeneratedIds ids = session.generatedIds();
+    long id = ids.next();
+    int shard = shardKeys.of(entry, session.client(), fields);
+    long low = ids.low(shard);
+    if (admit(session, entry, shard, low, waiter)) {
+      Submission submission = new Submission(id, low, fields, timeoutMillis, waiter);
+      InFlightRequest request =
+          begin(session, entry, shard, submission, RequestFingerprints.UNKNOWN);
+      ids.assigned(request);
+      send(request, submission, Math.floorMod(id, entry.instances()));
     }
-    if (quota.rejects(entry)) {
-      refuseQuota(session, low, waiter);
-      return;
-    }
-    if (entry.form().answered() && !admission.tryAcquire(entry.part())) {
-      refuseBusy(session, low, entry, waiter);
-      return;
-    }
-    long id = session.nextId();
-    int first = Math.floorMod(id, entry.instances());
-    Submission request = new Submission(id, low, fields, timeoutMillis, waiter);
-    send(session, entry, request, RequestFingerprints.UNKNOWN, first);
   }
 
   /**
    * Sends a request with an id that the client chose. If a request with this id is already in
-   * flight, it is resent and gains another waiter. All {@code to any} requests of a session go to
-   * the same instance while that instance is reachable.
+   * flight, it is resent and gains another waiter. In an unsharded plan, all {@code to any}
+   * requests of a session go to the same instance while that instance is reachable.
    *
    * <p>A request is rejected if its id is known to belong to a different request. A request without
    * replies is never compared, because its sender may already have been told that it was sent.
@@ -142,19 +141,43 @@ public final class RequestTracker {
       earlier = same != null ? same.fingerprint() : fingerprints.get(client, request.id());
     }
     if (earlier != RequestFingerprints.UNKNOWN && earlier != fingerprint) {
-      refuseReused(session, request);
+      counters.errors(RefusalReason.KEY_REUSED).increment();
+      refuse(
+          session,
+          request.id(),
+          request.waiter(),
+          RequestFingerprints.refusal(client, request.id()));
     } else if (same != null) {
       join(same, request);
-    } else if (stopping) {
-      refuseStopping(session, request.id(), request.waiter());
-    } else if (quota.rejects(entry)) {
-      refuseQuota(session, request.id(), request.waiter());
-    } else if (entry.form().answered() && !admission.tryAcquire(entry.part())) {
-      refuseBusy(session, request.id(), entry, request.waiter());
     } else {
-      int first = CanonicalBytes.partition(session.slot(), entry.instances());
-      send(session, entry, request, fingerprint, first);
+      int shard = shard(client, entry, request);
+      if (admit(session, entry, shard, request.id(), request.waiter())) {
+        int first = CanonicalBytes.partition(session.slot(), entry.instances());
+        send(begin(session, entry, shard, request, fingerprint), request, first);
+      }
     }
+  }
+
+  /** Returns the index of a request's shard. */
+  int shard(ClientValue client, RequestType entry, Submission request) {
+    return shardKeys.of(entry, client, request.fields());
+  }
+
+  /** Takes a place in the shard's window for a new request, or rejects it and returns false. */
+  private boolean admit(Session session, RequestType entry, int shard, long id, Waiter waiter) {
+    ShardStates.State state = shards.get(shard);
+    if (stopping) {
+      refuse(session, id, waiter, STOPPING);
+    } else if (state.quota().rejects(entry)) {
+      counters.errors(RefusalReason.QUOTA).increment();
+      refuse(session, id, waiter, state.quota().refusal());
+    } else if (entry.form().answered() && !state.admission().tryAcquire(entry.part())) {
+      counters.refused.increment();
+      refuse(session, id, waiter, state.admission().refusal(entry.part()));
+    } else {
+      return true;
+    }
+    return false;
   }
 
   /** Rejects new requests from now on. Retries of in-flight requests are still accepted. */
@@ -193,9 +216,10 @@ public final class RequestTracker {
   /**
    * Handles a reply from a node.
    *
+   * @param shard the index of the shard that sent the reply
    * @param id the id of the answered request; ignored if the reply has no id column
    */
-  public void replied(ClientValue client, long id, Answer.Replied answer) {
+  public void replied(int shard, ClientValue client, long id, Answer.Replied answer) {
     Session session = sessions.get(client);
     if (session == null) {
       counters.repliesDropped.increment();
@@ -204,10 +228,13 @@ public final class RequestTracker {
     ReplyType reply = answer.reply();
     Session.Listener listener = session.listener();
     InFlightRequest request = reply.hasId() ? open.find(client, id) : null;
+    if (!origins.accept(request, client, id, shard)) {
+      return;
+    }
     if (request != null && request.entry().form().replies().contains(reply.name())) {
       counters.replied.increment();
       counters.waits.add(nodes.passNanos() - request.arrivedNanos());
-      retryPolicy.replied(request, nowMillis);
+      answered(request);
       end(request, answer);
     } else if (listener != null && (session.allReplies() || !reply.hasId())) {
       counters.repliesFurther.increment();
@@ -245,8 +272,11 @@ public final class RequestTracker {
   }
 
   /** Handles a node's error reply, which answers a request like any other reply. */
-  public void rejected(ClientValue client, long id, Refused refusal) {
+  public void rejected(int shard, ClientValue client, long id, Refused refusal) {
     InFlightRequest request = open.find(client, id);
+    if (!origins.accept(request, client, id, shard)) {
+      return;
+    }
     if (request == null) {
       counters.repliesDropped.increment();
       return;
@@ -254,18 +284,27 @@ public final class RequestTracker {
     if (refusal.reason() == RefusalReason.KEY_REUSED) {
       forget(request);
     }
-    retryPolicy.replied(request, nowMillis);
+    answered(request);
     fail(request, refusal);
   }
 
   /** Handles a node's notice that it could not send a reply because of the reply's size. */
-  public void replyTooLarge(ClientValue client, long id, String reply) {
+  public void replyTooLarge(int shard, ClientValue client, long id, String reply) {
     InFlightRequest request = open.find(client, id);
     if (request != null && request.entry().request().replies().contains(reply)) {
-      rejected(client, id, Refused.replyTooLarge(reply));
+      rejected(shard, client, id, Refused.replyTooLarge(reply));
     } else {
       counters.repliesDropped.increment();
     }
+  }
+
+  private void answered(InFlightRequest request) {
+    counters.shards.get(request.shard()).replies.increment();
+    state(request).retryPolicy().replied(request, nowMillis);
+  }
+
+  private ShardStates.State state(InFlightRequest request) {
+    return shards.get(request.shard());
   }
 
   /** Runs due retries and timeouts. Call at least every {@link TimerWheel#TICK_MILLIS} ms. */
@@ -275,7 +314,8 @@ public final class RequestTracker {
     long tick = now / TimerWheel.TICK_MILLIS;
     open.due(tick).forEach(request -> expire(request, tick));
     creditChanged();
-    counters.unanswered.set(admission.unanswered());
+    shards.publish(counters);
+    counters.unanswered.set(unanswered());
     counters.sessions.set(sessions.size());
   }
 
@@ -289,18 +329,26 @@ public final class RequestTracker {
   }
 
   public int unanswered() {
-    return admission.unanswered();
+    return open.size();
   }
 
-  private void send(
-      Session session, RequestType entry, Submission submission, long fingerprint, int first) {
+  private InFlightRequest begin(
+      Session session, RequestType entry, int shard, Submission submission, long fingerprint) {
     InFlightRequest request = open.begin(session, submission.id(), entry, nowMillis);
+    request.shard(shard);
     request.arrived(nodes.passNanos());
     request.fill(submission, fingerprint);
     if (fingerprint != RequestFingerprints.UNKNOWN) {
       fingerprints.put(session.client(), submission.id(), fingerprint);
     }
-    request.instance(first);
+    counters.shards.get(shard).requests.increment();
+    return request;
+  }
+
+  private void send(InFlightRequest request, Submission submission, int unshardedFirst) {
+    RequestType entry = request.entry();
+    QuotaAdmission quota = state(request).quota();
+    request.instance(state(request).retryPolicy().first(entry, unshardedFirst, nowMillis));
     if (entry.form().answered()) {
       open.add(request);
       await(request, submission);
@@ -312,8 +360,9 @@ public final class RequestTracker {
     } else {
       quota.admit(request);
       dispatch(request);
+      origins.ended(request);
+      sessions.closeIfUnused(request.session());
       open.giveBack(request);
-      sessions.closeIfUnused(session);
     }
   }
 
@@ -333,18 +382,21 @@ public final class RequestTracker {
 
   /** Sends or rejects the requests that wait for credit. Call this after each grant. */
   public void creditChanged() {
-    quota.release(this::start, this::fail);
+    shards.release(this::start, this::fail);
   }
 
   private void join(InFlightRequest request, Submission again) {
     if (request.waiters() >= limits.waitersPerRequest()) {
-      refuseBusy(request.session(), request.id(), request.entry(), again.waiter());
+      counters.refused.increment();
+      again
+          .waiter()
+          .ended(request.id(), state(request).admission().refusal(request.entry().part()));
       return;
     }
     counters.repeated.increment();
     await(request, again);
     open.plan(request);
-    if (!quota.isHeld(request)) {
+    if (!state(request).quota().isHeld(request)) {
       dispatcher.send(request);
     }
   }
@@ -365,7 +417,7 @@ public final class RequestTracker {
   }
 
   private void considerOtherInstance(InFlightRequest request) {
-    if (!retryPolicy.take(request, nowMillis)) {
+    if (!state(request).retryPolicy().take(request, nowMillis)) {
       planOtherInstance(request, LOOK_AGAIN_MILLIS);
     } else if (sendToOtherInstance(request)) {
       planOtherInstance(request, request.nextRepeatMillis());
@@ -388,34 +440,14 @@ public final class RequestTracker {
     return true;
   }
 
-  private void refuseReused(Session session, Submission request) {
-    sessions.closeIfUnused(session);
-    counters.errors(RefusalReason.KEY_REUSED).increment();
-    request
-        .waiter()
-        .ended(request.id(), RequestFingerprints.refusal(session.client(), request.id()));
-  }
-
   /** Forgets a request that is not the owner of its id, so that the owner can still be retried. */
   private void forget(InFlightRequest request) {
     fingerprints.put(request.session().client(), request.id(), RequestFingerprints.UNKNOWN);
   }
 
-  private void refuseStopping(Session session, long id, Waiter waiter) {
+  private void refuse(Session session, long id, Waiter waiter, Refused refusal) {
     sessions.closeIfUnused(session);
-    waiter.ended(id, STOPPING);
-  }
-
-  private void refuseQuota(Session session, long id, Waiter waiter) {
-    sessions.closeIfUnused(session);
-    counters.errors(RefusalReason.QUOTA).increment();
-    waiter.ended(id, quota.refusal());
-  }
-
-  private void refuseBusy(Session session, long id, RequestType entry, Waiter waiter) {
-    sessions.closeIfUnused(session);
-    counters.refused.increment();
-    waiter.ended(id, admission.refusal(entry.part()));
+    waiter.ended(id, refusal);
   }
 
   /** Processes a request's due retry and timeouts. */
@@ -453,8 +485,9 @@ public final class RequestTracker {
 
   private void close(InFlightRequest request) {
     open.remove(request);
-    quota.ended(request);
-    admission.release(request.entry().part());
+    origins.ended(request);
+    state(request).quota().ended(request);
+    state(request).admission().release(request.entry().part());
     sessions.closeIfUnused(request.session());
   }
 }

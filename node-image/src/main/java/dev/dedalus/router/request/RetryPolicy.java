@@ -1,5 +1,6 @@
 package dev.dedalus.router.request;
 
+import dev.dedalus.placement.Shard;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -12,18 +13,33 @@ import java.util.Map;
  * instance, and all requests follow once that instance has answered and the first is still silent.
  * In the long run there is at most one retry for every ten replies, so that a wrong guess cannot
  * create the overload that confirms it.
+ *
+ * <p>Each shard has its own policy. In a sharded plan, a policy sees only a small part of the
+ * replies, and under overload they arrive in bursts. Its times therefore grow with the shard's
+ * latency. It also chooses the instance for new requests ({@link #first}).
  */
 final class RetryPolicy {
-  /** An instance that has answered a request within this time counts as working. */
-  private static final long WORKS_MILLIS = 500;
+  /**
+   * An instance that has answered a request within this time counts as working. A request counts as
+   * lost once the instance has answered one that was sent this much later.
+   */
+  private static final long PATIENCE_MILLIS = 500;
 
-  /** A request counts as lost once the instance has answered one that was sent this much later. */
-  private static final long PASSED_MILLIS = 500;
+  /** In a sharded plan, the patience is twice the recent peak latency, up to this limit. */
+  static final long PATIENCE_MILLIS_MAX = 4_000;
+
+  /** The peak latency falls by one millisecond in this time. */
+  private static final int PEAK_DECAY_MILLIS = 8;
 
   /**
-   * In each such interval, one request that waits for a silent instance probes another instance.
+   * In each period of patience, this many requests that wait for a silent instance probe another.
    */
-  private static final long TRY_MILLIS = 100;
+  private static final int PROBES = 5;
+
+  /** After a failover, one request tries the preferred instance at intervals that double. */
+  static final long TRIAL_MILLIS = 1_000;
+
+  static final long TRIAL_MILLIS_MAX = 8_000;
 
   private static final int REPLIES_PER_REPEAT = 10;
 
@@ -32,8 +48,11 @@ final class RetryPolicy {
 
   private static final long NEVER = Long.MIN_VALUE / 2;
 
-  private final Map<String, Instance[]> instances = new HashMap<>();
+  private final Shard shard;
+  private final Map<String, Instances> parts = new HashMap<>();
   private int credit = REPLIES_PER_REPEAT * REPEATS_MAX;
+  private long peakMillis;
+  private long peakAtMillis;
 
   /** The observed behavior of an instance. */
   private static final class Instance {
@@ -49,56 +68,119 @@ final class RetryPolicy {
     private long tried = NEVER;
   }
 
+  /** The instances of one part, and the choice among them for new requests. */
+  private static final class Instances {
+    private final Instance[] all;
+    private final int preferred;
+    private int current;
+    private long trialAtMillis;
+    private long trialMillis;
+
+    Instances(int count, int preferred) {
+      this.all = new Instance[count];
+      Arrays.setAll(all, _ -> new Instance());
+      this.preferred = preferred;
+      this.current = preferred;
+    }
+
+    void failOver(int instance, long nowMillis) {
+      current = instance;
+      trialMillis = TRIAL_MILLIS;
+      trialAtMillis = nowMillis + TRIAL_MILLIS;
+    }
+
+    int next(long nowMillis) {
+      if (current == preferred || nowMillis < trialAtMillis) {
+        return current;
+      }
+      trialMillis = Math.min(2 * trialMillis, TRIAL_MILLIS_MAX);
+      trialAtMillis = nowMillis + trialMillis;
+      return preferred;
+    }
+  }
+
+  RetryPolicy(Shard shard) {
+    this.shard = shard;
+  }
+
+  /**
+   * Chooses the instance for a new request. In a sharded plan, this is the shard's preferred
+   * instance, {@code shard % instances}, or the instance that has replaced it.
+   *
+   * @param unsharded the choice in a plan with one shard
+   */
+  int first(RequestType entry, int unsharded, long nowMillis) {
+    return shard.count() > 1 && entry.hasChoice() ? instances(entry).next(nowMillis) : unsharded;
+  }
+
   /** Records a reply, which also earns retry credit. */
   void replied(InFlightRequest request, long nowMillis) {
     if (!request.entry().hasChoice()) {
       return;
     }
     credit = Math.min(credit + 1, REPLIES_PER_REPEAT * REPEATS_MAX);
+    Instances known = instances(request.entry());
     if (request.isMoved()) {
-      instance(request, request.instanceBefore()).answeredElsewhere = nowMillis;
-    } else {
-      Instance by = instance(request, request.instance());
-      by.answered = nowMillis;
-      by.reached = Math.max(by.reached, request.sentMillis());
+      known.all[request.instanceBefore()].answeredElsewhere = nowMillis;
+      if (request.instance() != known.current && !works(known.all[known.current], nowMillis)) {
+        known.failOver(request.instance(), nowMillis);
+      }
+      return;
+    }
+    Instance by = known.all[request.instance()];
+    by.answered = nowMillis;
+    by.reached = Math.max(by.reached, request.sentMillis());
+    if (request.instance() == known.preferred) {
+      known.current = known.preferred;
+    }
+    long latency = nowMillis - request.sentMillis();
+    if (shard.count() > 1 && latency > peak(nowMillis)) {
+      peakMillis = Math.min(latency, PATIENCE_MILLIS_MAX);
+      peakAtMillis = nowMillis;
     }
   }
 
   /** Returns whether to retry a request at another instance now, and accounts for the retry. */
   boolean take(InFlightRequest request, long nowMillis) {
-    Instance asked = instance(request, request.instance());
-    boolean passed = asked.reached > request.sentMillis() + PASSED_MILLIS;
-    boolean works = asked.answered >= nowMillis - WORKS_MILLIS;
+    long patience = patience(nowMillis);
+    long probeMillis = patience / PROBES;
+    Instance asked = instances(request.entry()).all[request.instance()];
+    boolean passed = asked.reached > request.sentMillis() + patience;
     boolean gone =
-        asked.answeredElsewhere > asked.answered + WORKS_MILLIS
-            && asked.answeredElsewhere <= nowMillis - TRY_MILLIS;
-    if (!passed && works) {
+        asked.answeredElsewhere > asked.answered + patience
+            && asked.answeredElsewhere <= nowMillis - probeMillis;
+    if (!passed && (works(asked, nowMillis) || nowMillis - request.sentMillis() < patience)) {
       return false;
     }
     if ((passed || gone) && credit >= REPLIES_PER_REPEAT) {
       credit -= REPLIES_PER_REPEAT;
       return true;
     }
-    if (asked.tried > nowMillis - TRY_MILLIS) {
+    if (asked.tried > nowMillis - probeMillis) {
       return false;
     }
     asked.tried = nowMillis;
     return true;
   }
 
-  private Instance instance(InFlightRequest request, int number) {
-    RequestType entry = request.entry();
-    Instance[] known = instances.get(entry.part());
-    if (known == null) {
-      known = unknown(entry.instances());
-      instances.put(entry.part(), known);
-    }
-    return known[number];
+  private boolean works(Instance instance, long nowMillis) {
+    return instance.answered >= nowMillis - patience(nowMillis);
   }
 
-  private static Instance[] unknown(int count) {
-    Instance[] unknown = new Instance[count];
-    Arrays.setAll(unknown, number -> new Instance());
-    return unknown;
+  private long patience(long nowMillis) {
+    return Math.clamp(2 * peak(nowMillis), PATIENCE_MILLIS, PATIENCE_MILLIS_MAX);
+  }
+
+  private long peak(long nowMillis) {
+    return peakMillis - Math.max(0, nowMillis - peakAtMillis) / PEAK_DECAY_MILLIS;
+  }
+
+  private Instances instances(RequestType entry) {
+    Instances known = parts.get(entry.part());
+    if (known == null) {
+      known = new Instances(entry.instances(), shard.index() % entry.instances());
+      parts.put(entry.part(), known);
+    }
+    return known;
   }
 }

@@ -4,7 +4,7 @@ package dev.dedalus.router.request;
  * The limits of a router.
  *
  * @param window the maximum of unanswered requests per entry part; further requests are rejected as
- *     busy
+ *     busy. See also {@link #windowPerShard}.
  * @param payloadBytes the maximum size of an HTTP body or of a binary request's fields
  * @param sessions the maximum of sessions that are connected or have a request in flight
  * @param waitersPerRequest the maximum of waiters for one request, such as retries with the same
@@ -24,6 +24,17 @@ public record RouterLimits(
     long unreadMillis,
     long timeoutMillisDefault,
     long timeoutMillisMax) {
+
+  /** All shards together may have this many windows of unanswered requests at a part. */
+  private static final int WINDOWS_MAX = 4;
+
+  /**
+   * Returns the maximum of unanswered requests per entry part and shard. Up to four shards have a
+   * whole window each. More shards divide four windows evenly, which bounds the router's memory.
+   */
+  int windowPerShard(int shards) {
+    return Math.clamp((long) WINDOWS_MAX * window / shards, 1, window);
+  }
 
   /** Returns the default limits. */
   public static RouterLimits standard() {

@@ -20,8 +20,7 @@ public final class Session {
   private final ClientValue client;
   private final int slot;
   private int open;
-  private long lastId;
-  private long low = 1;
+  private @Nullable GeneratedIds generatedIds;
   private @Nullable Listener listener;
   private boolean allReplies;
 
@@ -39,20 +38,12 @@ public final class Session {
     return slot;
   }
 
-  /** Allocates the next request id, starting at 1. */
-  long nextId() {
-    return ++lastId;
-  }
-
-  /**
-   * Returns the lowest id from {@link #nextId} that is still in flight, or the next id to be
-   * allocated if there is none.
-   */
-  long low(InFlightRequests requests) {
-    while (low <= lastId && requests.find(client, low) == null) {
-      low++;
+  /** Returns the ids that the router assigns in this session. */
+  GeneratedIds generatedIds() {
+    if (generatedIds == null) {
+      generatedIds = new GeneratedIds();
     }
-    return low;
+    return generatedIds;
   }
 
   /** Counts a new in-flight request. */
@@ -61,8 +52,11 @@ public final class Session {
   }
 
   /** Records that a request was answered or abandoned. */
-  void closed() {
+  void closed(InFlightRequest request) {
     open--;
+    if (generatedIds != null) {
+      generatedIds.ended(request);
+    }
   }
 
   /** Binds the session to a connection, replacing any earlier connection. */

@@ -1,5 +1,6 @@
 package dev.dedalus.router.request;
 
+import dev.dedalus.client.Link;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.transport.RowBytes;
@@ -33,7 +34,7 @@ public record FakeNodeLinks(Taker taker, Predicate<String> reached, LongSupplier
   }
 
   @Override
-  public Link to(PhysicalNode node, String relation) {
+  public Link to(PhysicalNode node, String relation, int shard) {
     return new Link() {
       @Override
       public void send(RowBytes row) {

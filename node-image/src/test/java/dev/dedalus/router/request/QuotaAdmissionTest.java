@@ -3,7 +3,8 @@ package dev.dedalus.router.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.placement.Routing;
+import dev.dedalus.placement.ShardRange;
+import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.quota.RouterCredit;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.transport.QuotaGrant;
@@ -14,6 +15,7 @@ import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.IntValue;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -34,9 +36,10 @@ class QuotaAdmissionTest {
   private String detail = "";
   private long now;
 
-  private final RouterCredit credit =
-      new RouterCredit(
-          List.of("a", "b"),
+  private final CreditLedger credit =
+      new CreditLedger(
+          1,
+          new LinkedHashMap<>(Map.of(ShardRange.WHOLE, List.of("a", "b"))),
           (node, query) -> {
             queries.put(node, query);
             return outcomes.getOrDefault(node, Outcome.SENT);
@@ -44,7 +47,7 @@ class QuotaAdmissionTest {
   private final RequestTracker tracker =
       new RequestTracker(
           SampleProgram.entries(),
-          new Routing(SampleProgram.placement()),
+          SampleProgram.placement(),
           new FakeNodeLinks(
               (node, relation, row) ->
                   sent.add(row.get(1) instanceof IntValue id ? id.value() : -1L),

@@ -3,6 +3,7 @@ package dev.dedalus.router.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.client.Catalogue;
+import dev.dedalus.client.Link;
 import dev.dedalus.frame.RowCodec;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Computation;
@@ -110,7 +111,7 @@ class RequestDispatcherTest {
       Catalogue catalogue = ProgramCatalogue.of(placement.program());
       List<RequestType> entries = RequestType.of(placement, catalogue);
       RowCodec whole = entries.getFirst().rows().whole();
-      RequestDispatcher dispatcher = new RequestDispatcher(entries, routing, port(whole));
+      RequestDispatcher dispatcher = new RequestDispatcher(entries, placement, port(whole));
       Set<String> nodes = new HashSet<>();
       for (int i = 0; i < 200; i++) {
         Row row = row(placement.program().component("store").nodes());
@@ -158,7 +159,7 @@ class RequestDispatcherTest {
       }
 
       @Override
-      public Link to(PhysicalNode node, String relation) {
+      public Link to(PhysicalNode node, String relation, int shard) {
         return new Link() {
           @Override
           public void send(RowBytes row) {

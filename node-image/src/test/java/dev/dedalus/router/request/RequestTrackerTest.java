@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.frame.WireInput;
-import dev.dedalus.placement.Routing;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.ArrayList;
@@ -34,7 +33,7 @@ class RequestTrackerTest {
   private RequestTracker desk(RouterLimits limits) {
     return new RequestTracker(
         SampleProgram.entries(),
-        new Routing(SampleProgram.placement()),
+        SampleProgram.placement(),
         new FakeNodeLinks(
             (node, relation, row) -> sent.add(node.name() + " " + relation + row),
             node -> !lost.contains(node),

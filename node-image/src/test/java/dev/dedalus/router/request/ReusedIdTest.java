@@ -3,9 +3,9 @@ package dev.dedalus.router.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.client.Catalogue;
+import dev.dedalus.client.Link;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.placement.PhysicalNode;
-import dev.dedalus.placement.Routing;
 import dev.dedalus.transport.RowBytes;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -38,7 +38,7 @@ class ReusedIdTest {
   private final RequestTracker tracker =
       new RequestTracker(
           SampleProgram.entries(),
-          new Routing(SampleProgram.placement()),
+          SampleProgram.placement(),
           new CountingLinks(),
           SampleProgram.unlimitedCredit(),
           RouterLimits.standard(),
@@ -52,7 +52,7 @@ class ReusedIdTest {
     }
 
     @Override
-    public Link to(PhysicalNode node, String relation) {
+    public Link to(PhysicalNode node, String relation, int shard) {
       return this;
     }
 
@@ -159,7 +159,7 @@ class ReusedIdTest {
   @Test
   void remembersTheLatestIdsOfASessionAndEveryIdInFlight() {
     put(BINARY, 1, 5);
-    int last = RecentFingerprints.SLOTS + 2;
+    int last = RecentRequests.SLOTS + 2;
     for (int id = 2; id <= last; id++) {
       putAndStore(BINARY, id);
     }
@@ -174,7 +174,7 @@ class ReusedIdTest {
   @Test
   void ownerOfAKeyCanRetryAfterTheProgramRejectedAnotherRequest() {
     put(KEY, 1, 6);
-    tracker.rejected(KEY, 1, new Answer.Refused(RefusalReason.KEY_REUSED, ""));
+    tracker.rejected(0, KEY, 1, new Answer.Refused(RefusalReason.KEY_REUSED, ""));
     putAndStore(KEY, 1);
     assertEquals(List.of("key-reused", "stored"), ended);
   }
@@ -222,6 +222,6 @@ class ReusedIdTest {
 
   private void stored(ClientValue client, long id) {
     tracker.replied(
-        client, id, new Answer.Replied(STORED, STORED.codec().bytes(Row.of(Value.of(id)))));
+        0, client, id, new Answer.Replied(STORED, STORED.codec().bytes(Row.of(Value.of(id)))));
   }
 }

@@ -3,7 +3,7 @@ package dev.dedalus.router.request;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.quota.RouterCredit;
+import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
@@ -22,6 +22,7 @@ import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.IntValue;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +98,7 @@ public final class SampleProgram {
     ReplyType reply = replies().get(catalogue().replyNumber(relation));
     long id = reply.hasId() ? ((IntValue) values[reply.idColumn()]).value() : 0;
     WireInput row = reply.codec().bytes(Row.of(values));
-    tracker.replied(client, id, new Answer.Replied(reply, row));
+    tracker.replied(0, client, id, new Answer.Replied(reply, row));
   }
 
   static Component component(String name, int instances, String... reads) {
@@ -119,7 +120,8 @@ public final class SampleProgram {
   }
 
   /** Returns the credit of a router whose nodes hold no state. */
-  public static RouterCredit unlimitedCredit() {
-    return new RouterCredit(List.of(), (node, query) -> QuotaQuery.Outcome.UNSUPPORTED);
+  public static CreditLedger unlimitedCredit() {
+    return new CreditLedger(
+        1, new LinkedHashMap<>(), (node, query) -> QuotaQuery.Outcome.UNSUPPORTED);
   }
 }

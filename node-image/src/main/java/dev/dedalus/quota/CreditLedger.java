@@ -1,0 +1,81 @@
+package dev.dedalus.quota;
+
+import dev.dedalus.placement.CarryingParts;
+import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.ShardRange;
+import dev.dedalus.transport.QuotaGrant;
+import dev.dedalus.transport.QuotaQuery;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.function.BiFunction;
+
+/**
+ * All credit of a router. Nodes that host the same range of shards are charged for the same
+ * requests, so they share one {@link RouterCredit}. Used by the router's thread.
+ */
+public final class CreditLedger {
+  private final List<RouterCredit> ranges = new ArrayList<>();
+  private final Map<String, RouterCredit> byNode = new HashMap<>();
+  private final List<ShardCredit> byShard = new ArrayList<>();
+
+  /**
+   * Creates a ledger without grants.
+   *
+   * @param nodes the names of the nodes that hold state, by the shards that they host
+   * @param network sends a query to a node
+   */
+  public CreditLedger(
+      int shards,
+      SequencedMap<ShardRange, List<String>> nodes,
+      BiFunction<String, QuotaQuery, QuotaQuery.Outcome> network) {
+    List<List<ShardCredit.Hosts>> hosts = new ArrayList<>();
+    for (int shard = 0; shard < shards; shard++) {
+      hosts.add(new ArrayList<>());
+    }
+    nodes.forEach((range, names) -> {
+      RouterCredit credit = new RouterCredit(names, network);
+      ranges.add(credit);
+      names.forEach(name -> byNode.put(name, credit));
+      ShardCredit.Hosts these = new ShardCredit.Hosts(credit, range.size());
+      range.shards().forEach(shard -> hosts.get(shard.index()).add(these));
+    });
+    hosts.forEach(each -> byShard.add(new ShardCredit(each)));
+  }
+
+  /** Returns a ledger for the nodes of a placement that hold state. */
+  public static CreditLedger of(
+      Placement placement, BiFunction<String, QuotaQuery, QuotaQuery.Outcome> network) {
+    SequencedMap<ShardRange, List<String>> nodes = new LinkedHashMap<>();
+    for (PhysicalNode node : CarryingParts.nodes(placement)) {
+      nodes.computeIfAbsent(placement.shardsOf(node), _ -> new ArrayList<>()).add(node.name());
+    }
+    return new CreditLedger(placement.shards(), nodes, network);
+  }
+
+  /** Returns the credit for the shard with this index. */
+  public ShardCredit shard(int index) {
+    return byShard.get(index);
+  }
+
+  /** Records a node's answer. */
+  public void granted(String node, QuotaGrant grant) {
+    RouterCredit credit = byNode.get(node);
+    if (credit != null) {
+      credit.granted(node, grant);
+    }
+  }
+
+  /**
+   * Advances the clock. Call this regularly, once the addresses of the nodes are known.
+   *
+   * @param nowMillis the time on a monotonic clock
+   */
+  public void advance(long nowMillis) {
+    ranges.forEach(credit -> credit.advance(nowMillis));
+  }
+}

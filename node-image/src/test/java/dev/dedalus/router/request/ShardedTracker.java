@@ -1,0 +1,158 @@
+package dev.dedalus.router.request;
+
+import dev.dedalus.client.Catalogue;
+import dev.dedalus.client.Link;
+import dev.dedalus.frame.WireInput;
+import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.Shard;
+import dev.dedalus.quota.CreditLedger;
+import dev.dedalus.transport.QuotaGrant;
+import dev.dedalus.transport.QuotaQuery;
+import dev.dedalus.transport.RowBytes;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
+import dev.dedalus.value.Value.ClientValue;
+import dev.dedalus.value.Value.IntValue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * The tracker of a router for {@link ShardedSample}, with a clock and nodes that a test controls.
+ */
+final class ShardedTracker implements NodeLinks {
+  /** A message to a node. */
+  record Sent(PhysicalNode node, int shard, Row row) {
+    long id() {
+      return ((IntValue) row.get(1)).value();
+    }
+  }
+
+  static final ClientValue CLIENT = new ClientValue(1, 2);
+
+  final Placement placement;
+  final List<RequestType> entries;
+  final List<ReplyType> replies;
+  final RequestTracker tracker;
+  final List<Sent> sent = new ArrayList<>();
+
+  /** The outcomes that clients have received, each as the id and the reply's name or the reason. */
+  final List<String> ended = new ArrayList<>();
+
+  final Waiter waiter =
+      (id, answer) ->
+          ended.add(
+              switch (answer) {
+                case Answer.Replied replied -> id + " " + replied.reply().name();
+                case Answer.Refused refused -> id + " " + refused.reason();
+              });
+
+  private final Catalogue catalogue;
+  private final CreditLedger credit;
+  private final Map<String, QuotaQuery> queries = new HashMap<>();
+  private long nowMillis;
+
+  /**
+   * Creates a router.
+   *
+   * @param outcome the result of every quota query
+   */
+  ShardedTracker(Placement placement, RouterLimits limits, QuotaQuery.Outcome outcome) {
+    this.placement = placement;
+    catalogue = ProgramCatalogue.of(placement.program());
+    entries = RequestType.of(placement, catalogue);
+    replies = ReplyType.of(catalogue);
+    credit =
+        CreditLedger.of(
+            placement,
+            (node, query) -> {
+              queries.put(node, query);
+              return outcome;
+            });
+    tracker = new RequestTracker(entries, placement, this, credit, limits, 0);
+    credit.advance(0);
+  }
+
+  /** Creates a router whose nodes have no quota. */
+  ShardedTracker(Placement placement, RouterLimits limits) {
+    this(placement, limits, QuotaQuery.Outcome.UNSUPPORTED);
+  }
+
+  RequestType entry(String request) {
+    return entries.get(catalogue.requestNumber(request));
+  }
+
+  Session session() {
+    return tracker.session(CLIENT).orElseThrow();
+  }
+
+  /** Returns the encoded fields of a put with a key of the given shard. */
+  WireInput fields(int shard, int valueBytes) {
+    Value key = ShardedSample.keyOf(new Shard(shard, placement.shards()));
+    return entry("put").rows().fields().bytes(Row.of(Value.bytes("x".repeat(valueBytes)), key));
+  }
+
+  void put(long id, int shard) {
+    put(id, shard, 1);
+  }
+
+  void put(long id, int shard, int valueBytes) {
+    tracker.submit(
+        session(), entry("put"), new Submission(id, id, fields(shard, valueBytes), 60_000, waiter));
+  }
+
+  void stored(long id, int shard) {
+    reply("stored", shard, id, Row.of(Value.of(id), Value.bytes("x")));
+  }
+
+  void reply(String relation, int shard, long id, Row row) {
+    ReplyType reply = replies.get(catalogue.replyNumber(relation));
+    tracker.replied(shard, CLIENT, id, new Answer.Replied(reply, reply.codec().bytes(row)));
+  }
+
+  /** Answers the latest quota query to a node. */
+  void grant(String node, long bytes, String exceeded) {
+    long settled = Objects.requireNonNull(queries.get(node)).settled();
+    credit.granted(node, new QuotaGrant(settled, bytes, exceeded));
+    tracker.creditChanged();
+  }
+
+  void advance(long millis) {
+    for (long end = nowMillis + millis; nowMillis < end; ) {
+      nowMillis += TimerWheel.TICK_MILLIS;
+      credit.advance(nowMillis);
+      tracker.advance(nowMillis);
+    }
+  }
+
+  /** Returns and clears the messages, each as the id and the node. */
+  List<String> takeSent() {
+    List<String> all = sent.stream().map(one -> one.id() + " " + one.node().name()).toList();
+    sent.clear();
+    return all;
+  }
+
+  @Override
+  public long passNanos() {
+    return 0;
+  }
+
+  @Override
+  public Link to(PhysicalNode node, String relation, int shard) {
+    return new Link() {
+      @Override
+      public void send(RowBytes row) {
+        WireInput in = new WireInput(row.array(), 0, row.size());
+        sent.add(new Sent(node, shard, entry(relation).rows().whole().row(in)));
+      }
+
+      @Override
+      public boolean isOpen() {
+        return true;
+      }
+    };
+  }
+}
