@@ -111,6 +111,11 @@ public final class InMemoryProtocol {
     }
   }
 
+  /** Deletes the ConfigMap with the full plan, as a user could. */
+  public void deleteConfigMap(String plan) {
+    configMaps.remove(plan);
+  }
+
   /** Approves a plan, as {@code kubectl dedalus approve} would. */
   public void approve(String name) {
     PlanResource plan = Objects.requireNonNull(plans.get(name));

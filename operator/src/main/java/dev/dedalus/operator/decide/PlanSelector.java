@@ -74,7 +74,7 @@ public final class PlanSelector {
     if (outcome.isEmpty()) {
       return hold(
           new Verdict.Waiting(Reason.Planning, "the planner is computing a plan"),
-          recorded.or(() -> running));
+          running);
     }
     return switch (outcome.get()) {
       case PlanOutcome.Failed(Reason reason, String message) ->

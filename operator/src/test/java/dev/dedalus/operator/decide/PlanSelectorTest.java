@@ -168,6 +168,16 @@ class PlanSelectorTest {
     assertEquals(migrate, protocol.decide(), "the same migration continues");
   }
 
+  @Test
+  void aStoredPlanWithoutItsConfigMapDoesNotBecomeActiveWhileItIsPlannedAgain() {
+    InMemoryProtocol protocol = edited(STORE, LARGER_STORE + MANUAL);
+    String proposed = keepsRunningPlan(protocol, Verdict.AwaitingApproval.class).plan();
+    protocol.deleteConfigMap(proposed);
+
+    assertEquals(running(protocol), active(protocol.decideOnce()));
+    assertEquals(proposed, keepsRunningPlan(protocol, Verdict.AwaitingApproval.class).plan());
+  }
+
   /** A protocol that runs with one spec and has just been given another. */
   private static InMemoryProtocol edited(String before, String after) {
     InMemoryProtocol protocol = new InMemoryProtocol(manifest(before));
