@@ -1,5 +1,6 @@
 package dev.dedalus.operator;
 
+import dev.dedalus.operator.validate.LibraryUpdates;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.ProtocolStatus;
@@ -65,6 +66,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
   private final ReconcileMetrics metrics;
   private final InstantSource clock;
   private final DriftRateLimiter drift;
+  private final LibraryUpdates libraryUpdates = new LibraryUpdates();
   private final DecisionLog log = new DecisionLog();
 
   /** Creates a reconciler; {@link OperatorBeans} supplies the arguments in production. */
@@ -110,7 +112,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
       }
       ProtocolVolumes volumes =
           new ProtocolVolumes(context, fetched, planStore(context), storage, clock);
-      Validated validated = Validation.of(fetched, volumes.initialRevision());
+      Validated validated = Validation.of(fetched, volumes.initialRevision(), libraryUpdates);
       ScaledSpec scaled = ScaledSpec.of(validated, fetched, autoscaler, context.getClient());
       ReconcileAction action = decide(fetched, scaled.validated(), volumes, context);
       volumes.prepare(action);

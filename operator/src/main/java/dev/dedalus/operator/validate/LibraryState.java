@@ -7,12 +7,25 @@ import java.util.Optional;
  * The relation of a protocol to the revisions of the library.
  *
  * @param running the revision of the active plan, or the latest if no plan is active
- * @param hasUpdate whether the latest revision would change the program that the spec asks for
+ * @param update what the latest revision would change in the program that the spec asks for
  */
-public record LibraryState(LibraryRevision running, boolean hasUpdate) {
+public record LibraryState(LibraryRevision running, Update update) {
+  /** The effect of adopting the latest revision. */
+  public enum Update {
+    NONE,
+    CHANGES_PROGRAM,
+    /** The program changes, and gains a {@code sharded by} declaration. */
+    ADDS_SHARDING
+  }
+
+  /** Whether the latest revision would change the program. */
+  public boolean hasUpdate() {
+    return update != Update.NONE;
+  }
+
   /** Returns a sentence that announces the update, if there is one. */
-  public Optional<String> update() {
-    return hasUpdate
+  public Optional<String> announcement() {
+    return hasUpdate()
         ? Optional.of(announcement(LibraryRevision.LATEST.number()))
         : Optional.empty();
   }

@@ -1,5 +1,7 @@
 package dev.dedalus.operator.validate;
 
+import dev.dedalus.operator.validate.LibraryState.Update;
+import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -29,13 +31,13 @@ import java.util.stream.Collectors;
 public final class Validation {
   private Validation() {}
 
-  /** Looks at a protocol. */
+  /** Validates without a cache, and with the latest library revision as the initial one. */
   public static Validated of(Fetched fetched) {
-    return of(fetched, LibraryRevision.LATEST);
+    return of(fetched, LibraryRevision.LATEST, new LibraryUpdates());
   }
 
   /** Validates with the library revision that applies if neither spec nor active plan has one. */
-  public static Validated of(Fetched fetched, LibraryRevision initial) {
+  public static Validated of(Fetched fetched, LibraryRevision initial, LibraryUpdates updates) {
     ProtocolResource resource = fetched.protocol();
     JsonNode spec = resource.getSpec();
     if (spec != null && spec.path("paused").asBoolean()) {
@@ -56,9 +58,9 @@ public final class Validation {
             .map(InputsHash::revision)
             .orElse(initial);
     return switch (fetched.program()) {
-      case ProgramText.InSpec _ -> check(manifest, Optional.empty(), running);
+      case ProgramText.InSpec _ -> check(manifest, Optional.empty(), running, updates);
       case ProgramText.Found(ConfigMapProgram program) ->
-          check(manifest, Optional.of(program), running);
+          check(manifest, Optional.of(program), running, updates);
       case ProgramText.Missing(String message) -> new Validated.Incomplete(message);
     };
   }
@@ -88,24 +90,42 @@ public final class Validation {
   }
 
   private static Validated check(
-      Manifest manifest, Optional<ConfigMapProgram> configMap, LibraryRevision running) {
+      Manifest manifest,
+      Optional<ConfigMapProgram> configMap,
+      LibraryRevision running,
+      LibraryUpdates updates) {
     LibraryRevision revision = ManifestInputs.revision(manifest, running);
     ReadResult reading = ManifestInputs.of(manifest, configMap, revision);
-    Optional<String> latest =
-        revision.isKnown() && !revision.equals(LibraryRevision.LATEST)
-            ? programText(ManifestInputs.of(manifest, configMap, LibraryRevision.LATEST))
-            : Optional.empty();
-    LibraryState library =
-        new LibraryState(running, latest.isPresent() && !latest.equals(programText(reading)));
     ProtocolSpec spec = manifest.protocol().spec();
+    String hash = InputsHash.withRevision(InputsHash.of(spec, configMap), revision);
+    Supplier<Update> comparison =
+        () -> compare(reading, ManifestInputs.of(manifest, configMap, LibraryRevision.LATEST));
+    Update update;
+    if (!revision.isKnown() || revision.equals(LibraryRevision.LATEST)) {
+      update = Update.NONE;
+    } else {
+      // A spec can be invalid because of a field that the hash omits.
+      update = reading.inputs().isPresent() ? updates.of(hash, comparison) : comparison.get();
+    }
+    LibraryState library = new LibraryState(running, update);
     if (reading.inputs().isPresent()) {
-      String hash = InputsHash.withRevision(InputsHash.of(spec, configMap), revision);
       return new Validated.Valid(spec, reading, reading.inputs().get(), hash, library);
     }
     List<Finding> findings = reading.findings();
     return new Validated.Invalid(
         reason(findings),
-        FindingMessage.of(findings) + library.update().map(hint -> "\n" + hint).orElse(""));
+        FindingMessage.of(findings) + library.announcement().map(hint -> "\n" + hint).orElse(""));
+  }
+
+  private static Update compare(ReadResult current, ReadResult latest) {
+    if (latest.inputs().isEmpty() || programText(latest).equals(programText(current))) {
+      return Update.NONE;
+    }
+    return isSharded(latest) && !isSharded(current) ? Update.ADDS_SHARDING : Update.CHANGES_PROGRAM;
+  }
+
+  private static boolean isSharded(ReadResult reading) {
+    return reading.inputs().filter(inputs -> inputs.program().sharding().isDeclared()).isPresent();
   }
 
   private static Optional<String> programText(ReadResult reading) {
