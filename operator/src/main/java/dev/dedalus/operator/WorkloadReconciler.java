@@ -82,7 +82,7 @@ record WorkloadReconciler(
         .map(step ->
             applier(migrate.from(), from, announced)
                 .run(step.objects(), false)
-                .waiting(new Applied.Held(Reason.Moving, step.message()))
+                .waiting(new Applied.Held(step.reason(), step.message()))
                 .during(step.status()));
   }
 

@@ -1,5 +1,7 @@
 package dev.dedalus.crds.status;
 
+import org.jspecify.annotations.Nullable;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 
@@ -10,13 +12,18 @@ public record MigrationStatus(
         String targetPlan,
     @JsonPropertyDescription(
             "The current stage: `StartingNodes`, `WaitingForOldPods`, `Copying`, `StartingRouters`,"
-                + " `Cutover` or `WaitingToRetry`. Requests wait only during `Cutover`.")
+                + " `Cutover`, `WaitingToRetry` or `WaitingForImage`. Requests wait only during `Cutover`.")
         String stage,
     @JsonPropertyDescription("The time at which the stage began, in RFC 3339 format.") String since,
     @JsonPropertyDescription(
             "Whether the migration has failed or has waited for pods for more than a minute."
                 + " `status.waitingFor` gives the cause.")
-        boolean blocked) {
+        boolean blocked,
+    @JsonPropertyDescription(
+            "The node image that cannot read the target plan. The field is present only in the"
+                + " stage `WaitingForImage`.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable String rejectedImage) {
   /** The stages of a migration before its commit. */
   public enum Stage {
     StartingNodes,
@@ -24,7 +31,8 @@ public record MigrationStatus(
     Copying,
     StartingRouters,
     Cutover,
-    WaitingToRetry
+    WaitingToRetry,
+    WaitingForImage
   }
 
   /** Whether the migration is at a stage. A newer operator may write stages that are unknown. */

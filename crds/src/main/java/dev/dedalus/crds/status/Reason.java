@@ -36,6 +36,9 @@ public enum Reason {
   DataLost(
       "A node has lost its durable state, cannot recover it from its peers, and waits for a"
           + " decision."),
+  NodeImageTooOld(
+      "The nodes of a new plan exit because their image cannot read the plan, so the operator has"
+          + " removed them. The active plan keeps serving."),
   NameTaken(
       "The operator needs to create an object, but an object with that name has another owner."),
   WriteRefused("The API server rejected an object with an error that a retry cannot fix."),

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out why pods are missing or not ready. */
-final class PodProblems {
+public final class PodProblems {
   private static final int SHOWN_MAX = 3;
 
   /** The waiting reasons of a container that may need action from a user. */
@@ -181,15 +181,20 @@ final class PodProblems {
     return Optional.empty();
   }
 
-  /** A released image exits with status 1 if the program uses language features that it lacks. */
-  static String imageHint(ContainerStatus container) {
+  /** Whether a container last exited with status 1, which means an unreadable plan or WAL. */
+  public static boolean rejectedItsInput(ContainerStatus container) {
     var last = container.getLastState() == null ? null : container.getLastState().getTerminated();
-    return last == null || !Objects.equals(last.getExitCode(), 1)
+    return last != null && Objects.equals(last.getExitCode(), 1);
+  }
+
+  /** An older image rejects a program with language features that it lacks, such as shards. */
+  static String imageHint(ContainerStatus container) {
+    return !rejectedItsInput(container)
         ? ""
         : "; it cannot read its plan or its data. If the image "
             + container.getImage()
             + " is older than the operator, the program needs a newer node image, or"
-            + " spec.program.libraryRevision: 1";
+            + " an earlier spec.program.libraryRevision";
   }
 
   private static String name(Pod pod) {

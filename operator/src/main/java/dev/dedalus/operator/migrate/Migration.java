@@ -1,5 +1,6 @@
 package dev.dedalus.operator.migrate;
 
+import dev.dedalus.crds.status.Reason;
 import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.crds.status.MigrationStatus.Stage;
 import dev.dedalus.operator.build.Blueprint;
@@ -33,6 +34,9 @@ public final class Migration {
   /** How long a migration may wait for pods before it is reported as blocked. */
   static final Duration BLOCKED_AFTER = Duration.ofMinutes(1);
 
+  /** How long the new nodes stay removed after their image has rejected the plan. */
+  static final Duration IMAGE_RETRY = Duration.ofMinutes(10);
+
   private final KubernetesClient client;
   private final Fetched fetched;
   private final MigrationTasks tasks;
@@ -47,7 +51,12 @@ public final class Migration {
    * @param objects the desired objects of both plans
    * @param message what the migration waits for
    */
-  public record Step(List<HasMetadata> objects, String message, MigrationStatus status) {}
+  public record Step(List<HasMetadata> objects, String message, MigrationStatus status) {
+    /** The reason that the protocol's conditions give. */
+    public Reason reason() {
+      return status.hasStage(Stage.WaitingForImage) ? Reason.NodeImageTooOld : Reason.Moving;
+    }
+  }
 
   /** Creates the migration for one reconcile. */
   public Migration(
@@ -70,7 +79,7 @@ public final class Migration {
     // Read in this order: after its controller has seen zero replicas, a set creates no more pods.
     Optional<String> stopped = stoppedRouters();
     MigrationPods pods = MigrationPods.read(client, from, to);
-    Optional<Step> obstacle = failure(pods).or(() -> missingPods(pods));
+    Optional<Step> obstacle = rejectedImage(pods).or(() -> failure(pods)).or(() -> missingPods(pods));
     if (obstacle.isPresent()) {
       if (obstacle.get().status().blocked()) {
         // Frees the WAL that the old nodes retain for the copy.
@@ -97,6 +106,34 @@ public final class Migration {
       tasks.startUnlessRecent(protocol(), move, key, () -> tasks.transfer().transferDelta(to));
     }
     return Optional.of(cutover("the last changes to reach plan " + to.planName()));
+  }
+
+  /** The step that removes the new nodes instead of letting them crash in a loop. */
+  private Optional<Step> rejectedImage(MigrationPods pods) {
+    String image = to.plan().nodeImage();
+    MigrationStatus before = fetched.protocol().getStatus().migration();
+    boolean isKnown =
+        before != null
+            && before.targetPlan().equals(to.planName())
+            && image.equals(before.rejectedImage());
+    if (isKnown ? hasLasted(Stage.WaitingForImage, IMAGE_RETRY) : !pods.rejectThePlan()) {
+      return Optional.empty();
+    }
+    String message =
+        ("the node image %s cannot read plan %s, most likely because the image is older than the"
+                + " operator and lacks a feature such as shards. Install the operator with the node"
+                + " image of its own version, or revert the change")
+            .formatted(image, to.planName());
+    return Optional.of(
+        new Step(
+            DesiredObjects.of(from, RouterSelector.retainedRevision(fetched, from.routerSet())),
+            message,
+            new MigrationStatus(
+                to.planName(),
+                Stage.WaitingForImage.name(),
+                since(Stage.WaitingForImage).toString(),
+                true,
+                image)));
   }
 
   /** The step after a failure, or while an old router makes a safe cutover impossible. */
@@ -196,7 +233,7 @@ public final class Migration {
   }
 
   private MigrationStatus status(Stage stage, boolean blocked) {
-    return new MigrationStatus(to.planName(), stage.name(), since(stage).toString(), blocked);
+    return new MigrationStatus(to.planName(), stage.name(), since(stage).toString(), blocked, null);
   }
 
   private boolean hasLasted(Stage stage, Duration time) {

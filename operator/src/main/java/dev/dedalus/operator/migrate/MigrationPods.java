@@ -1,5 +1,6 @@
 package dev.dedalus.operator.migrate;
 
+import dev.dedalus.operator.fetch.PodProblems;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.value.Sha256;
@@ -53,6 +54,18 @@ record MigrationPods(List<Pod> pods, Blueprint from, Blueprint to) {
             .sorted()
             .collect(Collectors.joining(" "));
     return Optional.of(Sha256.hex(all, ID_BYTES));
+  }
+
+  /**
+   * Whether a new node keeps exiting with status 1. A new node has an empty volume, so that
+   * status means that its image cannot read the plan.
+   */
+  boolean rejectThePlan() {
+    return of(to, "node")
+        .filter(pod -> !pod.isMarkedForDeletion() && !hasStarted(pod))
+        .filter(pod -> to.plan().nodeImage().equals(pod.getSpec().getContainers().getFirst().getImage()))
+        .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
+        .anyMatch(status -> status.getRestartCount() > 1 && PodProblems.rejectedItsInput(status));
   }
 
   /** Whether any old router has a pod, even a terminating one. */

@@ -1,5 +1,6 @@
 package dev.dedalus.operator.plan;
 
+import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.crds.PlanPolicy;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.resource.PlanResource;
@@ -157,8 +158,20 @@ public final class PlanStore {
   /** Stores a copy of the wanted plan under its own name, as the target of a migration. */
   public PlanResource recordMigrationTarget(
       Fetched fetched, Validated.Valid valid, PlanResource running, PlanResource wanted) {
-    return recordCopy(
+    PlanResource target = recordCopy(
         fetched, valid, wanted, migrationId(fetched, running, wanted.getSpec().plan().hash()));
+    MigrationStatus migration = fetched.protocol().getStatus().migration();
+    PlanSpec spec = target.getSpec();
+    String image = spec.current().nodeImage();
+    if (migration == null || !image.equals(migration.rejectedImage()) || image.equals(settings.nodeImage())) {
+      return target;
+    }
+    // A stored plan keeps its image, unless that image has proved unable to run it.
+    return writer.write(
+        PlanObject.of(
+            blueprint(fetched.protocol(), spec.plan(), valid.spec(), spec.move()),
+            Sizing.of(spec.current()).withNodeImage(settings.nodeImage()),
+            valid.inputsHash()));
   }
 
   /**

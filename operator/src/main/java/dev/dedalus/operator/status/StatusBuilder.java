@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * because tools that follow kstatus use whichever true condition comes first.
  */
 public final class StatusBuilder {
-  private static final Set<Reason> FINAL = Set.of(Reason.NameTaken, Reason.WriteRefused);
+  private static final Set<Reason> FINAL = Set.of(Reason.NameTaken, Reason.WriteRefused, Reason.NodeImageTooOld);
 
   /** Reasons that wait for pods, so their messages include the pods' problems. */
   private static final Set<Reason> OF_PODS =
