@@ -1,5 +1,7 @@
 package dev.dedalus.operator;
 
+import java.util.concurrent.Executors;
+import dev.dedalus.operator.volumes.QuotaMonitor;
 import dev.dedalus.operator.apply.InterruptionNotice;
 import dev.dedalus.operator.build.Platform;
 import dev.dedalus.operator.migrate.MigrationTasks;
@@ -90,6 +92,17 @@ final class OperatorBeans {
   @Singleton
   StorageProbe storageProbe() {
     return StorageProbe.overHttp();
+  }
+
+  @Produces
+  @Singleton
+  QuotaMonitor quotaMonitor(StorageProbe probe) {
+    QuotaMonitor monitor = new QuotaMonitor(probe);
+    long seconds = QuotaMonitor.PERIOD.toSeconds();
+    var _ =
+        Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("quota").daemon().factory())
+            .scheduleWithFixedDelay(monitor::poll, seconds, seconds, TimeUnit.SECONDS);
+    return monitor;
   }
 
   @Produces

@@ -1,5 +1,6 @@
 package dev.dedalus.operator;
 
+import dev.dedalus.operator.volumes.QuotaMonitor;
 import dev.dedalus.operator.validate.LibraryUpdates;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
@@ -62,6 +63,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
   private final MigrationTasks migrations;
   private final Autoscaler autoscaler;
   private final StorageProbe storage;
+  private final QuotaMonitor quotas;
   private final InterruptionNotice notice;
   private final ReconcileMetrics metrics;
   private final InstantSource clock;
@@ -77,6 +79,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
       MigrationTasks migrations,
       Autoscaler autoscaler,
       StorageProbe storage,
+      QuotaMonitor quotas,
       InterruptionNotice notice,
       ReconcileMetrics metrics,
       InstantSource clock) {
@@ -86,6 +89,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     this.migrations = migrations;
     this.autoscaler = autoscaler;
     this.storage = storage;
+    this.quotas = quotas;
     this.notice = notice;
     this.metrics = metrics;
     this.clock = clock;
@@ -99,6 +103,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     planner.listen(finished::propagateEvent);
     migrations.listen(finished::propagateEvent);
     autoscaler.listen(finished::propagateEvent);
+    quotas.listen(finished::propagateEvent);
     return Informers.with(finished, context);
   }
 
@@ -111,7 +116,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
         return skip(protocol, "the cache is behind the API server", SOON);
       }
       ProtocolVolumes volumes =
-          new ProtocolVolumes(context, fetched, planStore(context), storage, clock);
+          new ProtocolVolumes(context, fetched, planStore(context), storage, quotas, clock);
       Validated validated = Validation.of(fetched, volumes.initialRevision(), libraryUpdates);
       ScaledSpec scaled = ScaledSpec.of(validated, fetched, autoscaler, context.getClient());
       ReconcileAction action = decide(fetched, scaled.validated(), volumes, context);

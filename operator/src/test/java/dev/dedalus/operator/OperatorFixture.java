@@ -1,5 +1,7 @@
 package dev.dedalus.operator;
 
+import io.fabric8.kubernetes.api.model.Pod;
+import dev.dedalus.operator.volumes.QuotaMonitor;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -120,6 +122,9 @@ final class OperatorFixture implements AutoCloseable {
   /** What nodes report about their disks, by pod. A pod without an entry does not answer. */
   final Map<String, StorageStatus> disks = new ConcurrentHashMap<>();
 
+  /** The monitor of the running operator. It polls only when the test says so. */
+  QuotaMonitor quotas = new QuotaMonitor(this::disk);
+
   /** The user as which later operators act; null for the administrator. */
   @Nullable String user;
 
@@ -160,6 +165,10 @@ final class OperatorFixture implements AutoCloseable {
   /** Lets the clock of interruption notices run again. */
   void resumeNotice() {
     frozenNoticeTime = null;
+  }
+
+  private Optional<StorageStatus> disk(Pod pod) {
+    return Optional.ofNullable(disks.get(pod.getMetadata().getName()));
   }
 
   private Instant noticeTime() {
@@ -239,6 +248,7 @@ final class OperatorFixture implements AutoCloseable {
             .build();
     RecordingClient mine = RecordingClient.of(named);
     recording = mine;
+    quotas = new QuotaMonitor(this::disk);
     Metrics metrics =
         new Metrics() {
           @Override
@@ -264,7 +274,8 @@ final class OperatorFixture implements AutoCloseable {
             PlanCache::plan,
             new MigrationTasks(workers, clock, transfer),
             autoscaler,
-            pod -> Optional.ofNullable(disks.get(pod.getMetadata().getName())),
+            this::disk,
+ quotas,
             new InterruptionNotice(this::noticeTime, NOTICE_PERIOD),
             new ReconcileMetrics(new SimpleMeterRegistry(), InstantSource.system()),
             InstantSource.system()),

@@ -1,5 +1,7 @@
 package dev.dedalus.operator;
 
+import java.util.Optional;
+import dev.dedalus.admin.health.StorageStatus;
 import static dev.dedalus.operator.VolumeFixture.NAME;
 import static dev.dedalus.operator.VolumeFixture.assertContains;
 import static dev.dedalus.operator.VolumeFixture.spec;
@@ -188,6 +190,21 @@ class VolumeSettingsIT {
                 && claims.stream()
                     .allMatch(
                         claim -> Objects.equals(name, claim.getSpec().getStorageClassName())));
+  }
+
+  @Test
+  void anExceededQuotaDegradesTheProtocolUntilItEnds() {
+    volumes.run(spec(6, ""));
+    StorageStatus intact = new StorageStatus(StorageStatus.State.INTACT, Optional.empty(), "");
+    operator.disks.put("store-replica-1-0", intact.withQuotaExceeded(Optional.of("disk: 9 of 8")));
+
+    operator.quotas.poll();
+
+    assertContains(
+        volumes.await(ConditionType.Degraded, Reason.QuotaExceeded), "store-replica-1-0", "9 of 8");
+    operator.disks.put("store-replica-1-0", intact);
+    operator.quotas.poll();
+    operator.await(NAME, ready -> ready.getStatus().trueCondition(ConditionType.Degraded).isEmpty());
   }
 
   @Test

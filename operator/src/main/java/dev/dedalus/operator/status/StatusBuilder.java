@@ -206,6 +206,10 @@ public final class StatusBuilder {
         && readiness.current()
         && wasComplete()) {
       conditions.add(ConditionType.Degraded, true, Reason.PodsMissing, late());
+    } else if (hasProblem(Reason.QuotaExceeded)) {
+      String remedy = "; delete data, or raise the memory limit or spec.durability.size";
+      conditions.add(
+          ConditionType.Degraded, true, Reason.QuotaExceeded, problems(Reason.QuotaExceeded) + remedy);
     } else if (hasProblem(Reason.VolumeMismatch)) {
       conditions.add(
           ConditionType.Degraded, true, Reason.VolumeMismatch, problems(Reason.VolumeMismatch));

@@ -1,5 +1,6 @@
 package dev.dedalus.operator.volumes;
 
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
@@ -42,6 +43,7 @@ public final class ProtocolVolumes {
   private final Fetched fetched;
   private final PlanStore store;
   private final StorageProbe probe;
+  private final Supplier<List<PodProblem>> exceededQuotas;
   private final Consumer<ProtocolEvent> events;
   private Optional<ProtocolSpec> spec = Optional.empty();
   private boolean adoptsUnrecorded;
@@ -61,12 +63,14 @@ public final class ProtocolVolumes {
       Fetched fetched,
       PlanStore store,
       StorageProbe probe,
+      QuotaMonitor quotas,
       InstantSource clock) {
     this.api = new VolumeApi(context, fetched.protocol());
     this.fetched = fetched;
 
     this.store = store;
     this.probe = probe;
+    this.exceededQuotas = () -> quotas.problems(context.getClient(), ResourceID.fromResource(fetched.protocol()));
     EventWriter writer = new EventWriter(context.getClient(), clock);
     this.events = event -> writer.write(fetched.protocol(), event);
   }
@@ -147,6 +151,7 @@ public final class ProtocolVolumes {
     List<StatefulSet> sets = fetched.setsOf(keeper.plan());
     boolean allReady = sets.stream().allMatch(set -> StatefulSetState.of(set).isSettled());
     List<PodProblem> problems = new ArrayList<>(observeDisks(volumes, record.get(), allReady));
+    problems.addAll(exceededQuotas.get());
     problems.addAll(UnboundClaims.of(api, fetched));
     problems.addAll(new ClaimExpansion(api, volumes, keeper.spec().durability()).run(mayWrite));
     if (mayWrite) {
@@ -188,7 +193,7 @@ public final class ProtocolVolumes {
       if (counts.merge(reason, 1, Integer::sum) <= PROBLEMS_MAX) {
         problems.add(problem);
       }
-      if (reason != Reason.VolumeMismatch) {
+      if (reason != Reason.VolumeMismatch && reason != Reason.QuotaExceeded) {
         explained.add(problem.pod());
       }
     }
