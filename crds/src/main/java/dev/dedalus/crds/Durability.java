@@ -23,7 +23,7 @@ public record Durability(
                 + " expands the existing volumes where their StorageClass allows it."
                 + " Volumes never shrink.")
         @Default("1Gi")
-        @Quantity
+        @Quantity(schemaMinimum = 1 << 20, schemaPattern = Durability.SENSIBLE_SIZE)
         @Pattern("[0-9]+(\\.[0-9]+)?(Ki|Mi|Gi|Ti|k|M|G|T)?")
         String size,
     @JsonPropertyDescription(
@@ -54,6 +54,10 @@ public record Durability(
                 + " loss only, so it can stay in the manifest.")
         @Size(max = 64)
         List<@Size(max = 64) @Pattern("[a-z0-9]{1,64}") String> acceptDataLoss) {
+  /** A number above zero with a unit, or at least a million bytes. */
+  public static final String SENSIBLE_SIZE =
+      "0*([1-9][0-9]*(\\.[0-9]+)?|0\\.0*[1-9][0-9]*)(Ki|Mi|Gi|Ti|k|M|G|T)|[1-9][0-9]{6,}";
+
   public Durability {
     acceptDataLoss = List.copyOf(acceptDataLoss);
   }

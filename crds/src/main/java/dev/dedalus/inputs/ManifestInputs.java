@@ -88,6 +88,7 @@ public final class ManifestInputs {
 
   private Optional<Inputs> inputs() {
     add(ManifestGoals.check(manifest));
+    checkVolumeSize();
     Optional<CheckedProgram> program = program();
     program.ifPresent(checked -> add(ManifestWorkload.check(manifest, checked)));
     if (program.isEmpty() || findings.stream().anyMatch(Finding::error)) {
@@ -101,6 +102,21 @@ public final class ManifestInputs {
                 : program.get().ephemeral(),
             ManifestWorkload.of(manifest, program.get()),
             ManifestGoals.of(manifest.protocol())));
+  }
+
+  /** Only a warning, because a protocol whose volumes already exist runs with any size. */
+  private void checkVolumeSize() {
+    String size = manifest.protocol().spec().durability().size();
+    if (!size.matches(Durability.SENSIBLE_SIZE)) {
+      String path = "spec.durability.size";
+      ManifestProblem problem =
+          manifest.problem(
+              ManifestCode.NOT_ALLOWED,
+              path,
+              path + " is " + size + ", which Kubernetes will refuse; a number without a unit counts bytes",
+              "write a size above zero with a unit, such as 10Gi");
+      findings.add(ProgramFindings.of(source, problem).asWarning());
+    }
   }
 
   /** A warning: the manifest is right, and one way to apply it fails. */

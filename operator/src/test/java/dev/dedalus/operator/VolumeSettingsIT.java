@@ -209,8 +209,8 @@ class VolumeSettingsIT {
 
   @Test
   @Tag("slow-operator")
-  void aSizeWithoutAUnitIsRefusedUnlessVolumesExist() {
-    for (String size : List.of("10", "'0'")) {
+  void aTinySizeIsRefusedUnlessVolumesExist() {
+    for (String size : List.of("10Ki", "1k")) {
       operator.apply(NAME, spec(6, "durability: {size: " + size + "}"));
       assertContains(volumes.await(ConditionType.Stalled, Reason.SpecInvalid), "with a unit");
     }
@@ -218,6 +218,6 @@ class VolumeSettingsIT {
 
     String plan = volumes.run(spec(6, ""));
 
-    assertEquals(plan, volumes.run(spec(6, "durability: {size: 10}")));
+    assertEquals(plan, volumes.run(spec(6, "durability: {size: 10Ki}")));
   }
 }

@@ -1,5 +1,11 @@
 package dev.dedalus.crds.resource;
 
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Tag;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -66,6 +72,72 @@ class DefinitionsIT {
                     "--patch={\"spec\": {\"access\": {\"routers\": {\"min\": 5}}}}"));
     String message = String.valueOf(refused.getMessage());
     assertTrue(message.contains("max must be at least min: raise max"), message);
+  }
+
+  @Test
+  void aSizeOfZeroOrWithoutAUnitIsRefused() {
+    cluster.kubectl("--namespace=definitions", "apply", "--filename=samples/kv.yaml");
+    for (String size : List.of("10", "0", "\"10\"", "\"0Gi\"")) {
+      TestClusterException refused =
+          assertThrows(TestClusterException.class, () -> resize("ded/kv", size));
+      assertTrue(String.valueOf(refused.getMessage()).contains("spec.durability.size"), size);
+    }
+    resize("ded/kv", "\"0.5Gi\"");
+    resize("ded/kv", "1073741824");
+  }
+
+  /** Uses a copy of the CRD in another group, because other tests share the real one. */
+  @Test
+  @Tag("slow-operator")
+  void aStoredSizeWithoutAUnitDoesNotBlockOtherChanges(@TempDir Path folder) throws IOException {
+    String strict =
+        Files.readString(Path.of("../helm/dedalus-crds/templates/dedalusprotocols.yaml"))
+            .replace("dedalus.dev", "stored.example.com")
+            .replaceAll("(?m)^ *(shortNames:|- ded)\n", "")
+            .replace("dedalusprotocol", "storedprotocol");
+    String stored = "storedprotocol/old";
+    apply(folder, strict.replace("minimum: 1048576", "minimum: 0"));
+    try {
+      cluster.kubectl("wait", "crd/storedprotocols.stored.example.com", "--for=condition=Established");
+      apply(
+          folder,
+          """
+          {apiVersion: stored.example.com/v1alpha1, kind: DedalusProtocol, metadata: {name: old},
+           spec: {program: {library: kv}, durability: {size: 10}}}
+          """);
+      apply(folder, strict);
+      // The API server takes a moment to load the new schema.
+      assertThrows(
+          TestClusterException.class,
+          () -> {
+            for (int attempt = 0; attempt < 100; attempt++) {
+              patch(stored, "{\"durability\": {\"size\": 11}}", "server");
+            }
+          });
+
+      patch(stored, "{\"durability\": {\"whenDeleted\": \"Delete\"}, \"paused\": true}", "none");
+    } finally {
+      cluster.kubectl("delete", "crd/storedprotocols.stored.example.com");
+    }
+  }
+
+  private void apply(Path folder, String yaml) throws IOException {
+    Path file = Files.writeString(folder.resolve("object.yaml"), "---\n" + yaml);
+    cluster.kubectl("--namespace=definitions", "apply", "--server-side", "--filename=" + file);
+  }
+
+  private void resize(String object, String size) {
+    patch(object, "{\"durability\": {\"size\": " + size + "}}", "server");
+  }
+
+  private void patch(String object, String spec, String dryRun) {
+    cluster.kubectl(
+        "--namespace=definitions",
+        "patch",
+        object,
+        "--type=merge",
+        "--dry-run=" + dryRun,
+        "--patch={\"spec\": " + spec + "}");
   }
 
   @Test

@@ -19,8 +19,9 @@ final class SchemaQuantities {
     for (RecordComponent component : type.getRecordComponents()) {
       ObjectNode property = (ObjectNode) schema.at("/properties/" + SchemaDefaults.name(component));
       boolean isMap = component.getType() == java.util.Map.class;
-      if (component.getAccessor().isAnnotationPresent(Quantity.class)) {
-        quantity(isMap ? (ObjectNode) property.get("additionalProperties") : property);
+      Quantity quantity = component.getAccessor().getAnnotation(Quantity.class);
+      if (quantity != null) {
+        quantity(isMap ? (ObjectNode) property.get("additionalProperties") : property, quantity);
       } else if (component.getType().isRecord()) {
         fill(property, component.getType());
       } else if (isMap
@@ -32,11 +33,13 @@ final class SchemaQuantities {
     }
   }
 
-  private static void quantity(ObjectNode property) {
+  private static void quantity(ObjectNode property, Quantity quantity) {
     property.remove("type");
     property.put("x-kubernetes-preserve-unknown-fields", true);
-    property.put("minimum", 0);
-    if (!property.has("pattern")) {
+    property.put("minimum", quantity.schemaMinimum());
+    if (!quantity.schemaPattern().isEmpty()) {
+      property.put("pattern", "^(?:" + quantity.schemaPattern() + ")$");
+    } else if (!property.has("pattern")) {
       property.put("maxLength", LENGTH_MAX);
       property.put("pattern", "^" + Quantity.PATTERN + "$");
     }
