@@ -60,6 +60,31 @@ record KeyValues(TestCluster cluster, String namespace, String put, String get, 
     }
   }
 
+  /** Applies a spec, and waits until the protocol is ready with that spec. */
+  void run(String name, String spec) throws IOException {
+    apply(name, spec);
+    String protocol = "ded/" + name;
+    await(protocol, "{.status.observedGeneration}=" + field(protocol, "{.metadata.generation}"));
+    awaitReady(name);
+  }
+
+  void awaitReady(String name) {
+    kubectl("wait", "--for=condition=Ready", "ded/" + name, "--timeout=290s");
+  }
+
+  /** Waits for a field to exist or, with {@code =VALUE} after the path, to have a value. */
+  void await(String object, String jsonPath) {
+    kubectl("wait", "--for=jsonpath=" + jsonPath, object, "--timeout=180s");
+  }
+
+  String field(String object, String jsonPath) {
+    return kubectl("get", object, "--output=jsonpath=" + jsonPath);
+  }
+
+  String activePlan(String name) {
+    return field("ded/" + name, "{.status.activePlan}");
+  }
+
   /** Puts all keys. */
   void fill(String name) throws Exception {
     try (PortForward router = PortForward.open(cluster, namespace, name, 8080)) {

@@ -53,13 +53,13 @@ class MoveE2E {
   @Test
   void aMachineDiesMeanwhile() throws Exception {
     KeyValues store = KeyValues.ofItems(cluster, NAMESPACE);
-    apply(store, 8);
+    store.run(NAME, spec(8));
     store.fill(NAME);
-    String plan = plan(store);
+    String plan = store.activePlan(NAME);
     Machines machines = new Machines(cluster);
     int victim = machines.expendable();
     Faults faults = cluster.faults().orElseThrow();
-    write(store, 14);
+    store.apply(NAME, spec(14));
     store.kubectl(
         "wait",
         "--for=jsonpath={.status.conditions[?(@.type==\"Reconciling\")].reason}=Moving",
@@ -72,15 +72,15 @@ class MoveE2E {
       faults.start(victim);
     }
     machines.await(victim, "True");
-    awaitReady(store);
-    assertNotEquals(plan, plan(store));
+    store.awaitReady(NAME);
+    assertNotEquals(plan, store.activePlan(NAME));
     store.requireAll(NAME);
   }
 
   private void scale(int first, int... sizes) throws Exception {
     KeyValues store = KeyValues.ofItems(cluster, NAMESPACE);
     String fields = "{\"item\": \"LOOP\", \"version\": VERSION, \"content\": \"YQ==\"}";
-    apply(store, first);
+    store.run(NAME, spec(first));
     store.fill(NAME);
     String service =
         store.kubectl("get", "service", NAME, "--output=jsonpath={.spec.clusterIP}") + ":8080";
@@ -88,9 +88,9 @@ class MoveE2E {
         RequestLoops.start(cluster, 1, service, fields, SECONDS_MAX, LOOPS)) {
       for (int pods : sizes) {
         clients.await(ANSWERS);
-        String plan = plan(store);
-        apply(store, pods);
-        assertNotEquals(plan, plan(store));
+        String plan = store.activePlan(NAME);
+        store.run(NAME, spec(pods));
+        assertNotEquals(plan, store.activePlan(NAME));
         store.requireAll(NAME);
       }
       clients.await(ANSWERS);
@@ -106,28 +106,7 @@ class MoveE2E {
     }
   }
 
-  /** Returns once the protocol runs as this says. */
-  private static void apply(KeyValues store, int pods) throws Exception {
-    write(store, pods);
-    String generation =
-        store.kubectl("get", "ded", NAME, "--output=jsonpath={.metadata.generation}");
-    store.kubectl(
-        "wait",
-        "--for=jsonpath={.status.observedGeneration}=" + generation,
-        "ded/" + NAME,
-        "--timeout=60s");
-    awaitReady(store);
-  }
-
-  private static void write(KeyValues store, int pods) throws Exception {
-    store.apply(NAME, "program: {library: quorum-write}\n  goals: {maxPods: " + pods + "}");
-  }
-
-  private static void awaitReady(KeyValues store) {
-    store.kubectl("wait", "--for=condition=Ready", "ded/" + NAME, "--timeout=290s");
-  }
-
-  private static String plan(KeyValues store) {
-    return store.kubectl("get", "ded", NAME, "--output=jsonpath={.status.activePlan}");
+  private static String spec(int pods) {
+    return "program: {library: quorum-write}\n  goals: {maxPods: " + pods + "}";
   }
 }

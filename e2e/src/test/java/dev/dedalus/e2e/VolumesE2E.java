@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
-import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
@@ -58,25 +57,25 @@ class VolumesE2E {
 
   @Test
   void aMigratedStoreThatIsCreatedAgainHasItsKeys() throws Exception {
-    run(STORE.formatted(6));
+    store.run(NAME, STORE.formatted(6));
     store.fill(NAME);
-    run(STORE.formatted(8));
-    String migrated = get("ded/" + NAME, "{.status.activePlan}");
+    store.run(NAME, STORE.formatted(8));
+    String migrated = store.activePlan(NAME);
 
     store.kubectl("delete", "ded", NAME);
-    run(STORE.formatted(8));
-    assertEquals(migrated, get("ded/" + NAME, "{.status.activePlan}"));
+    store.run(NAME, STORE.formatted(8));
+    assertEquals(migrated, store.activePlan(NAME));
     store.requireAll(NAME);
 
     store.kubectl("delete", "ded", NAME);
-    run(STORE.formatted(6));
-    assertNotEquals(migrated, get("ded/" + NAME, "{.status.activePlan}"));
+    store.run(NAME, STORE.formatted(6));
+    assertNotEquals(migrated, store.activePlan(NAME));
     store.requireAll(NAME);
   }
 
   @Test
   void replicasThatLoseTheirVolumesOneAtATimeKeepTheKeys() throws Exception {
-    run(STORE.formatted(6));
+    store.run(NAME, STORE.formatted(6));
     store.fill(NAME);
     for (int replica = 0; replica < 3; replica++) {
       String node = "replica-" + replica + "-0";
@@ -90,17 +89,17 @@ class VolumesE2E {
 
   @Test
   void aNodeWithoutPeersWaitsUntilItsLossIsAccepted() throws Exception {
-    run(SINGLE.formatted(""));
+    store.run(NAME, SINGLE.formatted(""));
 
     replaceVolume("store-0-0");
 
     String stalled = "{.status.conditions[?(@.type==\"Stalled\")].%s}";
-    await("ded/" + NAME, stalled.formatted("reason") + "=DataLost");
-    String message = get("ded/" + NAME, stalled.formatted("message"));
+    store.await("ded/" + NAME, stalled.formatted("reason") + "=DataLost");
+    String message = store.field("ded/" + NAME, stalled.formatted("message"));
     Matcher id = Pattern.compile("add (\"[a-z0-9]+\") to").matcher(message);
     assertTrue(id.find() && message.contains("cause: empty"), message);
 
-    run(SINGLE.formatted(id.group(1)));
+    store.run(NAME, SINGLE.formatted(id.group(1)));
     store.kubectl("wait", "--for=condition=Degraded=False", "ded/" + NAME, "--timeout=60s");
   }
 
@@ -111,26 +110,10 @@ class VolumesE2E {
         store
             .kubectl("get", "configmaps", "--selector=dedalus.dev/volumes", "--output=name")
             .strip();
-    await(record, "{.data.started\\." + node + "}");
-    String claim = get(pod, "{.spec.volumes[*].persistentVolumeClaim.claimName}");
+    store.await(record, "{.data.started\\." + node + "}");
+    String claim = store.field(pod, "{.spec.volumes[*].persistentVolumeClaim.claimName}");
     store.kubectl("delete", "pvc", claim, "--wait=false");
     store.kubectl("delete", pod);
     store.kubectl("wait", "--for=create", pod, "--timeout=120s");
-  }
-
-  private void run(String spec) throws IOException {
-    store.apply(NAME, spec);
-    await(
-        "ded/" + NAME,
-        "{.status.observedGeneration}=" + get("ded/" + NAME, "{.metadata.generation}"));
-    store.kubectl("wait", "--for=condition=Ready", "ded/" + NAME, "--timeout=290s");
-  }
-
-  private void await(String object, String jsonPath) {
-    store.kubectl("wait", "--for=jsonpath=" + jsonPath, object, "--timeout=180s");
-  }
-
-  private String get(String object, String jsonPath) {
-    return store.kubectl("get", object, "--output=jsonpath=" + jsonPath);
   }
 }
