@@ -340,9 +340,9 @@ spec:
                     size:
                       default: 1Gi
                       description: "The size of each volume, with a unit, such as `10Gi`. Allow four times a node's durable state plus 50 MB. The storage quota rejects writes beyond that. If you raise the size, the operator expands the existing volumes where their StorageClass allows it. Volumes never shrink."
-                      pattern: "^(?:[0-9]+(\\.[0-9]+)?(Ki|Mi|Gi|Ti|k|M|G|T)?)$"
+                      pattern: "^(?:0*([1-9][0-9]*(\\.[0-9]+)?|0\\.0*[1-9][0-9]*)(Ki|Mi|Gi|Ti|k|M|G|T)|[1-9][0-9]{6,})$"
                       x-kubernetes-preserve-unknown-fields: true
-                      minimum: 0
+                      minimum: 1048576
                     storageClassName:
                       description: "The StorageClass of new volumes. If omitted, the cluster's default class applies. After a change, the operator replaces the claims that were never bound. Bound claims keep their class until a migration replaces them."
                       maxLength: 253
@@ -793,11 +793,14 @@ spec:
                     blocked:
                       description: Whether the migration has failed or has waited for pods for more than a minute. `status.waitingFor` gives the cause.
                       type: boolean
+                    rejectedImage:
+                      description: The node image that cannot read the target plan. The field is present only in the stage `WaitingForImage`.
+                      type: string
                     since:
                       description: "The time at which the stage began, in RFC 3339 format."
                       type: string
                     stage:
-                      description: "The current stage: `StartingNodes`, `WaitingForOldPods`, `Copying`, `StartingRouters`, `Cutover` or `WaitingToRetry`. Requests wait only during `Cutover`."
+                      description: "The current stage: `StartingNodes`, `WaitingForOldPods`, `Copying`, `StartingRouters`, `Cutover`, `WaitingToRetry` or `WaitingForImage`. Requests wait only during `Cutover`."
                       type: string
                     targetPlan:
                       description: The name of the DedalusPlan to which the protocol migrates.
