@@ -113,7 +113,10 @@ public final class ManifestInputs {
           manifest.problem(
               ManifestCode.NOT_ALLOWED,
               path,
-              path + " is " + size + ", which Kubernetes will refuse; a number without a unit counts bytes",
+              path
+                  + " is "
+                  + size
+                  + ", which Kubernetes will refuse; a number without a unit counts bytes",
               "write a size above zero with a unit, such as 10Gi");
       findings.add(ProgramFindings.of(source, problem).asWarning());
     }

@@ -16,13 +16,16 @@ class VolumeSizeTest {
         kind: DedalusProtocol
         metadata: {name: a}
         spec: {program: {library: benchmark/voting}, durability: {size: %s}}
-        """;
+        """
+            .formatted(size);
 
-    ReadResult result = ManifestInputs.read(new SourceText("a.yaml", manifest.formatted(size)));
+    ReadResult result = ManifestInputs.read(new SourceText("a.yaml", manifest));
 
     assertTrue(result.inputs().isPresent(), "stored protocols with such a size keep running");
     assertEquals(
         warnings,
-        result.findings().stream().filter(one -> one.path().equals("spec.durability.size")).count());
+        result.findings().stream()
+            .filter(one -> one.path().equals("spec.durability.size"))
+            .count());
   }
 }

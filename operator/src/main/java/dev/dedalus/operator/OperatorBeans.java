@@ -1,7 +1,5 @@
 package dev.dedalus.operator;
 
-import java.util.concurrent.Executors;
-import dev.dedalus.operator.volumes.QuotaMonitor;
 import dev.dedalus.operator.apply.InterruptionNotice;
 import dev.dedalus.operator.build.Platform;
 import dev.dedalus.operator.migrate.MigrationTasks;
@@ -15,6 +13,7 @@ import dev.dedalus.operator.plan.PlanningMetrics;
 import dev.dedalus.operator.plan.ProtocolPlanner;
 import dev.dedalus.operator.scale.Autoscaler;
 import dev.dedalus.operator.scale.PodMeters;
+import dev.dedalus.operator.volumes.QuotaMonitor;
 import dev.dedalus.operator.volumes.StorageProbe;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.config.LeaderElectionConfiguration;
@@ -27,6 +26,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -100,7 +100,8 @@ final class OperatorBeans {
     QuotaMonitor monitor = new QuotaMonitor(probe);
     long seconds = QuotaMonitor.PERIOD.toSeconds();
     var _ =
-        Executors.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("quota").daemon().factory())
+        Executors.newSingleThreadScheduledExecutor(
+                Thread.ofPlatform().name("quota").daemon().factory())
             .scheduleWithFixedDelay(monitor::poll, seconds, seconds, TimeUnit.SECONDS);
     return monitor;
   }

@@ -1,7 +1,5 @@
 package dev.dedalus.operator;
 
-import dev.dedalus.operator.volumes.QuotaMonitor;
-import dev.dedalus.operator.validate.LibraryUpdates;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.ProtocolStatus;
@@ -25,9 +23,11 @@ import dev.dedalus.operator.scale.ScaledSpec;
 import dev.dedalus.operator.status.PlanStatusWriter;
 import dev.dedalus.operator.status.ProtocolStatusWriter;
 import dev.dedalus.operator.status.RequeuePolicy;
+import dev.dedalus.operator.validate.LibraryUpdates;
 import dev.dedalus.operator.validate.Validated;
 import dev.dedalus.operator.validate.Validation;
 import dev.dedalus.operator.volumes.ProtocolVolumes;
+import dev.dedalus.operator.volumes.QuotaMonitor;
 import dev.dedalus.operator.volumes.StorageProbe;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;

@@ -37,9 +37,14 @@ class OldImageIT {
       Map<String, String> pods = volumes.podUids();
       operator.apply(NAME, spec(8, ""));
       volumes.await(Pod.class, all -> all.stream().anyMatch(OldImageIT::isNew));
-      Pod first = volumes.list(Pod.class).stream().filter(OldImageIT::isNew).findFirst().orElseThrow();
+      Pod first =
+          volumes.list(Pod.class).stream().filter(OldImageIT::isNew).findFirst().orElseThrow();
 
-      operator.client.resource(first).subresource("status").patch(PatchContext.of(PatchType.JSON_MERGE), CRASH_LOOP);
+      operator
+          .client
+          .resource(first)
+          .subresource("status")
+          .patch(PatchContext.of(PatchType.JSON_MERGE), CRASH_LOOP);
 
       assertContains(
           volumes.await(ConditionType.Stalled, Reason.NodeImageTooOld), "dedalus/node:test");

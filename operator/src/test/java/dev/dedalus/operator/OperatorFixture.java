@@ -1,7 +1,5 @@
 package dev.dedalus.operator;
 
-import io.fabric8.kubernetes.api.model.Pod;
-import dev.dedalus.operator.volumes.QuotaMonitor;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,9 +20,11 @@ import dev.dedalus.operator.plan.OperatorSettings;
 import dev.dedalus.operator.plan.PlanningMetrics;
 import dev.dedalus.operator.scale.Autoscaler;
 import dev.dedalus.operator.scale.PodMeters;
+import dev.dedalus.operator.volumes.QuotaMonitor;
 import dev.dedalus.testcluster.TestCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.client.Config;
@@ -275,7 +275,7 @@ final class OperatorFixture implements AutoCloseable {
             new MigrationTasks(workers, clock, transfer),
             autoscaler,
             this::disk,
- quotas,
+            quotas,
             new InterruptionNotice(this::noticeTime, NOTICE_PERIOD),
             new ReconcileMetrics(new SimpleMeterRegistry(), InstantSource.system()),
             InstantSource.system()),

@@ -1,12 +1,11 @@
 package dev.dedalus.operator;
 
-import java.util.Optional;
-import dev.dedalus.admin.health.StorageStatus;
 import static dev.dedalus.operator.VolumeFixture.NAME;
 import static dev.dedalus.operator.VolumeFixture.assertContains;
 import static dev.dedalus.operator.VolumeFixture.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.ObjectLabels;
@@ -19,6 +18,7 @@ import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -204,7 +204,8 @@ class VolumeSettingsIT {
         volumes.await(ConditionType.Degraded, Reason.QuotaExceeded), "store-replica-1-0", "9 of 8");
     operator.disks.put("store-replica-1-0", intact);
     operator.quotas.poll();
-    operator.await(NAME, ready -> ready.getStatus().trueCondition(ConditionType.Degraded).isEmpty());
+    operator.await(
+        NAME, ready -> ready.getStatus().trueCondition(ConditionType.Degraded).isEmpty());
   }
 
   @Test

@@ -1,9 +1,9 @@
 package dev.dedalus.crds.status;
 
-import org.jspecify.annotations.Nullable;
-import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import org.jspecify.annotations.Nullable;
 
 /** The progress of a live migration that has not been committed yet. */
 @JsonIgnoreProperties(ignoreUnknown = true)

@@ -1,11 +1,5 @@
 package dev.dedalus.crds.resource;
 
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,9 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
 import dev.dedalus.testcluster.TestClusterException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What the API server makes of the chart dedalus-crds. */
 @NeedsCluster
@@ -98,7 +98,8 @@ class DefinitionsIT {
     String stored = "storedprotocol/old";
     apply(folder, strict.replace("minimum: 1048576", "minimum: 0"));
     try {
-      cluster.kubectl("wait", "crd/storedprotocols.stored.example.com", "--for=condition=Established");
+      cluster.kubectl(
+          "wait", "crd/storedprotocols.stored.example.com", "--for=condition=Established");
       apply(
           folder,
           """

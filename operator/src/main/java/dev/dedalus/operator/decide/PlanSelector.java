@@ -72,9 +72,7 @@ public final class PlanSelector {
             valid.inputsHash() + "/" + routers,
             cancellation -> search.plan(valid, settings.nodeImage(), routers, cancellation));
     if (outcome.isEmpty()) {
-      return hold(
-          new Verdict.Waiting(Reason.Planning, "the planner is computing a plan"),
-          running);
+      return hold(new Verdict.Waiting(Reason.Planning, "the planner is computing a plan"), running);
     }
     return switch (outcome.get()) {
       case PlanOutcome.Failed(Reason reason, String message) ->

@@ -1,8 +1,8 @@
 package dev.dedalus.operator.migrate;
 
-import dev.dedalus.crds.status.Reason;
 import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.crds.status.MigrationStatus.Stage;
+import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.DesiredObjects;
 import dev.dedalus.operator.build.MigrationStage;
@@ -79,7 +79,8 @@ public final class Migration {
     // Read in this order: after its controller has seen zero replicas, a set creates no more pods.
     Optional<String> stopped = stoppedRouters();
     MigrationPods pods = MigrationPods.read(client, from, to);
-    Optional<Step> obstacle = rejectedImage(pods).or(() -> failure(pods)).or(() -> missingPods(pods));
+    Optional<Step> obstacle =
+        rejectedImage(pods).or(() -> failure(pods)).or(() -> missingPods(pods));
     if (obstacle.isPresent()) {
       if (obstacle.get().status().blocked()) {
         // Frees the WAL that the old nodes retain for the copy.

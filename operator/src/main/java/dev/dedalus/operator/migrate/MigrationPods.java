@@ -1,8 +1,8 @@
 package dev.dedalus.operator.migrate;
 
-import dev.dedalus.operator.fetch.PodProblems;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.ObjectLabels;
+import dev.dedalus.operator.fetch.PodProblems;
 import dev.dedalus.value.Sha256;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -57,13 +57,14 @@ record MigrationPods(List<Pod> pods, Blueprint from, Blueprint to) {
   }
 
   /**
-   * Whether a new node keeps exiting with status 1. A new node has an empty volume, so that
-   * status means that its image cannot read the plan.
+   * Whether a new node keeps exiting with status 1. A new node has an empty volume, so that status
+   * means that its image cannot read the plan.
    */
   boolean rejectThePlan() {
     return of(to, "node")
         .filter(pod -> !pod.isMarkedForDeletion() && !hasStarted(pod))
-        .filter(pod -> to.plan().nodeImage().equals(pod.getSpec().getContainers().getFirst().getImage()))
+        .filter(pod ->
+            to.plan().nodeImage().equals(pod.getSpec().getContainers().getFirst().getImage()))
         .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
         .anyMatch(status -> status.getRestartCount() > 1 && PodProblems.rejectedItsInput(status));
   }

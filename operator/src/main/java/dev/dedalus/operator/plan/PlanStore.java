@@ -1,6 +1,5 @@
 package dev.dedalus.operator.plan;
 
-import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.crds.PlanPolicy;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.resource.PlanResource;
@@ -11,6 +10,7 @@ import dev.dedalus.crds.resource.PlanSpec.Sizing;
 import dev.dedalus.crds.resource.PlanStatus;
 import dev.dedalus.crds.resource.PlanStatus.State;
 import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.DesiredObjects;
 import dev.dedalus.operator.build.InitialState;
@@ -158,12 +158,15 @@ public final class PlanStore {
   /** Stores a copy of the wanted plan under its own name, as the target of a migration. */
   public PlanResource recordMigrationTarget(
       Fetched fetched, Validated.Valid valid, PlanResource running, PlanResource wanted) {
-    PlanResource target = recordCopy(
-        fetched, valid, wanted, migrationId(fetched, running, wanted.getSpec().plan().hash()));
+    PlanResource target =
+        recordCopy(
+            fetched, valid, wanted, migrationId(fetched, running, wanted.getSpec().plan().hash()));
     MigrationStatus migration = fetched.protocol().getStatus().migration();
     PlanSpec spec = target.getSpec();
     String image = spec.current().nodeImage();
-    if (migration == null || !image.equals(migration.rejectedImage()) || image.equals(settings.nodeImage())) {
+    if (migration == null
+        || !image.equals(migration.rejectedImage())
+        || image.equals(settings.nodeImage())) {
       return target;
     }
     // A stored plan keeps its image, unless that image has proved unable to run it.

@@ -29,7 +29,7 @@ public final class RequeuePolicy {
       Set.of(
           Reason.NameTaken.name(),
           Reason.WriteRefused.name(),
- Reason.NodeImageTooOld.name(),
+          Reason.NodeImageTooOld.name(),
           Reason.VolumeConflict.name(),
           Reason.DataLost.name());
 

@@ -24,7 +24,8 @@ import java.util.stream.Collectors;
  * because tools that follow kstatus use whichever true condition comes first.
  */
 public final class StatusBuilder {
-  private static final Set<Reason> FINAL = Set.of(Reason.NameTaken, Reason.WriteRefused, Reason.NodeImageTooOld);
+  private static final Set<Reason> FINAL =
+      Set.of(Reason.NameTaken, Reason.WriteRefused, Reason.NodeImageTooOld);
 
   /** Reasons that wait for pods, so their messages include the pods' problems. */
   private static final Set<Reason> OF_PODS =
@@ -209,7 +210,10 @@ public final class StatusBuilder {
     } else if (hasProblem(Reason.QuotaExceeded)) {
       String remedy = "; delete data, or raise the memory limit or spec.durability.size";
       conditions.add(
-          ConditionType.Degraded, true, Reason.QuotaExceeded, problems(Reason.QuotaExceeded) + remedy);
+          ConditionType.Degraded,
+          true,
+          Reason.QuotaExceeded,
+          problems(Reason.QuotaExceeded) + remedy);
     } else if (hasProblem(Reason.VolumeMismatch)) {
       conditions.add(
           ConditionType.Degraded, true, Reason.VolumeMismatch, problems(Reason.VolumeMismatch));

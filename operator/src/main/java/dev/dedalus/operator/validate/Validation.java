@@ -1,7 +1,5 @@
 package dev.dedalus.operator.validate;
 
-import dev.dedalus.operator.validate.LibraryState.Update;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -21,10 +19,12 @@ import dev.dedalus.inputs.SourceText;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.ProgramText;
+import dev.dedalus.operator.validate.LibraryState.Update;
 import dev.dedalus.syntax.Span;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Validates a resource with the same reader that the command line uses for files. */

@@ -1,6 +1,5 @@
 package dev.dedalus.operator.volumes;
 
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
@@ -19,6 +18,7 @@ import dev.dedalus.operator.validate.Validation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -70,7 +70,8 @@ public final class ProtocolVolumes {
 
     this.store = store;
     this.probe = probe;
-    this.exceededQuotas = () -> quotas.problems(context.getClient(), ResourceID.fromResource(fetched.protocol()));
+    this.exceededQuotas =
+        () -> quotas.problems(context.getClient(), ResourceID.fromResource(fetched.protocol()));
     EventWriter writer = new EventWriter(context.getClient(), clock);
     this.events = event -> writer.write(fetched.protocol(), event);
   }

@@ -53,17 +53,21 @@ public final class QuotaMonitor {
 
   /** Returns the result of the last poll, and includes the protocol in later polls. */
   synchronized List<PodProblem> problems(KubernetesClient client, ResourceID protocol) {
-    Watched watched = protocols.computeIfAbsent(protocol, _ -> new Watched(client, new TreeMap<>()));
+    Watched watched =
+        protocols.computeIfAbsent(protocol, _ -> new Watched(client, new TreeMap<>()));
     if (protocols.size() > PROTOCOLS_MAX) {
       protocols.remove(protocols.keySet().iterator().next());
     }
     List<PodProblem> problems = new ArrayList<>();
-    watched.exceeded().forEach((pod, description) ->
-        problems.add(
-            new PodProblem(
-                pod,
-                Optional.of(Reason.QuotaExceeded),
-                "%s is full, so the routers reject requests with status 507 (%s)".formatted(pod, description))));
+    watched
+        .exceeded()
+        .forEach((pod, description) ->
+            problems.add(
+                new PodProblem(
+                    pod,
+                    Optional.of(Reason.QuotaExceeded),
+                    "%s is full, so the routers reject requests with status 507 (%s)"
+                        .formatted(pod, description))));
     return problems;
   }
 
@@ -108,11 +112,15 @@ public final class QuotaMonitor {
   private SortedMap<String, String> exceeded(List<Pod> pods) {
     Map<String, Future<Optional<StorageStatus>>> answers = new TreeMap<>();
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-      pods.forEach(pod -> answers.put(pod.getMetadata().getName(), threads.submit(() -> probe.ask(pod))));
+      pods.forEach(
+          pod -> answers.put(pod.getMetadata().getName(), threads.submit(() -> probe.ask(pod))));
     }
     SortedMap<String, String> exceeded = new TreeMap<>();
     answers.forEach((pod, answer) ->
-        answer.resultNow().flatMap(StorageStatus::quotaExceeded).ifPresent(text -> exceeded.put(pod, text)));
+        answer
+            .resultNow()
+            .flatMap(StorageStatus::quotaExceeded)
+            .ifPresent(text -> exceeded.put(pod, text)));
     return exceeded;
   }
 }

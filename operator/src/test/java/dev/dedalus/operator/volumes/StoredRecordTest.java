@@ -24,9 +24,11 @@ class StoredRecordTest {
   @Test
   void aStoredRecordLeadsToItsPlanAndItsClaims() throws IOException {
     VolumeRecord record =
-        VolumeRecord.of(new KubernetesSerialization().unmarshal(Files.readString(FILE), ConfigMap.class));
+        VolumeRecord.of(
+            new KubernetesSerialization().unmarshal(Files.readString(FILE), ConfigMap.class));
     List<String> names =
-        List.of("data-0123456789ab-store-replica-0-89ab-0", "data-0123456789ab-store-replica-1-89ab-0");
+        List.of(
+            "data-0123456789ab-store-replica-0-89ab-0", "data-0123456789ab-store-replica-1-89ab-0");
     List<Claim> claims = names.stream().map(name -> TestVolumes.claim(name, "1Gi")).toList();
 
     Adoption adoption = Adoption.ofRecords(List.of(record), claims, List.of(), "b0123456789a");
@@ -38,7 +40,13 @@ class StoredRecordTest {
     VolumeSet volumes =
         VolumeSet.of(
             new Blueprint(
-                "test", "store", any.owner(), plan.getSpec().current(), any.spec(), any.platform(), plan.getSpec().move()));
+                "test",
+                "store",
+                any.owner(),
+                plan.getSpec().current(),
+                any.spec(),
+                any.platform(),
+                plan.getSpec().move()));
     assertEquals(names, volumes.claimNames());
     assertEquals(record.name(), volumes.recordName());
     assertEquals(3, record.sequence());
