@@ -222,16 +222,22 @@ public final class CompiledNode {
     return new CompiledNode(placement, node, settings, CogroupOperator.ROWS_MAX, Optional.empty());
   }
 
-  /** Like {@link #of}, for each shard that the node hosts, in order. They share generated code. */
+  /**
+   * Like {@link #of}, for each shard that the node hosts, in order. They share generated code and
+   * the heap limit of a step.
+   */
   public static List<CompiledNode> ofShards(
       Placement placement, PhysicalNode node, StepSettings settings) {
     List<Shard> shards = placement.shardsOf(node).shards();
     Optional<SharedRuleClasses> shared =
         shards.size() > 1 ? Optional.of(new SharedRuleClasses()) : Optional.empty();
-    return shards.stream()
-        .map(settings::withShard)
-        .map(own -> new CompiledNode(placement, node, own, CogroupOperator.ROWS_MAX, shared))
-        .toList();
+    List<CompiledNode> nodes =
+        shards.stream()
+            .map(settings::withShard)
+            .map(own -> new CompiledNode(placement, node, own, CogroupOperator.ROWS_MAX, shared))
+            .toList();
+    NodeMemory.shareHeap(nodes.stream().map(one -> one.memory).toList());
+    return nodes;
   }
 
   /** Returns the generated class, for tests. */
@@ -420,12 +426,14 @@ public final class CompiledNode {
    * Makes the node log the changes to its durable relations.
    *
    * @param relations the durable relations
+   * @param firstNumber the number in the WAL of the first of these relations
    * @param changes receives the changes of each step
    * @return the sink for recovered rows, which must be filled before the first step
    */
-  public DurableRowSink keep(List<LoggedRelation> relations, ChangeBuffer changes) {
+  public DurableRowSink keep(
+      List<LoggedRelation> relations, int firstNumber, ChangeBuffer changes) {
     DurableState made =
-        new DurableState(relations, changes, stores, catalog, codec, this::sweepBlobs);
+        new DurableState(relations, firstNumber, changes, stores, catalog, codec, this::sweepBlobs);
     durable = made;
     return made;
   }

@@ -68,6 +68,22 @@ public enum Metric {
   REQUESTS_TAKEN("dedalus.requests.taken", "Client requests that the node has processed"),
   /** Arrivals that wait for a step. */
   ARRIVALS_WAITING("dedalus.arrivals.waiting", "Messages and requests queued for the next step"),
+  /** The number of shards that the node hosts. Like all shard metrics, absent without shards. */
+  SHARDS_HOSTED("dedalus.shards.hosted", "Shards that the node hosts"),
+  /** 1 while a shard does not keep the node from being ready, by shard. */
+  SHARD_READY("dedalus.shard.ready", "1 once the shard is ready on this node"),
+  /** Steps, by shard. */
+  SHARD_STEPS("dedalus.shard.steps", "Steps that the shard has executed"),
+  /** Failed steps, by shard. */
+  SHARD_STEP_FAILURES("dedalus.shard.step.failures", "Failed steps of the shard"),
+  /** Time spent in steps, by shard. */
+  SHARD_STEP_SECONDS("dedalus.shard.step.seconds", "Time spent in the steps of the shard"),
+  /** Requests taken, by shard. */
+  SHARD_REQUESTS_TAKEN(
+      "dedalus.shard.requests.taken", "Client requests that the shard has processed"),
+  /** Arrivals that wait for a step, by shard. */
+  SHARD_ARRIVALS_WAITING(
+      "dedalus.shard.arrivals.waiting", "Messages and requests queued for the shard's next step"),
   /** Batches of an acknowledged gate that not every node behind it is known to have taken. */
   GATE_BATCHES_OUTSTANDING(
       "dedalus.gate.batches.outstanding",

@@ -14,14 +14,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The durable state of a node whose rules are interpreted. */
+/** The durable state of a shard whose rules are interpreted. */
 final class InterpretedDurableState implements DurableRowSink {
   private final List<LoggedRelation> relations;
+  private final int firstNumber;
   private final ChangeBuffer changes;
   private final Map<String, Integer> numbers = new HashMap<>();
   private final Set<Fact> before = new LinkedHashSet<>();
 
-  InterpretedDurableState(List<LoggedRelation> relations, ChangeBuffer changes) {
+  /** Creates the state of a shard whose relations have the WAL numbers from {@code firstNumber}. */
+  InterpretedDurableState(List<LoggedRelation> relations, int firstNumber, ChangeBuffer changes) {
+    this.firstNumber = firstNumber;
     this.relations = List.copyOf(relations);
     this.changes = changes;
     for (LoggedRelation kept : relations) {
@@ -31,7 +34,7 @@ final class InterpretedDurableState implements DurableRowSink {
 
   @Override
   public void row(int relation, boolean comes, WireInput row) throws MalformedFrameException {
-    LoggedRelation kept = relations.get(relation);
+    LoggedRelation kept = relations.get(relation - firstNumber);
     Fact fact =
         new Fact(
             kept.relation().name(),
@@ -67,13 +70,13 @@ final class InterpretedDurableState implements DurableRowSink {
 
   private void write(Fact fact, boolean comes) {
     int number = numbers.getOrDefault(fact.relation(), 0);
-    relations.get(number).rows().write(changes.begin(number, comes), fact.row());
+    relations.get(number).rows().write(changes.begin(firstNumber + number, comes), fact.row());
     changes.end();
   }
 
   /** Encodes a row and passes it to a sink. */
   void handOut(Fact fact, DurableRowSink to) throws MalformedFrameException {
     int number = numbers.getOrDefault(fact.relation(), 0);
-    to.row(number, true, relations.get(number).rows().bytes(fact.row()));
+    to.row(firstNumber + number, true, relations.get(number).rows().bytes(fact.row()));
   }
 }

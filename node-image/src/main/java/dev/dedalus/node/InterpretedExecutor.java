@@ -25,7 +25,7 @@ final class InterpretedExecutor implements RuleExecutor {
 
   /** Creates an executor without durable state. */
   InterpretedExecutor(StepFunction function, KeyedTimers timers) {
-    this(function, timers, new InterpretedDurableState(List.of(), new ChangeBuffer()));
+    this(function, timers, new InterpretedDurableState(List.of(), 0, new ChangeBuffer()));
   }
 
   /**

@@ -4,6 +4,7 @@ import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Routing;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.transport.HomeRouter;
 import dev.dedalus.transport.Transport;
 import dev.dedalus.transport.WireRelations;
@@ -15,7 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
 /**
@@ -24,28 +25,30 @@ import java.util.stream.IntStream;
  */
 final class NetworkMessageSender implements MessageSender {
   private final PhysicalNode self;
+  private final Shard shard;
   private final Routing routing;
   private final int routers;
   private final List<String> routerNames;
   private final WireRelations relations;
   private final Transport network;
-  private final Consumer<Fact> toSelf;
+  private final ObjIntConsumer<Fact> toSelf;
   private final NodeCounters counters;
   private final Optional<GateWriter> gate;
   private final Map<PhysicalNode, String> names = new HashMap<>();
 
   /**
-   * Creates the sender of a node.
+   * Creates the sender of a node's first shard.
    *
-   * @param toSelf receives the messages that the node sends to itself
+   * @param toSelf receives the messages that the node sends to itself, with their shards
    */
   NetworkMessageSender(
       NodeSettings settings,
       WireRelations relations,
       Transport network,
-      Consumer<Fact> toSelf,
+      ObjIntConsumer<Fact> toSelf,
       NodeCounters counters) {
     this.self = settings.node();
+    this.shard = settings.shards().shards().getFirst();
     this.routing = new Routing(settings.placement());
     this.routers = settings.routers();
     this.routerNames =
@@ -61,8 +64,30 @@ final class NetworkMessageSender implements MessageSender {
             .map(found -> new GateWriter(settings.placement(), found, self, this::toPeer));
   }
 
+  private NetworkMessageSender(NetworkMessageSender other, Shard shard) {
+    this.self = other.self;
+    this.shard = shard;
+    this.routing = other.routing;
+    this.routers = other.routers;
+    this.routerNames = other.routerNames;
+    this.relations = other.relations;
+    this.network = other.network;
+    this.toSelf = other.toSelf;
+    this.counters = other.counters;
+    this.gate = other.gate;
+  }
+
+  /** Returns the sender of another hosted shard. Flushing either sender flushes both. */
+  NetworkMessageSender inShard(Shard other) {
+    return new NetworkMessageSender(this, other);
+  }
+
+  private int tag(String relation) {
+    return relations.tag(relations.number(relation), shard.index());
+  }
+
   private void toPeer(String name, String relation, Row row) {
-    network.send(name, relations.number(relation), null, row);
+    network.send(name, tag(relation), null, row);
   }
 
   @Override
@@ -72,20 +97,20 @@ final class NetworkMessageSender implements MessageSender {
     } else if (message.location() instanceof ClientValue client
         && !client.equals(ClientValue.NOBODY)) {
       String router = routerNames.get(HomeRouter.of(client, routers));
-      network.send(router, relations.number(message.relation()), client, message.row());
+      network.send(router, tag(message.relation()), client, message.row());
     } else {
       counters.messagesUnread.increment();
     }
   }
 
   private void toNode(Message message, NodeValue location) {
-    List<PhysicalNode> targets = routing.route(message.relation(), location, message.row());
+    List<PhysicalNode> targets = routing.route(message.relation(), location, message.row(), shard);
     if (targets.isEmpty()) {
       counters.messagesUnread.increment();
     }
     for (PhysicalNode target : targets) {
       if (target.equals(self)) {
-        toSelf.accept(new Fact(message.relation(), message.row()));
+        toSelf.accept(new Fact(message.relation(), message.row()), shard.index());
       } else {
         String name = names.computeIfAbsent(target, PhysicalNode::name);
         toPeer(name, message.relation(), message.row());

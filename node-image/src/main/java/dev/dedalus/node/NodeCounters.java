@@ -2,8 +2,10 @@ package dev.dedalus.node;
 
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.SingleWriterCounter;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.wal.WalCounters;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +26,7 @@ final class NodeCounters {
 
   private final MeterRegistry registry;
   private final Map<String, SingleWriterCounter> rowsCarried = new TreeMap<>();
+  private final Map<Shard, ShardCounters> shards = new HashMap<>();
 
   NodeCounters(MeterRegistry registry) {
     this.registry = registry;
@@ -47,6 +50,11 @@ final class NodeCounters {
     Metric.LOG_BYTES.count(registry, log.bytes);
     Metric.LOG_SECONDS.count(
         registry, () -> (double) log.nanos.get() / TimeUnit.SECONDS.toNanos(1));
+  }
+
+  /** Returns the metrics of a hosted shard, which outlast its incarnations. */
+  ShardCounters of(Shard shard) {
+    return shards.computeIfAbsent(shard, _ -> new ShardCounters(registry, shard));
   }
 
   /** Publishes the number of rows that each relation retains across ticks. */

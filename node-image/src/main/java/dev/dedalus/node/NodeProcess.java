@@ -6,6 +6,7 @@ import dev.dedalus.health.HealthServer;
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.health.ThreadWatchdog;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.storage.NodeStorage;
 import dev.dedalus.storage.StorageGuard;
 import dev.dedalus.storage.StorageRole;
@@ -29,6 +30,7 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -68,6 +70,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
   private final Optional<NodeWal> wal;
   private final QuotaMonitor quota;
   private final StepFailureBackoff backoff = new StepFailureBackoff();
+  private final ShardBackoffs shardBackoffs = new ShardBackoffs();
 
   /** Null while a new incarnation loads its state, so that the heap never holds the state twice. */
   private @Nullable StepLoop stepLoop;
@@ -96,7 +99,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
       one.attach(loop, this::planPass, this::fail);
       counters.of(one.counters());
     });
-    WireRelations relations = new WireRelations(settings.placement());
+    WireRelations relations = new WireRelations(settings.placement(), settings.shards());
     Optional<NodeStorage> storage = kept.flatMap(NodeWal::storage);
     StorageRole role = StorageRole.of(settings.placement(), settings.node(), settings.routers());
     guard = new StorageGuard(role, storage, log, this::fail);
@@ -108,6 +111,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
     readiness = new NodeReadiness(settings.placement(), settings.node(), Clock.SYSTEM);
     repair = new NodeRepair(settings, kept, guard, network, loop, this::stepLoop, log);
     Metric.NODE_READY.gauge(registry, () -> waitsFor().isEmpty() ? 1 : 0);
+    readiness.register(registry);
     recovery = new RecoveryProgress(settings, guard, network, readiness, barrier);
     executors = new RuleExecutorFactory(settings, relations, network, counters, barrier, log);
     stepLoop =
@@ -160,8 +164,8 @@ public final class NodeProcess implements Receiver, AutoCloseable {
 
   private StepLoop begin(Epoch life, DurableRowSource rows) throws IOException {
     executors.recovering(recovery.startLife());
-    RuleExecutor executor = readiness.startLife(executors.start(life, rows));
-    return StepLoop.of(settings, life, executor, sender, clock, counters, barrier);
+    List<RuleExecutor> shards = readiness.startLife(executors.start(life, rows));
+    return StepLoop.of(settings, life, shards, sender, clock, counters, barrier);
   }
 
   private Optional<String> waitsFor() {
@@ -266,7 +270,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
       stepLoop().cameThroughGate(from, fact);
       planPass();
     } else {
-      arrived(fact);
+      arrived(fact, message.shard());
     }
   }
 
@@ -325,8 +329,8 @@ public final class NodeProcess implements Receiver, AutoCloseable {
     failed.complete(new SupersededException(sentence));
   }
 
-  private void arrived(Fact fact) {
-    stepLoop().arrived(fact);
+  private void arrived(Fact fact, int shard) {
+    stepLoop().arrived(shard, fact);
     planPass();
   }
 
@@ -372,14 +376,27 @@ public final class NodeProcess implements Receiver, AutoCloseable {
 
   /**
    * Continues from the WAL as a new incarnation. The failed pass has only staged its changes and
-   * messages, and both are dropped here before anything can write them.
+   * messages, those of other shards too, and all are dropped here before anything can write them.
    */
   private void recover(RuntimeException reason) {
+    Shard shard = new Shard(stepLoop().failedShard(), settings.shards().count());
     counters.stepFailures.increment();
+    counters.of(shard).stepFailures.increment();
+    String step = shard.count() == 1 ? "a step" : "a step of shard " + shard.index();
     stepFailed = true;
-    backingOff = true;
-    network.restart("a step failed; recovering from the WAL: " + reason.getMessage());
+    backingOff = settings.shards().size() == 1;
+    network.restart(step + " failed; recovering from the WAL: " + reason.getMessage());
     stepFailed = false;
+    if (backingOff) {
+      backOff();
+    } else if (running) {
+      shardBackoffs.failed(shard.index(), stepLoop(), clock.nanos());
+      planPass();
+    }
+  }
+
+  /** Pauses the whole process, which hosts only the shard that has failed. */
+  private void backOff() {
     network.hold(true);
     var _ =
         loop.schedule(

@@ -3,18 +3,24 @@ package dev.dedalus.node;
 import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.health.Metric;
 import dev.dedalus.placement.CarryingParts;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.Shard;
+import dev.dedalus.placement.ShardRange;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
 import dev.dedalus.wal.DurableRowSink;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Tracks whether a node is ready and, if not, what it waits for (docs/processes.md). Each
@@ -23,6 +29,8 @@ import java.util.stream.Collectors;
  *
  * <p>The exception is a component that recovers from peers. It may have to fetch its state again
  * while it runs, so it is ready only while its readiness relation holds.
+ *
+ * <p>Each hosted shard has its own readiness, and the node is ready when all its shards are.
  *
  * <p>If the program declares no readiness condition, a node is ready as soon as it is reachable,
  * because pods that are replaced one at a time must not wait for each other.
@@ -40,11 +48,17 @@ final class NodeReadiness {
   private final boolean revocable;
   private final Optional<String> relation;
   private final Optional<String> firstStep;
-  private volatile Optional<String> lifeWaitsFor;
+  private final ShardRange shards;
+
+  /** One bit for each shard that is not ready, at the shard's index. */
+  private volatile long unready;
+
+  /** One bit for each shard that has not run a step in this incarnation. */
+  private volatile long unstepped;
+
   private volatile long readyFromNanos;
   private volatile boolean reachable;
   private volatile boolean stopping;
-  private boolean stepped;
 
   /** Creates the state of a node that has no peer addresses yet. */
   NodeReadiness(Placement placement, PhysicalNode node, Clock clock) {
@@ -62,7 +76,8 @@ final class NodeReadiness {
                     ? "waits for its first step"
                     : "waits for " + others + " to join its restart group")
             .filter(what -> said);
-    this.lifeWaitsFor = firstStep;
+    this.shards = placement.shardsOf(node);
+    reset();
     boolean anotherSays = relation.isEmpty() && said;
     this.delayNanos = anotherSays && !others.isEmpty() ? SEEN_NANOS : 0;
   }
@@ -75,15 +90,52 @@ final class NodeReadiness {
     if (!reachable) {
       return Optional.of("waits for the addresses of its peers");
     }
-    Optional<String> life = lifeWaitsFor;
+    Optional<String> life = lifeWaitsFor();
     return life.isEmpty() && clock.nanos() - readyFromNanos < 0
         ? Optional.of("waits briefly, because its logical node has just restarted")
         : life;
   }
 
-  /** Whether this incarnation has run a step, and the readiness condition, if any, has held. */
+  private Optional<String> lifeWaitsFor() {
+    // The order matters: a step clears its bit in "unstepped" after it has updated "unready".
+    boolean allStepped = unstepped == 0;
+    long waiting = unready;
+    if (waiting == 0) {
+      return Optional.empty();
+    }
+    return allStepped
+        ? relation.map(name -> "waits for `" + name + "`" + inShards(waiting)).or(() -> firstStep)
+        : firstStep;
+  }
+
+  private String inShards(long waiting) {
+    if (shards.count() == 1) {
+      return "";
+    }
+    return BitSet.valueOf(new long[] {waiting}).stream()
+        .mapToObj(String::valueOf)
+        .collect(
+            Collectors.joining(
+                ", ", Long.bitCount(waiting) == 1 ? " in shard " : " in shards ", ""));
+  }
+
+  /** Registers the metrics of the hosted shards, if the plan has several shards. */
+  void register(MeterRegistry registry) {
+    if (shards.count() > 1) {
+      Metric.SHARDS_HOSTED.gauge(registry, shards::size);
+      for (Shard shard : shards.shards()) {
+        Metric.SHARD_READY.gauge(
+            registry,
+            () -> reachable && !stopping && (unready & 1L << shard.index()) == 0 ? 1 : 0,
+            ShardCounters.LABEL,
+            String.valueOf(shard.index()));
+      }
+    }
+  }
+
+  /** Whether every shard has run a step, and the readiness condition, if any, has held in it. */
   boolean hasHeld() {
-    return stepped && lifeWaitsFor.isEmpty();
+    return unstepped == 0 && unready == 0;
   }
 
   /** Records that the peer addresses are known. */
@@ -96,28 +148,46 @@ final class NodeReadiness {
     stopping = true;
   }
 
-  /** Resets readiness for a new incarnation, and wraps its executor to observe its steps. */
-  RuleExecutor startLife(RuleExecutor executor) {
-    lifeWaitsFor = firstStep;
-    stepped = false;
-    return new Watched(executor);
+  /**
+   * Resets readiness for a new incarnation, and wraps its executors to observe their steps.
+   *
+   * @param executors one for each hosted shard, in order
+   */
+  List<RuleExecutor> startLife(List<RuleExecutor> executors) {
+    reset();
+    return IntStream.range(0, shards.size())
+        .<RuleExecutor>mapToObj(at -> new Watched(executors.get(at), shards.first() + at))
+        .toList();
+  }
+
+  private void reset() {
+    long all = -1L >>> (Long.SIZE - shards.size()) << shards.first();
+    unstepped = all;
+    unready = firstStep.isPresent() ? all : 0;
   }
 
   private final class Watched implements RuleExecutor {
     private final RuleExecutor executor;
 
-    private Watched(RuleExecutor executor) {
+    private final long bit;
+
+    private Watched(RuleExecutor executor, int shard) {
+      this.bit = 1L << shard;
       this.executor = executor;
     }
 
     @Override
     public Stepped step(List<Fact> arrivals, StepBatch batch, int most) {
       Stepped result = executor.step(arrivals, batch, most);
-      stepped = true;
-      if (lifeWaitsFor.isPresent() || isLost()) {
+      long waiting = unready;
+      if ((waiting & bit) != 0 || isLost()) {
         readyFromNanos = clock.nanos() + delayNanos;
-        lifeWaitsFor =
-            relation.filter(name -> !executor.holds(name)).map(name -> "waits for `" + name + "`");
+        boolean holds = relation.isEmpty() || executor.holds(relation.get());
+        unready = holds ? waiting & ~bit : waiting | bit;
+      }
+      long first = unstepped;
+      if ((first & bit) != 0) {
+        unstepped = first & ~bit;
       }
       return result;
     }

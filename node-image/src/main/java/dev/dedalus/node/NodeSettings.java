@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.placement.CarryingParts;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.ShardRange;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.NetworkSettings;
 import java.util.List;
@@ -36,6 +37,12 @@ public record NodeSettings(
     return placement.nodes().stream().map(PhysicalNode::name).toList();
   }
 
+  /** Returns the shards that the node hosts. */
+  ShardRange shards() {
+    return placement.shardsOf(node);
+  }
+
+  /** Partitions that host different shards never exchange messages, so they are not siblings. */
   NetworkSettings network() {
     return NetworkSettings.of(plan, node.name(), epoch, port)
         .withGroup(
@@ -45,6 +52,7 @@ public record NodeSettings(
         .withSiblings(
             placement.nodes().stream()
                 .filter(other -> other.logical().equals(node.logical()) && !other.equals(node))
+                .filter(other -> placement.shardsOf(other).overlaps(shards()))
                 .map(PhysicalNode::name)
                 .collect(Collectors.toSet()));
   }

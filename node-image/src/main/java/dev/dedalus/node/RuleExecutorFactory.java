@@ -6,16 +6,26 @@ import dev.dedalus.engine.plan.DeclaredTimers;
 import dev.dedalus.engine.plan.NotCompiledException;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepSettings;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.Transport;
 import dev.dedalus.transport.WireRelations;
+import dev.dedalus.wal.ChangeBuffer;
+import dev.dedalus.wal.DurableRowSink;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
-/** Creates the rule executor for each incarnation of a node. */
+/** Creates the rule executors for each incarnation of a node. */
 final class RuleExecutorFactory {
   private final NodeSettings settings;
+  private final List<Shard> shards;
   private final WireRelations relations;
   private final Transport network;
   private final NodeCounters counters;
@@ -36,6 +46,7 @@ final class RuleExecutorFactory {
       DurabilityBarrier barrier,
       Consumer<String> log) {
     this.settings = settings;
+    this.shards = settings.shards().shards();
     this.relations = relations;
     this.network = network;
     this.counters = counters;
@@ -44,31 +55,43 @@ final class RuleExecutorFactory {
   }
 
   /**
-   * Creates a compiled executor, or an interpreted one if the rules cannot be compiled.
+   * Creates one executor for each hosted shard, in order. All are compiled, or all are interpreted
+   * if the rules cannot be compiled.
    *
-   * @param kept supplies the initial rows
+   * @param kept supplies the initial rows of all shards
    */
-  RuleExecutor start(Epoch life, DurableRowSource kept) throws IOException {
-    StepSettings steps = steps(life);
+  List<RuleExecutor> start(Epoch life, DurableRowSource kept) throws IOException {
+    List<CompiledNode> compiled;
     try {
-      CompiledNode compiled = CompiledNode.of(settings.placement(), settings.node(), steps);
-      if (barrier.changes().isPresent()) {
-        kept.handOut(compiled.keep(barrier.relations(), barrier.changes().get()));
-      }
-      counters.interpreted.set(0);
-      return new CompiledExecutor(
-          compiled,
-          counters,
-          new NetworkContext(
-              settings.placement(), settings.node(), settings.routers(), relations, network),
-          settings.placement().program().requests().stream()
-              .map(Request::relation)
-              .mapToInt(relations::number)
-              .toArray());
+      compiled = CompiledNode.ofShards(settings.placement(), settings.node(), steps(life));
     } catch (NotCompiledException notCompiled) {
       log.accept("rules are interpreted, which is slow: " + notCompiled.getMessage());
       return interpreted(life, kept);
     }
+    counters.interpreted.set(0);
+    Optional<ChangeBuffer> changes = barrier.changes();
+    if (changes.isPresent()) {
+      load(
+          kept,
+          perShard(
+              at -> compiled.get(at).keep(barrier.relations(), firstNumber(at), changes.get())));
+    }
+    int[] requests =
+        settings.placement().program().requests().stream()
+            .map(Request::relation)
+            .mapToInt(relations::number)
+            .toArray();
+    return perShard(at -> new CompiledExecutor(compiled.get(at), counters, context(at), requests));
+  }
+
+  private NetworkContext context(int position) {
+    return new NetworkContext(
+        settings.placement(),
+        settings.node(),
+        shards.get(position),
+        settings.routers(),
+        relations,
+        network);
   }
 
   /** Sets whether the relation of {@code recovers from peers as} holds in later executors. */
@@ -80,21 +103,41 @@ final class RuleExecutorFactory {
     return StepSettings.STANDARD.withIncarnation(life.startMillis()).withRecovering(recovering);
   }
 
-  /** Creates an executor that uses the reference evaluator. */
-  RuleExecutor interpreted(Epoch life, DurableRowSource kept) throws IOException {
+  /** Creates executors that use the reference evaluator, like {@link #start}. */
+  List<RuleExecutor> interpreted(Epoch life, DurableRowSource kept) throws IOException {
     counters.interpreted.set(1);
-    StepSettings steps = steps(life);
-    StepFunction function = StepFunction.of(settings.placement(), settings.node(), steps);
-    KeyedTimers timers =
-        new KeyedTimers(
-            DeclaredTimers.keyedMillis(
-                settings.placement(), settings.placement().part(settings.node().part())));
-    if (barrier.changes().isEmpty()) {
-      return new InterpretedExecutor(function, timers);
+    Placement placement = settings.placement();
+    Map<String, Long> periods =
+        DeclaredTimers.keyedMillis(placement, placement.part(settings.node().part()));
+    ChangeBuffer changes = barrier.changes().orElseGet(ChangeBuffer::new);
+    List<InterpretedDurableState> states =
+        perShard(at -> new InterpretedDurableState(barrier.relations(), firstNumber(at), changes));
+    if (barrier.changes().isPresent()) {
+      load(kept, states);
     }
-    InterpretedDurableState facts =
-        new InterpretedDurableState(barrier.relations(), barrier.changes().get());
-    kept.handOut(facts);
-    return new InterpretedExecutor(function, timers, facts);
+    return perShard(at ->
+        new InterpretedExecutor(
+            StepFunction.of(placement, settings.node(), steps(life).withShard(shards.get(at))),
+            new KeyedTimers(periods),
+            states.get(at)));
+  }
+
+  /** Passes each recovered row to the sink of its shard. */
+  private void load(DurableRowSource kept, List<? extends DurableRowSink> sinks)
+      throws IOException {
+    int relationsPerShard = barrier.relations().size();
+    kept.handOut(
+        (number, comes, row) -> sinks.get(number / relationsPerShard).row(number, comes, row));
+  }
+
+  /**
+   * Returns the WAL number of the first relation of the shard at a position in the hosted range.
+   */
+  private int firstNumber(int position) {
+    return position * barrier.relations().size();
+  }
+
+  private <T> List<T> perShard(IntFunction<T> atPosition) {
+    return IntStream.range(0, shards.size()).mapToObj(atPosition).toList();
   }
 }

@@ -1,111 +1,117 @@
 package dev.dedalus.node;
 
-import dev.dedalus.engine.operators.RowTimers;
-import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.frame.MalformedFrameException;
-import dev.dedalus.node.RuleExecutor.Stepped;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
-import dev.dedalus.value.Row;
 import dev.dedalus.wal.DurableRowSink;
 import java.io.IOException;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The step loop of a node, independent of network and threads. A pass takes the arrivals and the
- * due timers, runs one step, and gives its messages to the sender. Used by one thread.
+ * The step loop of a node, independent of network and threads. A pass runs one step for each hosted
+ * shard that has arrivals or due timers. The steps of a pass share one WAL write and one flush.
+ * Used by one thread.
+ *
+ * <p>The busy shards divide {@link StepSize#NANOS} evenly. A pass that has used that time ends, and
+ * the next pass begins with the following shard, so no shard steps twice while another one waits.
  */
 final class StepLoop {
-  private final RuleExecutor executor;
+  private final int firstShard;
+  private final ShardStepper[] shards;
+  private final Optional<RowSink> rows;
   private final MessageSender sender;
   private final Clock clock;
-  private final Timers timers;
-  private final RowTimers keyedTimers;
-  private final Set<String> requests;
   private final NodeCounters counters;
-  private final GateEnd gate;
   private final DurabilityBarrier barrier;
-  private final Deque<Fact> waiting = new ArrayDeque<>();
-  private final StepSize size;
+
+  /** The position in {@link #shards} of the shard whose turn it is. */
+  private int turn;
+
   private boolean started;
 
   /**
    * Creates a loop that has not run a step.
    *
-   * @param requests the names of the request relations, for metrics
-   * @param gate the stage between steps and messages
+   * @param shards the steppers of consecutive shards, beginning with {@code firstShard}
    * @param barrier holds messages until their changes are durable
    */
   StepLoop(
-      RuleExecutor executor,
+      int firstShard,
+      List<ShardStepper> shards,
       MessageSender sender,
       Clock clock,
-      Timers timers,
-      Set<String> requests,
       NodeCounters counters,
-      GateEnd gate,
       DurabilityBarrier barrier) {
-    this.executor = executor;
+    this.firstShard = firstShard;
+    this.shards = shards.toArray(ShardStepper[]::new);
+    this.rows =
+        ShardDemultiplexer.of(
+            firstShard,
+            shards.stream().flatMap(shard -> shard.executor().rows().stream()).toList());
     this.sender = sender;
     this.clock = clock;
-    this.timers = timers;
-    this.keyedTimers = executor.timers();
-    this.requests = Set.copyOf(requests);
     this.counters = counters;
-    this.size = new StepSize(counters.stepFailures.get() > 0);
-    this.gate = gate;
     this.barrier = barrier;
   }
 
-  /** Creates the loop for a new incarnation. */
+  /**
+   * Creates the loop for a new incarnation.
+   *
+   * @param executors one for each hosted shard, in order
+   */
   static StepLoop of(
       NodeSettings settings,
       Epoch life,
-      RuleExecutor executor,
-      MessageSender sender,
+      List<RuleExecutor> executors,
+      NetworkMessageSender sender,
       Clock clock,
       NodeCounters counters,
       DurabilityBarrier barrier) {
     Placement placement = settings.placement();
-    return new StepLoop(
-        executor,
-        sender,
-        clock,
-        new Timers(
-            TimerSpec.of(placement, settings.node()),
-            new SplittableRandom(life.random() + life.startMillis()),
-            clock.nanos()),
-        placement.program().requests().stream().map(Request::relation).collect(Collectors.toSet()),
-        counters,
-        GateEnd.of(placement, settings.node(), sender, executor::send),
-        barrier);
+    List<TimerSpec> timers = TimerSpec.of(placement, settings.node());
+    Set<String> requests =
+        placement.program().requests().stream().map(Request::relation).collect(Collectors.toSet());
+    SplittableRandom jitter = new SplittableRandom(life.random() + life.startMillis());
+    List<ShardStepper> shards = new ArrayList<>();
+    for (Shard shard : settings.shards().shards()) {
+      RuleExecutor executor = executors.get(shards.size());
+      shards.add(
+          new ShardStepper(
+              shard,
+              executor,
+              clock,
+              new Timers(timers, shard.count() == 1 ? jitter : jitter.split(), clock.nanos()),
+              requests,
+              counters,
+              GateEnd.of(placement, settings.node(), sender.inShard(shard), executor::send)));
+    }
+    return new StepLoop(settings.shards().first(), shards, sender, clock, counters, barrier);
   }
 
-  /** Queues an arrival for the next pass. */
-  void arrived(Fact fact) {
-    waiting.add(fact);
+  /** Queues an arrival of a hosted shard for the next pass. */
+  void arrived(int shard, Fact fact) {
+    shards[shard - firstShard].arrived(fact);
   }
 
-  /** Queues a gate message for the next pass. */
+  /** Queues a gate message for the next pass. A plan with gates has only one shard. */
   void cameThroughGate(String from, Fact fact) {
-    gate.arrived(from, fact);
+    shards[0].gate().arrived(from, fact);
   }
 
   /**
-   * Runs a step if there is input. The first pass runs the node's first step. At a gate, a pass
-   * first processes the gate messages. Downstream of a gate, that means one batch in a step of its
-   * own, and the first batch triggers the first step.
+   * Runs a pass. The first pass runs the first step of every shard, however long that takes.
    *
    * @return whether another pass has work to do immediately
    * @throws dev.dedalus.evaluate.StepException if a step exceeds a limit; discard the loop
@@ -116,108 +122,102 @@ final class StepLoop {
     if (sender.isBlocked() || barrier.isWriting()) {
       return false;
     }
-    Optional<StepBatch> batch = gate.take(arrivalsWait());
-    batch.ifPresent(handed -> step(List.of(), handed, 0));
-    if (gate.takesArrivals()) {
-      List<Fact> arrivals = started ? take() : List.of();
-      if (!started || !arrivals.isEmpty() || executor.waiting() > 0) {
-        step(arrivals, StepBatch.EMPTY, limitWith(arrivals));
-      }
+    long start = clock.nanos();
+    long targetNanos = StepSize.NANOS / Math.max(1, busyShards(start));
+    long now = start;
+    int left = shards.length;
+    for (; left > 0 && (now - start < StepSize.NANOS || !started); left--) {
+      now = shards[turn].run(now, targetNanos);
+      turn = turn + 1 == shards.length ? 0 : turn + 1;
     }
-    sender.holdArrivals(!gate.takesArrivals() && waiting() >= StepSize.MAX);
-    barrier.endPass(sender);
-    counters.arrivalsWaiting.set(waiting());
-    counters.batchesOutstanding.set(gate.outstanding());
-    return (gate.takesArrivals() && waiting() > 0) || gate.hasMore(arrivalsWait());
+    started = shards[0].hasStarted();
+    return endPass(now) || left > 0;
   }
 
-  /** Returns whether the first step of this incarnation has completed. */
+  private int busyShards(long now) {
+    int busy = 0;
+    for (ShardStepper shard : shards) {
+      busy += shard.hasInput(now) ? 1 : 0;
+    }
+    return busy;
+  }
+
+  private boolean endPass(long now) {
+    GateEnd gate = shards[0].gate();
+    sender.holdArrivals(!gate.takesArrivals() && shards[0].waiting() >= StepSize.MAX);
+    barrier.endPass(sender);
+    long waiting = 0;
+    boolean more = false;
+    for (ShardStepper shard : shards) {
+      waiting += shard.waiting();
+      more |= shard.hasMore(now);
+    }
+    counters.arrivalsWaiting.set(waiting);
+    counters.batchesOutstanding.set(gate.outstanding());
+    return more;
+  }
+
+  /** Returns the shard whose step has failed, after {@link #pass} has thrown an exception. */
+  int failedShard() {
+    return firstShard + turn;
+  }
+
+  /** Pauses one shard; see {@link ShardStepper#pauseUntil}. */
+  void pauseUntil(int shard, long nanos) {
+    shards[shard - firstShard].pauseUntil(nanos);
+  }
+
+  /** Returns whether all shards have completed the first step of this incarnation. */
   boolean hasStarted() {
     return started;
   }
 
-  private int waiting() {
-    return waiting.size() + executor.waiting();
-  }
-
-  /** Returns the executor's sink for encoded messages, if it has one. */
+  /** Returns the sink for encoded messages of all hosted shards, if the executors have sinks. */
   Optional<RowSink> rows() {
-    return executor.rows();
-  }
-
-  private boolean arrivalsWait() {
-    return waiting() > 0 || nanosToTimer().orElse(1) == 0;
+    return rows;
   }
 
   /** Returns the nanoseconds until a timer requires a pass, or empty if no timer does. */
   OptionalLong nanosLeft() {
-    return gate.takesArrivals() ? nanosToTimer() : OptionalLong.empty();
-  }
-
-  private OptionalLong nanosToTimer() {
     long now = clock.nanos();
-    OptionalLong left = timers.nanosLeft(now);
-    OptionalLong keyed = keyedTimers.nanosLeft(now);
-    return left.isEmpty() || (keyed.isPresent() && keyed.getAsLong() < left.getAsLong())
-        ? keyed
-        : left;
+    long left = Long.MAX_VALUE;
+    for (ShardStepper shard : shards) {
+      left = Math.min(left, shard.nanosLeft(now));
+    }
+    return left == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(left);
   }
 
-  /** Passes the node's durable rows to a sink. */
+  /** Passes the durable rows of all shards to a sink, with their numbers in the WAL. */
   void handOut(DurableRowSink to) throws IOException {
     try {
-      executor.handOut(to);
+      for (ShardStepper shard : shards) {
+        shard.executor().handOut(to);
+      }
     } catch (MalformedFrameException wrong) {
-      throw new IOException("a row of the node is none", wrong);
+      throw new IOException("a durable row of the node cannot be decoded", wrong);
     }
   }
 
   /** Returns the most heap space that the state needs, or empty if the executor cannot count it. */
   OptionalLong peakStateBytes(long bufferBytes) {
-    return executor.peakStateBytes(bufferBytes);
+    long total = 0;
+    for (ShardStepper shard : shards) {
+      OptionalLong bytes =
+          shard.executor().peakStateBytes(Math.ceilDiv(bufferBytes, shards.length));
+      if (bytes.isEmpty()) {
+        return bytes;
+      }
+      total += bytes.getAsLong();
+    }
+    return OptionalLong.of(total);
   }
 
   /** Publishes the metrics that are too expensive to update in every step. */
   void publish() {
-    counters.carried(executor.rowsCarried());
-  }
-
-  private List<Fact> take() {
-    List<Fact> arrivals = new ArrayList<>(Math.min(waiting.size(), size.most()));
-    for (String timer : timers.take(clock.nanos())) {
-      arrivals.add(new Fact(timer, Row.EMPTY));
+    Map<String, Long> carried = new TreeMap<>();
+    for (ShardStepper shard : shards) {
+      shard.executor().rowsCarried().forEach((name, rows) -> carried.merge(name, rows, Long::sum));
     }
-    // Timers that keep firing must leave room for the messages that would cancel them.
-    int room = limitWith(arrivals) - arrivals.size();
-    arrivals.addAll(keyedTimers.take(room - Math.min(waiting(), room / 2), clock.nanos()));
-    int limit = limitWith(arrivals);
-    while (!waiting.isEmpty() && arrivals.size() < limit) {
-      Fact fact = waiting.remove();
-      if (requests.contains(fact.relation())) {
-        counters.requestsTaken.increment();
-      }
-      arrivals.add(fact);
-    }
-    return arrivals;
-  }
-
-  /** Returns the limit on the arrivals of a step, in which timers never take the last place. */
-  private int limitWith(List<Fact> taken) {
-    return Math.max(size.most(), taken.size() + 1);
-  }
-
-  private void step(List<Fact> arrivals, StepBatch batch, int most) {
-    long before = clock.nanos();
-    int taken = most == 0 ? 0 : arrivals.size() + executor.waiting();
-    Stepped stepped = executor.step(arrivals, batch, most);
-    started = true;
-    keyedTimers.begin(clock.nanos());
-    long nanos = clock.nanos() - before;
-    size.took(taken, nanos, stepped.counts().rows());
-    counters.stepNanos.add(nanos);
-    counters.steps.increment();
-    counters.ticks.add(stepped.counts().ticks());
-    counters.rowsDerived.add(stepped.counts().rows());
-    gate.stepped(stepped.batches(), stepped.sends(), stepped.unsent());
+    counters.carried(carried);
   }
 }

@@ -12,7 +12,7 @@ final class StepSize {
   /** The lower bound for slow steps. Smaller steps cost more than they save. */
   static final int MIN = 64;
 
-  /** The target for the maximum duration of a step. */
+  /** The target for the maximum duration of a pass, which the busy shards divide. */
   static final long NANOS = 50_000_000;
 
   /** The target for the maximum number of rows that a step derives. */
@@ -44,11 +44,13 @@ final class StepSize {
   /**
    * Records a step for which this many arrivals were waiting. Only a full step raises the limit,
    * because a quiet period can be followed by a burst that has accumulated elsewhere.
+   *
+   * @param targetNanos the shard's share of {@link #NANOS}
    */
-  void took(int arrivals, long nanos, long rows) {
+  void took(int arrivals, long nanos, long targetNanos, long rows) {
     int taken = Math.min(arrivals, most());
-    if (nanos > NANOS) {
-      size = (int) Math.max(MIN, taken * NANOS / nanos);
+    if (nanos > targetNanos) {
+      size = (int) Math.max(MIN, taken * targetNanos / nanos);
     } else if (taken == size) {
       size = Math.min(MAX, 2 * size);
     }

@@ -4,6 +4,7 @@ import dev.dedalus.placement.CarryingParts;
 import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.ShardRange;
 import dev.dedalus.plan.Route;
 import dev.dedalus.plan.Routes;
 import java.util.Collections;
@@ -62,7 +63,8 @@ public record StorageRole(
 
   /**
    * The receivers of the node's messages can depend on its state. Its group and its counterparts in
-   * the other logical nodes are added, because they have WALs and so remember across restarts.
+   * the other logical nodes are added, because they have WALs and so remember across restarts. A
+   * node that hosts none of the same shards receives nothing.
    */
   private static Set<String> witnesses(Placement placement, PhysicalNode node, int routers) {
     Set<String> receivers =
@@ -71,10 +73,13 @@ public record StorageRole(
             .map(Route::to)
             .collect(Collectors.toSet());
     SortedSet<String> names = names(CarryingParts.othersOf(placement, node).stream());
+    ShardRange shards = placement.shardsOf(node);
     for (PhysicalNode other : placement.nodes()) {
       boolean counterpart =
           other.part().equals(node.part()) && other.partition() == node.partition();
-      if (!other.equals(node) && (counterpart || receivers.contains(other.part()))) {
+      if (!other.equals(node)
+          && (counterpart || receivers.contains(other.part()))
+          && placement.shardsOf(other).overlaps(shards)) {
         names.add(other.name());
       }
     }

@@ -6,6 +6,7 @@ import dev.dedalus.frame.RowCodec;
 import dev.dedalus.frame.ValueCodec;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.ShardRange;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Relation.Kind;
@@ -38,7 +39,7 @@ public final class WireRelations {
   public static final int SHARDED_RELATIONS_MAX = 1 << SHARD_SHIFT;
 
   private final int relationBits;
-  private final int shards;
+  private final ShardRange received;
   private final Relation[] relations;
   private final RowCodec[] rows;
   private final Map<String, Integer> numbers = new HashMap<>();
@@ -46,7 +47,7 @@ public final class WireRelations {
 
   /** Numbers the relations for a process that receives the messages of all shards. */
   public WireRelations(Placement placement) {
-    this(placement, placement.shards());
+    this(placement, new ShardRange(0, placement.shards(), placement.shards()));
   }
 
   /**
@@ -54,9 +55,9 @@ public final class WireRelations {
    *
    * @throws IllegalArgumentException if the plan has shards and too many relations for a tag
    */
-  WireRelations(Placement placement, int shards) {
-    this.shards = shards;
-    this.relationBits = shards > 1 ? SHARD_SHIFT : Short.SIZE;
+  public WireRelations(Placement placement, ShardRange received) {
+    this.received = received;
+    this.relationBits = placement.shards() > 1 ? SHARD_SHIFT : Short.SIZE;
     TreeMap<String, Relation> all = new TreeMap<>(placement.program().globals());
     all.putAll(placement.generated());
     for (Gate gate : placement.gates()) {
@@ -74,7 +75,7 @@ public final class WireRelations {
     all.values().removeIf(relation -> !travels(relation));
     NodeCodec nodes = new NodeCodec(instances(placement.program()));
     relations = all.values().toArray(Relation[]::new);
-    if (shards > 1 && relations.length > SHARDED_RELATIONS_MAX) {
+    if (placement.shards() > 1 && relations.length > SHARDED_RELATIONS_MAX) {
       throw new IllegalArgumentException(
           "a plan with shards can send at most %d relations, but this plan sends %d"
               .formatted(SHARDED_RELATIONS_MAX, relations.length));
@@ -192,10 +193,10 @@ public final class WireRelations {
       throw new MalformedFrameException(
           "relation " + number + " of " + relations.length + " does not exist");
     }
-    if (shard >= shards) {
+    if (shard < received.first() || shard >= received.end()) {
       throw new MalformedFrameException(
           "a message is for shard %d, but this process has the shards %d to %d"
-              .formatted(shard, 0, shards - 1));
+              .formatted(shard, received.first(), received.end() - 1));
     }
     return tag;
   }

@@ -43,7 +43,7 @@ final class DurableStateReplay {
   /** A node starts with what is kept. */
   void start(CompiledNode node) {
     try {
-      kept.handOut(node.keep(relations, changes));
+      kept.handOut(node.keep(relations, 0, changes));
     } catch (MalformedFrameException wrong) {
       throw new AssertionError(wrong);
     }

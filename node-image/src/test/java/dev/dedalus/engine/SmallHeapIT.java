@@ -112,7 +112,7 @@ public class SmallHeapIT {
     private CompiledNode node = compile();
 
     Shelf() {
-      var _ = node.keep(relations, changes);
+      var _ = node.keep(relations, 0, changes);
       step();
     }
 
@@ -122,7 +122,7 @@ public class SmallHeapIT {
 
     void restart() throws MalformedFrameException {
       CompiledNode next = compile();
-      node.handOut(next.keep(relations, changes));
+      node.handOut(next.keep(relations, 0, changes));
       node = next;
       step();
     }

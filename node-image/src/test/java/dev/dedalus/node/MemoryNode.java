@@ -15,6 +15,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -84,12 +85,12 @@ final class MemoryNode implements MemoryTransport {
     RuleExecutorFactory executors =
         new RuleExecutorFactory(settings, relations, this, counters, barrier, MemoryNode::refuse);
     try {
-      RuleExecutor executor =
+      List<RuleExecutor> shards =
           readiness.startLife(
               network.isCompiled()
                   ? executors.start(epoch, kept)
                   : executors.interpreted(epoch, kept));
-      return StepLoop.of(settings, epoch, executor, sender, network::now, counters, barrier);
+      return StepLoop.of(settings, epoch, shards, sender, network::now, counters, barrier);
     } catch (IOException wrong) {
       throw new UncheckedIOException(wrong);
     }
@@ -118,8 +119,8 @@ final class MemoryNode implements MemoryTransport {
     stepLoop = begin(hasFailed ? stored() : before::handOut);
   }
 
-  private void arrived(Fact fact) {
-    stepLoop.arrived(fact);
+  private void arrived(Fact fact, int shard) {
+    stepLoop.arrived(shard, fact);
     goesOn = true;
   }
 
@@ -134,7 +135,7 @@ final class MemoryNode implements MemoryTransport {
     } else {
       while (box.isReadable()) {
         WireMessage message = relations.read(box);
-        stepLoop.arrived(new Fact(message.relation().name(), message.row()));
+        stepLoop.arrived(message.shard(), new Fact(message.relation().name(), message.row()));
       }
     }
     box.clear();

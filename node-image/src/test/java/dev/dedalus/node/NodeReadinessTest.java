@@ -76,7 +76,7 @@ class NodeReadinessTest {
   @Test
   void eachLifeIsReadyOnceTheRelationHasHeld() {
     NodeReadiness readiness = readiness(0);
-    RuleExecutor first = readiness.startLife(executor);
+    RuleExecutor first = readiness.startLife(List.of(executor)).getFirst();
     assertEquals("waits for the addresses of its peers", waits(readiness));
     readiness.reachable();
     assertEquals("waits for notes-0-0 to join its restart group", waits(readiness));
@@ -89,7 +89,7 @@ class NodeReadinessTest {
     first.step(List.of(), StepBatch.EMPTY, StepSize.MAX);
     assertEquals("", waits(readiness));
 
-    RuleExecutor second = readiness.startLife(executor);
+    RuleExecutor second = readiness.startLife(List.of(executor)).getFirst();
     assertEquals("waits for notes-0-0 to join its restart group", waits(readiness));
     second.step(List.of(), StepBatch.EMPTY, StepSize.MAX);
     assertEquals("waits for `full`", waits(readiness));
@@ -103,7 +103,7 @@ class NodeReadinessTest {
         placement(STORE.replace("table items", "recovers from peers; table items"));
     NodeReadiness readiness =
         new NodeReadiness(recovering, recovering.nodes().getFirst(), () -> now);
-    RuleExecutor watched = readiness.startLife(executor);
+    RuleExecutor watched = readiness.startLife(List.of(executor)).getFirst();
     readiness.reachable();
     for (boolean full : List.of(true, false, true)) {
       holds = full;
@@ -116,7 +116,7 @@ class NodeReadinessTest {
   void aProgramThatDoesNotSayWhenWaitsForNobody() {
     Placement silent = placement(STORE.replace("ready full ", ""));
     NodeReadiness readiness = new NodeReadiness(silent, silent.nodes().getFirst(), () -> now);
-    readiness.startLife(executor);
+    readiness.startLife(List.of(executor));
     readiness.reachable();
     assertEquals("", waits(readiness));
   }
@@ -125,7 +125,10 @@ class NodeReadinessTest {
   void otherPartsAreReadyWhenItIsKnownThatTheOneThatSaysItIsNot() {
     NodeReadiness readiness = readiness(1);
     readiness.reachable();
-    readiness.startLife(executor).step(List.of(), StepBatch.EMPTY, StepSize.MAX);
+    readiness
+        .startLife(List.of(executor))
+        .getFirst()
+        .step(List.of(), StepBatch.EMPTY, StepSize.MAX);
     assertEquals("waits briefly, because its logical node has just restarted", waits(readiness));
     now += NodeReadiness.SEEN_NANOS;
     assertEquals("", waits(readiness));

@@ -94,7 +94,7 @@ class StartBenchmark {
     ChangeBuffer changes = new ChangeBuffer();
     CompiledNode steps = CompiledNode.of(placement, node, StepSettings.STANDARD.withIncarnation(2));
     try (WriteAheadLog log = open(folder, later -> {})) {
-      log.restore(steps.keep(kept.relations(), changes));
+      log.restore(steps.keep(kept.relations(), 0, changes));
     }
     steps.step(List.of(), StepBatch.EMPTY, 1);
     assertEquals(Map.of("data", (long) rows), steps.carriedCounts());

@@ -11,6 +11,7 @@ import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Routing;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.transport.RowBytes;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.transport.WireMessage;
@@ -85,15 +86,16 @@ final class StepLoopNetwork {
     MessageSender sender = new MemoryPost(new GateWriter(placement, gate, node, sink));
     NodeCounters counters = new NodeCounters(new SimpleMeterRegistry());
     RuleExecutor executor = machine(placement, node, counters);
-    return new StepLoop(
-        executor,
-        sender,
-        () -> 0,
-        new Timers(List.of(), new SplittableRandom(0), 0),
-        Set.of(),
-        counters,
-        end(placement, gate, node, sender, executor),
-        DurabilityBarrier.NOTHING);
+    ShardStepper whole =
+        new ShardStepper(
+            Shard.WHOLE,
+            executor,
+            () -> 0,
+            new Timers(List.of(), new SplittableRandom(0), 0),
+            Set.of(),
+            counters,
+            end(placement, gate, node, sender, executor));
+    return new StepLoop(0, List.of(whole), sender, () -> 0, counters, DurabilityBarrier.NOTHING);
   }
 
   private RuleExecutor machine(Placement placement, PhysicalNode node, NodeCounters counters) {
@@ -101,7 +103,7 @@ final class StepLoopNetwork {
         ? new CompiledExecutor(
             CompiledNode.of(placement, node, StepSettings.STANDARD),
             counters,
-            new NetworkContext(placement, node, 1, relations, new ToClients()),
+            new NetworkContext(placement, node, Shard.WHOLE, 1, relations, new ToClients()),
             new int[0])
         : new InterpretedExecutor(
             StepFunction.of(placement, node, StepSettings.STANDARD), new KeyedTimers(Map.of()));
@@ -166,7 +168,7 @@ final class StepLoopNetwork {
     } else if (sent.throughGate()) {
       to.cameThroughGate(sent.from(), sent.fact());
     } else {
-      to.arrived(sent.fact());
+      to.arrived(0, sent.fact());
     }
   }
 

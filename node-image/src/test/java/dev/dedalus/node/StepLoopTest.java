@@ -12,6 +12,7 @@ import dev.dedalus.evaluate.StepBatch.Kind;
 import dev.dedalus.evaluate.StepCounts;
 import dev.dedalus.evaluate.TimerRowChange;
 import dev.dedalus.placement.Gate;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -37,20 +38,21 @@ class StepLoopTest {
   private final StepLoop stepLoop = agent(List.of(new TimerSpec("beat", 1, 0)), new NoGate(sender));
 
   private StepLoop agent(List<TimerSpec> timers, GateEnd gate) {
-    return new StepLoop(
-        new Echo(),
-        sender,
-        () -> now,
-        new Timers(timers, new SplittableRandom(0), 0),
-        Set.of("put"),
-        counters,
-        gate,
-        DurabilityBarrier.NOTHING);
+    ShardStepper whole =
+        new ShardStepper(
+            Shard.WHOLE,
+            new Echo(),
+            () -> now,
+            new Timers(timers, new SplittableRandom(0), 0),
+            Set.of("put"),
+            counters,
+            gate);
+    return new StepLoop(0, List.of(whole), sender, () -> now, counters, DurabilityBarrier.NOTHING);
   }
 
   @Test
   void theFirstPassIsTheFirstStepAndTakesNothing() {
-    stepLoop.arrived(put(1));
+    stepLoop.arrived(0, put(1));
     assertTrue(stepLoop.pass());
     assertEquals(List.of(List.of()), steps);
     assertFalse(stepLoop.pass());
@@ -60,8 +62,8 @@ class StepLoopTest {
   @Test
   void aPassTakesEverythingThatHasArrivedInOneStepAndFlushesOnce() {
     assertFalse(stepLoop.pass());
-    stepLoop.arrived(put(1));
-    stepLoop.arrived(put(2));
+    stepLoop.arrived(0, put(1));
+    stepLoop.arrived(0, put(2));
     assertFalse(stepLoop.pass());
     assertEquals(List.of(put(1), put(2)), steps.getLast());
     assertEquals(List.of("flush", "ack(1)", "ack(2)", "flush"), sender.posted);
@@ -90,7 +92,7 @@ class StepLoopTest {
   @Test
   void aKeyedTimerArrivesOnceItsRowHasStoodForItsPeriod() {
     assertFalse(stepLoop.pass());
-    stepLoop.arrived(put(3));
+    stepLoop.arrived(0, put(3));
     assertFalse(stepLoop.pass());
     now = 4_000_000;
     assertFalse(stepLoop.pass());
@@ -103,7 +105,7 @@ class StepLoopTest {
   @Test
   void aBlockedNodeTakesNothing() {
     assertFalse(stepLoop.pass());
-    stepLoop.arrived(put(1));
+    stepLoop.arrived(0, put(1));
     now = 1_000_000;
     sender.blocked = true;
     assertFalse(stepLoop.pass());
@@ -117,7 +119,7 @@ class StepLoopTest {
   void aStepTakesAtMostSoMany() {
     assertFalse(stepLoop.pass());
     for (int id = 0; id < StepSize.MAX + 1; id++) {
-      stepLoop.arrived(put(id));
+      stepLoop.arrived(0, put(id));
     }
     assertTrue(stepLoop.pass());
     assertFalse(stepLoop.pass());
@@ -130,7 +132,7 @@ class StepLoopTest {
     assertFalse(stepLoop.pass());
     int all = StepSize.MAX;
     for (int id = 0; id < all; id++) {
-      stepLoop.arrived(put(id));
+      stepLoop.arrived(0, put(id));
     }
     nanosPerArrival = 100_000;
     while (stepLoop.pass()) {
@@ -141,7 +143,7 @@ class StepLoopTest {
     nanosPerArrival = 0;
     steps.clear();
     for (int id = 0; id < all; id++) {
-      stepLoop.arrived(put(id));
+      stepLoop.arrived(0, put(id));
     }
     while (stepLoop.pass()) {
       assertTrue(steps.size() < Integer.SIZE);
@@ -167,11 +169,11 @@ class StepLoopTest {
     assertFalse(stepLoop.pass());
     nanosPerArrival = 100_000;
     for (int id = 0; id < StepSize.MAX; id++) {
-      stepLoop.arrived(put(id));
+      stepLoop.arrived(0, put(id));
     }
     assertFalse(stepLoop.pass());
     now += 5_000_000;
-    stepLoop.arrived(put(-1));
+    stepLoop.arrived(0, put(-1));
     assertFalse(stepLoop.pass());
     assertEquals(put(-1), steps.getLast().getLast());
   }
@@ -179,7 +181,7 @@ class StepLoopTest {
   /** These start no timers. */
   private void takeAll(int arrivals) {
     for (int id = 0; id < arrivals; id++) {
-      stepLoop.arrived(new Fact("note", Row.of(Value.of(id))));
+      stepLoop.arrived(0, new Fact("note", Row.of(Value.of(id))));
     }
     while (stepLoop.pass()) {
       assertTrue(steps.size() < StepSize.MAX);
@@ -211,7 +213,7 @@ class StepLoopTest {
   @Test
   void behindAnAcknowledgedGateArrivalsHaveStepsOfTheirOwn() {
     StepLoop behind = behind(GateFixtures.ACKNOWLEDGED, 1, List.of());
-    behind.arrived(put(1));
+    behind.arrived(0, put(1));
     assertFalse(behind.pass());
     assertEquals(List.of(), steps);
     comes(behind, GateFixtures.end(0, 0));
@@ -228,7 +230,7 @@ class StepLoopTest {
     now = 1_000_000;
     for (int id = 0; id < StepSize.MAX; id++) {
       assertFalse(sender.held);
-      behind.arrived(put(id));
+      behind.arrived(0, put(id));
     }
     assertFalse(behind.pass());
     assertEquals(1, steps.size());

@@ -14,7 +14,7 @@ class StepSizeTest {
     for (int step = 0; step < 200; step++) {
       long rows = rowsOfArrivals.applyAsLong(size.most());
       largest = Math.max(largest, rows);
-      size.took(WAITING, 0, rows);
+      size.took(WAITING, 0, StepSize.NANOS, rows);
     }
     return largest;
   }
@@ -22,7 +22,7 @@ class StepSizeTest {
   @Test
   void oneHeavyRequestLimitsTheFollowingSteps() {
     StepSize size = new StepSize(false);
-    size.took(1, 0, 20_000);
+    size.took(1, 0, StepSize.NANOS, 20_000);
     assertEquals(StepSize.ROWS, run(size, arrivals -> 20_000L * arrivals));
     run(size, arrivals -> 10L * arrivals);
     assertEquals(StepSize.MAX, size.most());

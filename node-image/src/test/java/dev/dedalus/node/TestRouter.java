@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Routing;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.transport.AddressBook;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.NetworkSettings;
@@ -24,7 +25,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Stands where {@code router-0} would: sends requests to nodes and collects their replies. */
+/**
+ * Stands where {@code router-0} would: sends requests to nodes and collects their replies. In a
+ * plan with shards, the text of a reply begins with its shard.
+ */
 final class TestRouter implements Receiver, AutoCloseable {
   static final long SECONDS_MAX = 30;
 
@@ -32,11 +36,13 @@ final class TestRouter implements Receiver, AutoCloseable {
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final EventLoop loop = group.next();
   private final BlockingQueue<String> replies = new LinkedBlockingQueue<>();
+  private final boolean isSharded;
   private final Routing routing;
   private final WireRelations relations;
   private final PeerNetwork network;
 
   TestRouter(String plan, Placement placement, AddressBook addresses) throws IOException {
+    isSharded = placement.shards() > 1;
     routing = new Routing(placement);
     relations = new WireRelations(placement);
     NetworkSettings settings = NetworkSettings.of(plan, "router-0", new Epoch(1, 1), 0);
@@ -53,11 +59,17 @@ final class TestRouter implements Receiver, AutoCloseable {
 
   /** Sends requests in one pass. */
   void send(String relation, NodeValue location, List<Row> rows) throws Exception {
+    send(Shard.WHOLE, relation, location, rows);
+  }
+
+  /** Sends requests to a shard in one pass. */
+  void send(Shard shard, String relation, NodeValue location, List<Row> rows) throws Exception {
     loop.submit(
             () -> {
               for (Row row : rows) {
-                for (PhysicalNode node : routing.route(relation, location, row)) {
-                  network.send(node.name(), relations.number(relation), null, row);
+                for (PhysicalNode node : routing.route(relation, location, row, shard)) {
+                  int tag = relations.tag(relations.number(relation), shard.index());
+                  network.send(node.name(), tag, null, row);
                 }
               }
               network.flush();
@@ -67,7 +79,9 @@ final class TestRouter implements Receiver, AutoCloseable {
 
   @Override
   public void arrived(String from, WireMessage message) {
-    replies.add(message.relation().name() + "@" + message.client().orElseThrow() + message.row());
+    String shard = isSharded ? message.shard() + ":" : "";
+    replies.add(
+        shard + message.relation().name() + "@" + message.client().orElseThrow() + message.row());
     network.taken();
   }
 

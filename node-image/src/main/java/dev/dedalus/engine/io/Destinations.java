@@ -62,20 +62,13 @@ public final class Destinations {
    * Builds the routing table of a relation.
    *
    * @param columns the layout of its rows
-   * @param routers the number of routers
    */
   Destinations(
-      Placement placement,
-      PhysicalNode self,
-      String relation,
-      RowLayout columns,
-      int routers,
-      Transport network,
-      LeafCodec codec) {
-    this.network = network;
-    this.routers = routers;
+      NetworkContext wire, Routing routing, String relation, RowLayout columns, LeafCodec codec) {
+    Placement placement = wire.placement();
+    this.network = wire.network();
+    this.routers = wire.routers();
     Arrays.fill(routerNumbers, UNKNOWN);
-    Routing routing = new Routing(placement);
     readers = new Readers[placement.program().components().size() + 1];
     for (Component component : placement.program().components()) {
       routing
@@ -83,7 +76,7 @@ public final class Destinations {
           .ifPresent(reader -> {
             int[][][] targets =
                 component.nodes().stream()
-                    .map(node -> targets(reader, node, self, relation))
+                    .map(node -> targets(reader, node, wire, relation))
                     .toArray(int[][][]::new);
             PartitionKeyHasher key =
                 isByKey(reader, relation)
@@ -98,18 +91,28 @@ public final class Destinations {
     Arrays.fill(numbers, UNKNOWN);
   }
 
-  /** Returns the recipient for each partition, or one list of all if the relation is broadcast. */
-  private int[][] targets(Part reader, NodeValue node, PhysicalNode self, String relation) {
-    int[][] targets = new int[reader.partitions()][1];
-    int[] all = new int[reader.partitions()];
-    for (int partition = 0; partition < all.length; partition++) {
-      PhysicalNode target =
-          new PhysicalNode(reader.name(), reader.component(), node.ordinal(), partition);
-      all[partition] = target.equals(self) ? SELF : names.size();
-      names.add(target.name());
-      targets[partition][0] = all[partition];
-    }
-    return isByKey(reader, relation) ? targets : new int[][] {all};
+  /**
+   * Returns the recipient for each partition if rows are routed by key. Otherwise returns one list:
+   * the partition that hosts the sender's shard, or all partitions for a broadcast.
+   */
+  private int[][] targets(Part reader, NodeValue node, NetworkContext wire, String relation) {
+    IntStream partitions =
+        reader.distribution() instanceof Distribution.ByShard
+            ? IntStream.of(wire.shard().partition(reader.partitions()))
+            : IntStream.range(0, reader.partitions());
+    int[] all =
+        partitions
+            .mapToObj(at -> new PhysicalNode(reader.name(), reader.component(), node.ordinal(), at))
+            .mapToInt(target -> target.equals(wire.self()) ? SELF : add(target))
+            .toArray();
+    return isByKey(reader, relation)
+        ? Arrays.stream(all).mapToObj(target -> new int[] {target}).toArray(int[][]::new)
+        : new int[][] {all};
+  }
+
+  private int add(PhysicalNode target) {
+    names.add(target.name());
+    return names.size() - 1;
   }
 
   /** Whether each row goes to one of several partitions. */

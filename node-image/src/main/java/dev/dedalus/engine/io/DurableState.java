@@ -31,21 +31,25 @@ public final class DurableState implements DurableRowSink {
   private final List<DurableRows> rows = new ArrayList<>();
   private final NodeStores stores;
   private final int[] numbers;
+  private final int firstNumber;
   private final Runnable sweep;
 
   /**
    * Attaches to the stores of a node that has not started.
    *
+   * @param firstNumber the number in the log of the shard's first relation
    * @param sweep frees the unreferenced blobs
    */
   public DurableState(
       List<LoggedRelation> relations,
+      int firstNumber,
       ChangeBuffer changes,
       NodeStores stores,
       Catalog catalog,
       LeafCodec codec,
       Runnable sweep) {
     this.sweep = sweep;
+    this.firstNumber = firstNumber;
     this.relations = relations;
     this.stores = stores;
     this.numbers = new int[relations.size()];
@@ -53,7 +57,8 @@ public final class DurableState implements DurableRowSink {
       LoggedRelation kept = relations.get(i);
       int store = Objects.requireNonNull(catalog.known(kept.relation().name()));
       DurableRows of =
-          new DurableRows(i, new WireRowCodec(kept.relation(), codec), codec.blobs(), changes);
+          new DurableRows(
+              firstNumber + i, new WireRowCodec(kept.relation(), codec), codec.blobs(), changes);
       numbers[i] = store;
       rows.add(of);
       RegisterRelation register = stores.registerOf(store);
@@ -71,7 +76,7 @@ public final class DurableState implements DurableRowSink {
 
   @Override
   public void row(int relation, boolean comes, WireInput row) throws MalformedFrameException {
-    rows.get(relation).start(comes, row);
+    rows.get(relation - firstNumber).start(comes, row);
     if (!comes) {
       // The log can hold many times more bytes than the state that it leads to.
       sweep.run();

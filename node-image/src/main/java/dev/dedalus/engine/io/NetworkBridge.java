@@ -8,6 +8,7 @@ import dev.dedalus.engine.storage.Table;
 import dev.dedalus.evaluate.ir.Catalog;
 import dev.dedalus.evaluate.ir.Catalog.Role;
 import dev.dedalus.placement.Gate;
+import dev.dedalus.placement.Routing;
 import dev.dedalus.semantics.Relation;
 import java.util.Optional;
 import java.util.Set;
@@ -46,6 +47,7 @@ public final class NetworkBridge {
             .orElse(Set.of());
     this.sealed = new boolean[catalog.size()];
     this.senders = new RelationSender[catalog.size()];
+    Routing routing = new Routing(wire.placement());
     for (int store = 0; store < senders.length; store++) {
       Catalog.Shape shape = catalog.shape(store);
       if (shape.role() == Role.SEND) {
@@ -56,18 +58,11 @@ public final class NetworkBridge {
                 wire.relations().relation(number).columns().stream()
                     .map(Relation.Column::type)
                     .toList());
-        Destinations destinations =
-            new Destinations(
-                wire.placement(),
-                wire.self(),
-                shape.relation(),
-                row,
-                wire.routers(),
-                wire.network(),
-                codec);
+        Destinations destinations = new Destinations(wire, routing, shape.relation(), row, codec);
         senders[store] =
             new RelationSender(
                 number,
+                wire.relations().tag(number, wire.shard().index()),
                 stores.isToClients(store),
                 columns[number],
                 destinations,

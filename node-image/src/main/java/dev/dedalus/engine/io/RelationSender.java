@@ -9,6 +9,7 @@ import dev.dedalus.transport.Transport;
  */
 final class RelationSender {
   private final int relation;
+  private final int tag;
   private final boolean toClients;
   private final WireRowCodec columns;
   private final Destinations destinations;
@@ -22,12 +23,14 @@ final class RelationSender {
 
   RelationSender(
       int relation,
+      int tag,
       boolean toClients,
       WireRowCodec columns,
       Destinations destinations,
       Transport network,
       Inbox inbox) {
     this.relation = relation;
+    this.tag = tag;
     this.toClients = toClients;
     this.columns = columns;
     this.destinations = destinations;
@@ -58,7 +61,7 @@ final class RelationSender {
       if (target == Destinations.SELF) {
         inbox.add(relation, cells, from + 1);
       } else {
-        network.send(destinations.peer(target), relation, encoded);
+        network.send(destinations.peer(target), tag, encoded);
       }
     }
     return targets.length > 0;
@@ -82,6 +85,6 @@ final class RelationSender {
     encoded.writeLong(cells[from]);
     encoded.writeLong(cells[from + 1]);
     columns.write(encoded, cells, from + 2);
-    network.send(destinations.router(cells[from], cells[from + 1]), relation, encoded);
+    network.send(destinations.router(cells[from], cells[from + 1]), tag, encoded);
   }
 }

@@ -10,6 +10,7 @@ public final class NodeMemory {
 
   private final BlobPool blobs;
   private final List<MemoryOwner> owners = new ArrayList<>();
+  private List<NodeMemory> sharing = List.of(this);
   private long changesSinceTrim;
 
   public NodeMemory(BlobPool blobs) {
@@ -25,6 +26,20 @@ public final class NodeMemory {
     long bytes = blobs.usedBytes();
     for (MemoryOwner owner : owners) {
       bytes += owner.usedBytes();
+    }
+    return bytes;
+  }
+
+  /** Makes the heap limit of each shard's steps apply to the rows of all these shards together. */
+  public static void shareHeap(List<NodeMemory> shards) {
+    shards.forEach(shard -> shard.sharing = shards);
+  }
+
+  /** Returns the sum of {@link #usedBytes} over all shards of the process. */
+  long processBytes() {
+    long bytes = 0;
+    for (NodeMemory shard : sharing) {
+      bytes += shard.usedBytes();
     }
     return bytes;
   }

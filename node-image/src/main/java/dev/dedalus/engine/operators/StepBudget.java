@@ -125,7 +125,7 @@ public final class StepBudget {
    */
   void checkRoom(int store, long bytes) {
     if (derived > allowance.unwatchedRows()
-        && memory.usedBytes() + bytes + bytes / 2 > allowance.heapBytes()) {
+        && memory.processBytes() + bytes + bytes / 2 > allowance.heapBytes()) {
       throw errors.memory(relation(store));
     }
   }

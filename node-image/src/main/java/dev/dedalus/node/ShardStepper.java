@@ -1,0 +1,207 @@
+package dev.dedalus.node;
+
+import dev.dedalus.engine.operators.RowTimers;
+import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.node.RuleExecutor.Stepped;
+import dev.dedalus.placement.Shard;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Runs the steps of one shard during one incarnation. It owns the shard's rule executor, its timers
+ * and its queue of arrivals. An unsharded node has one stepper. Used by one thread.
+ */
+final class ShardStepper {
+  private final RuleExecutor executor;
+  private final Clock clock;
+  private final Timers timers;
+  private final RowTimers keyedTimers;
+  private final Set<String> requests;
+  private final NodeCounters counters;
+  private final ShardCounters shardCounters;
+  private final GateEnd gate;
+  private final Deque<Fact> waiting = new ArrayDeque<>();
+  private final StepSize size;
+  private boolean started;
+
+  /** The earliest deadline of all timers, cached so that an idle shard costs a pass very little. */
+  private long dueNanos;
+
+  private boolean hasDeadline;
+  private long resumeNanos;
+  private boolean paused;
+
+  /**
+   * Creates a stepper that has not run a step.
+   *
+   * @param requests the names of the request relations, for metrics
+   * @param gate the stage between steps and messages
+   */
+  ShardStepper(
+      Shard shard,
+      RuleExecutor executor,
+      Clock clock,
+      Timers timers,
+      Set<String> requests,
+      NodeCounters counters,
+      GateEnd gate) {
+    this.executor = executor;
+    this.clock = clock;
+    this.timers = timers;
+    this.keyedTimers = executor.timers();
+    this.requests = Set.copyOf(requests);
+    this.counters = counters;
+    this.shardCounters = counters.of(shard);
+    this.size = new StepSize(shardCounters.stepFailures.get() > 0);
+    this.gate = gate;
+    updateDeadline(clock.nanos());
+  }
+
+  RuleExecutor executor() {
+    return executor;
+  }
+
+  GateEnd gate() {
+    return gate;
+  }
+
+  /** Queues an arrival for the next step. */
+  void arrived(Fact fact) {
+    waiting.add(fact);
+  }
+
+  /** Returns the number of queued arrivals. */
+  int waiting() {
+    return waiting.size() + executor.waiting();
+  }
+
+  /** Returns whether the first step has completed. */
+  boolean hasStarted() {
+    return started;
+  }
+
+  /**
+   * Takes no arrivals and fires no timers before the given time. The pause ends early when {@link
+   * StepSize#MAX} arrivals are queued, which bounds the queue.
+   */
+  void pauseUntil(long nanos) {
+    resumeNanos = nanos;
+    paused = true;
+  }
+
+  private boolean isPaused(long now) {
+    return paused && resumeNanos - now > 0 && waiting() < StepSize.MAX;
+  }
+
+  /** Returns whether an arrival or a due timer waits for a step. */
+  boolean hasInput(long now) {
+    return (waiting() > 0 || (hasDeadline && dueNanos - now <= 0)) && !isPaused(now);
+  }
+
+  /** Returns whether another pass has work to do for this shard, apart from timers. */
+  boolean hasMore(long now) {
+    return (gate.takesArrivals() && waiting() > 0 && !isPaused(now)) || gate.hasMore(hasInput(now));
+  }
+
+  /** Returns the nanoseconds until the shard needs a pass, or {@link Long#MAX_VALUE} for never. */
+  long nanosLeft(long now) {
+    if (isPaused(now)) {
+      return resumeNanos - now;
+    }
+    if (paused) {
+      return 0;
+    }
+    return hasDeadline && gate.takesArrivals() ? Math.max(0, dueNanos - now) : Long.MAX_VALUE;
+  }
+
+  /**
+   * Runs a step if there is input, or if no step has run yet. At a gate, the gate messages come
+   * first. Downstream of a gate, that means one batch in a step of its own, and the first batch
+   * triggers the first step.
+   *
+   * @param targetNanos the duration that later steps should not exceed
+   * @return the time at which the last step ended, or {@code now} if there was none
+   */
+  long run(long now, long targetNanos) {
+    paused = isPaused(now);
+    long end = now;
+    Optional<StepBatch> batch = gate.take(hasInput(now));
+    if (batch.isPresent()) {
+      end = step(List.of(), batch.get(), 0, targetNanos);
+    }
+    if (gate.takesArrivals() && (!started || hasInput(end))) {
+      long requestsBefore = counters.requestsTaken.get();
+      List<Fact> arrivals = started ? take(end) : List.of();
+      end = step(arrivals, StepBatch.EMPTY, limitWith(arrivals), targetNanos);
+      shardCounters.requestsTaken.add(counters.requestsTaken.get() - requestsBefore);
+      shardCounters.arrivalsWaiting.set(waiting());
+    } else if (paused) {
+      shardCounters.arrivalsWaiting.set(waiting());
+    }
+    return end;
+  }
+
+  private List<Fact> take(long now) {
+    boolean isDue = hasDeadline && dueNanos - now <= 0;
+    if (!isDue && waiting.isEmpty()) {
+      return List.of();
+    }
+    List<Fact> arrivals = new ArrayList<>(Math.min(waiting.size(), size.most()));
+    if (isDue) {
+      for (String timer : timers.take(now)) {
+        arrivals.add(new Fact(timer, Row.EMPTY));
+      }
+      // Timers that keep firing must leave room for the messages that would cancel them.
+      int room = limitWith(arrivals) - arrivals.size();
+      arrivals.addAll(keyedTimers.take(room - Math.min(waiting(), room / 2), now));
+    }
+    int limit = limitWith(arrivals);
+    while (!waiting.isEmpty() && arrivals.size() < limit) {
+      Fact fact = waiting.remove();
+      if (requests.contains(fact.relation())) {
+        counters.requestsTaken.increment();
+      }
+      arrivals.add(fact);
+    }
+    return arrivals;
+  }
+
+  /** Returns the limit on the arrivals of a step, in which timers never take the last place. */
+  private int limitWith(List<Fact> taken) {
+    return Math.max(size.most(), taken.size() + 1);
+  }
+
+  private long step(List<Fact> arrivals, StepBatch batch, int most, long targetNanos) {
+    long before = clock.nanos();
+    int taken = most == 0 ? 0 : arrivals.size() + executor.waiting();
+    Stepped stepped = executor.step(arrivals, batch, most);
+    started = true;
+    long after = clock.nanos();
+    keyedTimers.begin(after);
+    updateDeadline(after);
+    size.took(taken, after - before, targetNanos, stepped.counts().rows());
+    counters.stepNanos.add(after - before);
+    counters.steps.increment();
+    counters.ticks.add(stepped.counts().ticks());
+    counters.rowsDerived.add(stepped.counts().rows());
+    shardCounters.stepNanos.add(after - before);
+    shardCounters.steps.increment();
+    gate.stepped(stepped.batches(), stepped.sends(), stepped.unsent());
+    return after;
+  }
+
+  private void updateDeadline(long now) {
+    long left =
+        Math.min(
+            timers.nanosLeft(now).orElse(Long.MAX_VALUE),
+            keyedTimers.nanosLeft(now).orElse(Long.MAX_VALUE));
+    hasDeadline = left != Long.MAX_VALUE;
+    dueNanos = now + left;
+  }
+}
