@@ -9,4 +9,5 @@ spec:
     requests:
       - {name: put, share: 0.5, payloadBytes: 16}
       - {name: get, share: 0.5, payloadBytes: 16}
-  goals: {maxPods: 12}
+  # Seven nodes and two routers. With more pods, the store is sharded (see kv-sharded.yaml).
+  goals: {maxPods: 9}

@@ -2,6 +2,7 @@ package dev.dedalus.inputs;
 
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.plan.Goals;
+import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.semantics.CheckedProgram;
 
@@ -23,6 +24,11 @@ public record Inputs(
   /** The same on other machines. */
   public Inputs on(MachineProfile machines) {
     return new Inputs(name, program, workload, goals, machines);
+  }
+
+  /** Returns these inputs with bounds on the number of shards, which every plan respects. */
+  public Inputs withShards(ShardBounds bounds) {
+    return new Inputs(name, program, workload, goals.withShards(bounds), profile);
   }
 
   /** The same without logs. */

@@ -6,7 +6,8 @@ public enum PlanningCode {
   STEPS_FORMAT("DED-0702", "invalid steps file"),
   STEP_REFUSED("DED-0703", "step would change observable behavior"),
   NOT_QUIET("DED-0704", "step limit exceeded in the cost simulation"),
-  FUNCTION_FAILS("DED-0705", "user-defined function failed");
+  FUNCTION_FAILS("DED-0705", "user-defined function failed"),
+  TOO_FEW_SHARDS("DED-0706", "plan has fewer shards than the stored data");
 
   private final String code;
   private final String title;

@@ -43,12 +43,16 @@ public record PlanningOutcome(
   /**
    * Plans the unoptimized program with the routers of the best plan for the goals, whether or not
    * that plan meets them. If the simulated workload makes a node fail, the plan has the fewest
-   * routers and no cost estimate.
+   * routers and no cost estimate. The plan keeps the shards of the stored data.
    */
   public static PlanningOutcome base(ReadResult reading, Inputs inputs) {
+    PlanningOutcome best = search(reading, inputs);
+    if (best.findings().stream()
+        .anyMatch(finding -> finding.code().equals(PlanningCode.TOO_FEW_SHARDS.code()))) {
+      return best;
+    }
     Plan base =
-        search(reading, inputs)
-            .plan()
+        best.plan()
             .map(plan -> Planner.base(plan, inputs.profile()))
             .orElseGet(
                 () -> Planner.unestimated(inputs.program(), inputs.workload(), inputs.goals()));
@@ -126,7 +130,8 @@ public record PlanningOutcome(
       case PlanResult.Planned planned ->
           new PlanningOutcome(Optional.of(planned.plan()), List.of());
       case PlanResult.Unreachable goal -> {
-        Optional<List<Advice>> advice = advice(goal, profile, cancellation);
+        Optional<List<Advice>> advice =
+            isLibraryProgram(reading) ? Optional.empty() : advice(goal, profile, cancellation);
         yield new PlanningOutcome(
             Optional.of(goal.best()),
             List.of(unreachable(reading, goal, advice.orElse(List.of()))),
@@ -141,15 +146,26 @@ public record PlanningOutcome(
       ReadResult reading, PlanResult.Unreachable goal, List<Advice> advice) {
     String path = ManifestGoals.path(reading.manifest(), goal.goal());
     Span spot = reading.manifest().map(manifest -> spot(manifest.place(path))).orElse(Span.NONE);
-    String help =
-        path.endsWith("minPods") ? goal.help().replace("maxPods", "minPods") : goal.help();
+    String change = isLibraryProgram(reading) ? goal.helpWithoutEdits() : goal.help();
+    String help = path.endsWith("minPods") ? change.replace("maxPods", "minPods") : change;
+    String adoption =
+        goal.goal().equals("throughputPerSecond")
+            ? ShardedRevision.hint(reading).map(hint -> "; " + hint).orElse("")
+            : "";
     return Finding.error(
         reading.source(),
         PlanningCode.UNREACHABLE_GOAL.code(),
         spot,
         path,
         goal.message(),
-        help + sentence(advice));
+        help + adoption + sentence(advice));
+  }
+
+  private static boolean isLibraryProgram(ReadResult reading) {
+    return reading
+        .manifest()
+        .filter(manifest -> manifest.protocol().spec().program().library() != null)
+        .isPresent();
   }
 
   /** Searches for edits that would increase the throughput, unless the search is cancelled. */
@@ -200,8 +216,16 @@ public record PlanningOutcome(
 
   private static Finding refused(SourceText steps, PlanResult.StepRefused step) {
     Refusal refusal = step.refusal();
-    String message =
-        "step " + step.number() + " (" + refusal.rewrite() + " of " + refusal.component() + ") ";
+    if (refusal.condition().equals(Planner.STORED_SHARDS)) {
+      return finding(
+          steps,
+          PlanningCode.TOO_FEW_SHARDS,
+          "",
+          refusal.message(),
+          "keep the program's `sharded by` clauses, and start any list of steps with a sharding step for at least that many shards");
+    }
+    String title = Step.on(refusal.rewrite(), refusal.component()).title();
+    String message = "step " + step.number() + " (" + title + ") ";
     String literal = refusal.literal().isEmpty() ? "" : ": " + refusal.literal();
     String place = refusal.line() > 0 ? " (line " + refusal.line() + " of the program)" : "";
     return finding(

@@ -37,17 +37,24 @@ public final class Adviser {
 
   /**
    * The changes that bring the most, at most three, the best first. Each was planned for as many
-   * pods as the plan has; for some more than the program as written where there are no goals.
+   * pods as the plan has; for some more than the program as written where there are no goals. There
+   * is no advice if that plan is sharded, since every component then scales.
    *
    * @param profile the prices that the plan was made for
    * @throws dev.dedalus.plan.search.PlanningStoppedException if the search is cancelled
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
    */
   public static List<Advice> of(Plan plan, MachineProfile profile, CancellationToken cancellation) {
+    if (plan.placement().shards() > 1) {
+      return List.of();
+    }
     int pods = plan.goals().maxPods().orElse(plan.predicted().pods() + MORE_PODS);
     boolean comparable =
         plan.goals().maxPods().isPresent() && plan.goals().throughputPerSecond().isEmpty();
     Plan now = comparable ? plan : planned(plan, plan.program(), pods, profile, cancellation);
+    if (now.placement().shards() > 1) {
+      return List.of();
+    }
     List<Advice> found = new ArrayList<>();
     int planned = 0;
     double enough = WORTH;

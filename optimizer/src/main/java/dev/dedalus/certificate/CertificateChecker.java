@@ -54,6 +54,11 @@ public final class CertificateChecker {
   }
 
   private static Placement next(Placement placement, StatedStep step) throws UnprovenException {
+    if (ShardingCheck.applies(placement, step)) {
+      VerifiedStep sharded = ShardingCheck.check(placement, step);
+      sharded.require(step);
+      return sharded.placement();
+    }
     Part part =
         placement.parts().stream()
             .filter(one -> one.name().equals(step.component()))

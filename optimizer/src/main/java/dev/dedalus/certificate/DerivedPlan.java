@@ -34,6 +34,13 @@ final class DerivedPlan {
     this.placement = placement;
   }
 
+  /** The number of shards and their hash function; missing for a single shard. */
+  JsonNode sharding() {
+    return placement.shards() == 1
+        ? JSON.missingNode()
+        : JSON.objectNode().put("shards", placement.shards()).put("hash", "xxh3-64/4096");
+  }
+
   /** The parts, without loads. */
   List<JsonNode> components() {
     return placement.parts().stream().map(this::component).toList();
@@ -154,7 +161,7 @@ final class DerivedPlan {
         ObjectNode route =
             switch (part.distribution()) {
               case Distribution.Single _ -> route(name, from, part.name(), "designated");
-              case Distribution.ByShard _ -> route(name, from, part.name(), "shard");
+              case Distribution.ByShard _ -> shardRoute(name, from, part);
               case Distribution.Any _ -> route(name, from, part.name(), "any");
               case Distribution.ByKey(var keys) when !keys.containsKey(name) ->
                   route(name, from, part.name(), "all");
@@ -164,6 +171,13 @@ final class DerivedPlan {
         routes.add(route);
       }
     }
+  }
+
+  private ObjectNode shardRoute(String relation, String from, Part to) {
+    ObjectNode route = route(relation, from, to.name(), "shard");
+    ShardingCheck.requestKey(placement.program(), relation)
+        .ifPresent(key -> route.set("key", texts(List.of(key))));
+    return route;
   }
 
   private static ObjectNode route(String relation, String from, String to, String kind) {
@@ -189,6 +203,9 @@ final class DerivedPlan {
     }
     ArrayNode steps = json.putArray("steps");
     stated.steps().forEach(step -> steps.add(step(step)));
+    if (placement.shards() > 1) {
+      json.set("sharding", sharding());
+    }
     json.putArray("components").addAll(components());
     json.putArray("routes").addAll(routes());
     json.put("routers", routers);
@@ -197,7 +214,10 @@ final class DerivedPlan {
 
   private static ObjectNode step(StatedStep step) {
     ObjectNode json = JSON.objectNode();
-    json.put("rewrite", step.rewrite()).put("component", step.component());
+    json.put("rewrite", step.rewrite());
+    if (!step.component().isEmpty()) {
+      json.put("component", step.component());
+    }
     if (!step.rules().isEmpty()) {
       json.set("rules", texts(step.rules()));
     }
@@ -208,6 +228,9 @@ final class DerivedPlan {
     }
     if (step.partitions() != 1) {
       json.put("partitions", step.partitions());
+    }
+    if (step.shards() != 1) {
+      json.put("shards", step.shards());
     }
     return json;
   }

@@ -58,6 +58,7 @@ final class PlanComparison {
                 route ->
                     Math.max(
                         stepOf(route.path("to").asText()), stepOf(route.path("from").asText()))))
+        .or(this::sharding)
         .or(this::routersAndHash);
   }
 
@@ -83,6 +84,15 @@ final class PlanComparison {
 
   private static Optional<Certificate.Fails> differs(int step, JsonNode entry, String message) {
     return Optional.of(new Certificate.Fails(step, "outcome", entry.toString(), message));
+  }
+
+  private Optional<Certificate.Fails> sharding() {
+    JsonNode said = stated.json().path("sharding");
+    JsonNode follows = derived.sharding();
+    return said.equals(follows)
+        ? Optional.empty()
+        : differs(
+            follows.isMissingNode() ? 0 : 1, said, "\"sharding\" does not follow from the steps");
   }
 
   private Optional<Certificate.Fails> routersAndHash() {

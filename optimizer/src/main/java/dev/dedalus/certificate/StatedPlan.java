@@ -65,23 +65,29 @@ record StatedPlan(
     for (JsonNode step : list) {
       Optional<String> into =
           step.has("into") ? Optional.of(text(step.path("into"))) : Optional.empty();
-      JsonNode partitions = step.path("partitions");
-      if (!partitions.isInt() && !partitions.isMissingNode()) {
-        throw UnprovenException.of(
-            "format", "\"partitions\" is to be a whole number: " + partitions);
-      }
+      String rewrite = text(step.path("rewrite"));
+      boolean isForAllParts = rewrite.equals(ShardingCheck.SHARDING) && !step.has("component");
       steps.add(
           new StatedStep(
               steps.size() + 1,
-              text(step.path("rewrite")),
-              text(step.path("component")),
+              rewrite,
+              isForAllParts ? "" : text(step.path("component")),
               step.has("rules") ? texts(step.path("rules")) : List.of(),
               into,
               lists(step.path("keys")),
-              partitions.asInt(1),
+              count(step, "partitions"),
+              count(step, "shards"),
               lists(step.path("evidence"))));
     }
     return steps;
+  }
+
+  private static int count(JsonNode step, String field) throws UnprovenException {
+    JsonNode count = step.path(field);
+    if (!count.isInt() && !count.isMissingNode()) {
+      throw UnprovenException.of("format", "\"" + field + "\" is to be a whole number: " + count);
+    }
+    return count.asInt(1);
   }
 
   private static SortedMap<String, List<String>> lists(JsonNode object) throws UnprovenException {

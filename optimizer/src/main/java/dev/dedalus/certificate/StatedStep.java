@@ -24,6 +24,7 @@ record StatedStep(
     Optional<String> into,
     SortedMap<String, List<String>> keys,
     int partitions,
+    int shards,
     SortedMap<String, List<String>> evidence) {
   StatedStep {
     rules = List.copyOf(rules);
@@ -38,6 +39,6 @@ record StatedStep(
 
   /** Whether a part is the one that it changes or moves rules to. */
   boolean concerns(String part) {
-    return component.equals(part) || into.filter(part::equals).isPresent();
+    return shards != 1 || component.equals(part) || into.filter(part::equals).isPresent();
   }
 }

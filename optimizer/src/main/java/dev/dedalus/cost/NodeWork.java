@@ -57,19 +57,19 @@ public record NodeWork(
   }
 
   /**
-   * The same spread evenly over a number of nodes. Each gets fewer requests, and as many batches:
-   * these are smaller.
+   * Returns a share of this work. A node with fewer requests has as many batches, which are
+   * smaller.
    */
-  public NodeWork over(int nodes) {
+  public NodeWork times(double share) {
     return new NodeWork(
-        received / nodes,
-        sent / nodes,
-        gated / nodes,
-        bytes / nodes,
-        rows.times(1.0 / nodes),
-        ticks / nodes,
-        logged / nodes,
+        received * share,
+        sent * share,
+        gated * share,
+        bytes * share,
+        rows.times(share),
+        ticks * share,
+        logged * share,
         batches,
-        forces / nodes);
+        forces * share);
   }
 }

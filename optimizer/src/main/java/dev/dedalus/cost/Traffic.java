@@ -1,15 +1,28 @@
 package dev.dedalus.cost;
 
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * What clients send while costs are measured.
  *
  * @param kinds of requests; none: only timers run
+ * @param entry the instance, modulo their number, that receives all requests declared {@code to
+ *     any}; if absent, the instances take turns
  */
-public record Traffic(List<Kind> kinds) {
+public record Traffic(List<Kind> kinds, OptionalInt entry) {
   public Traffic {
     kinds = List.copyOf(kinds);
+  }
+
+  /** Creates traffic that all instances receive in turn. */
+  public Traffic(List<Kind> kinds) {
+    this(kinds, OptionalInt.empty());
+  }
+
+  /** Returns this traffic with one instance as its entry, as for the requests of one shard. */
+  public Traffic enteringAt(int instance) {
+    return new Traffic(kinds, OptionalInt.of(instance));
   }
 
   /**

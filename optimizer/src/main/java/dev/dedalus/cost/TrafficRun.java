@@ -161,7 +161,7 @@ final class TrafficRun {
     int instances = program.component(request.component()).instances();
     switch (request.target()) {
       case ANY -> {
-        int instance = sentOf[kind] % instances;
+        int instance = traffic.entry().orElse(sentOf[kind]) % instances;
         network.submit(
             client, request.relation(), columns, new NodeValue(request.component(), instance));
       }

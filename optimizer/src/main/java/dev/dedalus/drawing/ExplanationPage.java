@@ -5,6 +5,7 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Prediction;
 import dev.dedalus.plan.explain.CostedPlacement;
 import dev.dedalus.plan.explain.ExplainedPlan;
+import dev.dedalus.plan.explain.ShardNotes;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -34,6 +35,12 @@ public final class ExplanationPage {
     String name = plan.plan().program().source().name();
     Markup legend = Markup.of("p", "class", "soft legend").text(Diagram.LEGEND);
     Markup body = Markup.of("body").add(header(name, plan), pictures(plan), legend);
+    List<String> notes = ShardNotes.of(plan.plan().placement());
+    if (!notes.isEmpty()) {
+      body.add(
+          Markup.of("section")
+              .add(Markup.of("h2").text("Shards"), Markup.of("p").prose(String.join(" ", notes))));
+    }
     plan.outlook().ifPresent(found -> body.add(outlook(found)));
     List<Markup> sections = new ArrayList<>();
     for (Part part : plan.shown().placement().parts()) {

@@ -4,6 +4,7 @@ import static dev.dedalus.drawing.Markup.number;
 
 import dev.dedalus.plan.explain.CostedPlacement;
 import dev.dedalus.plan.explain.ExplainedPlan;
+import dev.dedalus.plan.explain.ShardNotes;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,6 +12,7 @@ import java.util.List;
 public final class ExplanationSvg {
   private static final double MARGIN = 24;
   private static final double HEADING = 56;
+  private static final double LINE = 16;
   private static final double BESIDE_MOST = 1400;
 
   private ExplanationSvg() {}
@@ -34,10 +36,13 @@ public final class ExplanationSvg {
       width = Math.max(width, left + width(shown, after));
       height = Math.max(height, top + HEADING + after.height());
     }
-    width = Math.max(width, TextWidth.of(Diagram.LEGEND, 11));
-    height += 2 * MARGIN;
-    Markup legend =
-        Markup.of("text", "x", number(MARGIN), "y", number(height)).text(Diagram.LEGEND);
+    height += 2 * MARGIN - LINE;
+    List<Markup> legend = new ArrayList<>();
+    for (String line : legend(plan)) {
+      width = Math.max(width, TextWidth.of(line, 11));
+      height += LINE;
+      legend.add(Markup.of("text", "x", number(MARGIN), "y", number(height)).text(line));
+    }
     String right = number(width + 2 * MARGIN);
     String bottom = number(height + MARGIN);
     return Markup.of(
@@ -60,6 +65,12 @@ public final class ExplanationSvg {
             .add(panels)
             .add(legend)
         + "\n";
+  }
+
+  private static List<String> legend(ExplainedPlan plan) {
+    return plan.plan().placement().shards() == 1
+        ? List.of(Diagram.LEGEND)
+        : List.of(Diagram.LEGEND, ShardNotes.DECLARATION, ShardNotes.NEVER_FALLS);
   }
 
   private static double width(CostedPlacement costed, Diagram.Drawn drawn) {

@@ -2,11 +2,13 @@ package dev.dedalus.drawing;
 
 import dev.dedalus.advice.Advice;
 import dev.dedalus.placement.Part;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Route;
 import dev.dedalus.plan.explain.ExplainedPlan;
 import dev.dedalus.plan.explain.ExplainedStep;
 import dev.dedalus.plan.explain.NodeCost;
 import dev.dedalus.plan.explain.RefusalGroup;
+import dev.dedalus.plan.explain.ShardNotes;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.syntax.Printer;
 import java.util.ArrayList;
@@ -41,7 +43,10 @@ final class PartSection {
     PartSection section = new PartSection(plan, part);
     int instances = plan.plan().program().component(part.component()).instances();
     String of = part.name().equals(part.component()) ? "" : ", part of " + part.component();
-    Markup all = head("part-" + part.name(), part.name(), Box.size(part, instances) + of);
+    Placement placement = plan.plan().placement();
+    String shards =
+        placement.shards() == 1 ? "" : ", each with " + ShardNotes.perNode(placement, part);
+    Markup all = head("part-" + part.name(), part.name(), Box.size(part, instances) + of + shards);
     plan.costs().stream()
         .skip(1)
         .filter(cost -> cost.part().equals(part.name()))

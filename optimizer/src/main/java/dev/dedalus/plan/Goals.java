@@ -17,6 +17,7 @@ import java.util.TreeSet;
  * @param routersMin at least 1
  * @param routersMax at least {@code routersMin}
  * @param disabled names of rewrites that must not be used
+ * @param shards the allowed numbers of shards
  */
 public record Goals(
     OptionalDouble throughputPerSecond,
@@ -26,11 +27,34 @@ public record Goals(
     Entry entry,
     int routersMin,
     int routersMax,
-    SortedSet<String> disabled) {
+    SortedSet<String> disabled,
+    ShardBounds shards) {
   private static final int ROUTERS_MOST = 100;
 
   public Goals {
     disabled = Collections.unmodifiableSortedSet(new TreeSet<>(disabled));
+  }
+
+  /** Creates goals that allow any number of shards. */
+  public Goals(
+      OptionalDouble throughputPerSecond,
+      OptionalInt maxPods,
+      OptionalDouble maxCpu,
+      OptionalInt maxAddedHops,
+      Entry entry,
+      int routersMin,
+      int routersMax,
+      SortedSet<String> disabled) {
+    this(
+        throughputPerSecond,
+        maxPods,
+        maxCpu,
+        maxAddedHops,
+        entry,
+        routersMin,
+        routersMax,
+        disabled,
+        ShardBounds.ANY);
   }
 
   /** No goal: one router, requests go straight to the parts that read them. */
@@ -48,7 +72,15 @@ public record Goals(
   /** The same with exactly so many routers. */
   public Goals withRouters(int routers) {
     return new Goals(
-        throughputPerSecond, maxPods, maxCpu, maxAddedHops, entry, routers, routers, disabled);
+        throughputPerSecond,
+        maxPods,
+        maxCpu,
+        maxAddedHops,
+        entry,
+        routers,
+        routers,
+        disabled,
+        shards);
   }
 
   /** The same with as many routers as may serve them. */
@@ -61,7 +93,8 @@ public record Goals(
         entry,
         routersMin,
         Math.max(routersMax, ROUTERS_MOST),
-        disabled);
+        disabled,
+        shards);
   }
 
   /** The same with another throughput, or none, and at most so many pods. */
@@ -74,7 +107,36 @@ public record Goals(
         entry,
         routersMin,
         routersMax,
-        disabled);
+        disabled,
+        shards);
+  }
+
+  /** Returns these goals with other bounds on the number of shards. */
+  public Goals withShards(ShardBounds bounds) {
+    return new Goals(
+        throughputPerSecond,
+        maxPods,
+        maxCpu,
+        maxAddedHops,
+        entry,
+        routersMin,
+        routersMax,
+        disabled,
+        bounds);
+  }
+
+  /** Returns these goals without the limits on pods and cores. */
+  public Goals withoutBudget() {
+    return new Goals(
+        throughputPerSecond,
+        OptionalInt.empty(),
+        OptionalDouble.empty(),
+        maxAddedHops,
+        entry,
+        routersMin,
+        routersMax,
+        disabled,
+        shards);
   }
 
   /** Who takes requests first. */

@@ -3,6 +3,7 @@ package dev.dedalus.plan;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.placement.Shard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,14 +24,17 @@ final class GoalsTree {
           "entry",
           "routersMin",
           "routersMax",
-          "disabled");
+          "disabled",
+          "shardsMin",
+          "shardsMax");
 
   private static final String ROUTERS = "Routers";
   private static final String RELAY = "Relay";
 
   private GoalsTree() {}
 
-  static ObjectNode write(Goals goals) {
+  /** Writes the bounds on shards only for a sharded plan, since released nodes reject them. */
+  static ObjectNode write(Goals goals, boolean isSharded) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     goals.throughputPerSecond().ifPresent(rate -> json.put("throughputPerSecond", rate));
     goals.maxPods().ifPresent(pods -> json.put("maxPods", pods));
@@ -45,6 +49,9 @@ final class GoalsTree {
     json.put("routersMin", goals.routersMin());
     json.put("routersMax", goals.routersMax());
     StepTree.texts(json.putArray("disabled"), List.copyOf(goals.disabled()));
+    if (isSharded) {
+      json.put("shardsMin", goals.shards().min()).put("shardsMax", goals.shards().max());
+    }
     return json;
   }
 
@@ -64,7 +71,19 @@ final class GoalsTree {
         entry(place.field("entry")),
         place.field("routersMin").integer(1, PODS_MAX),
         place.field("routersMax").integer(1, PODS_MAX),
-        new TreeSet<>(place.field("disabled").texts()));
+        new TreeSet<>(place.field("disabled").texts()),
+        shards(place));
+  }
+
+  private static ShardBounds shards(JsonCursor place) throws PlanFormatException {
+    if (place.optional("shardsMin").isEmpty()) {
+      return ShardBounds.ANY;
+    }
+    int min = place.field("shardsMin").integer(1, Shard.COUNT_MAX);
+    if (!Shard.isCount(min)) {
+      throw place.field("shardsMin").wrong("the number must be a power of two");
+    }
+    return new ShardBounds(min, place.field("shardsMax").integer(min, Shard.COUNT_MAX));
   }
 
   private static Goals.Entry entry(JsonCursor place) throws PlanFormatException {

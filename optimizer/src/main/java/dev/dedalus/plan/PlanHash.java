@@ -38,6 +38,7 @@ public final class PlanHash {
     PlanTree.durability(json, placement.program());
     ArrayNode list = json.putArray("steps");
     steps.forEach(step -> list.add(StepTree.write(step.step())));
+    PlanTree.sharding(json, placement);
     json.set("components", PlanTree.components(placement));
     json.set("routes", PlanTree.routes(placement));
     return json;

@@ -55,7 +55,7 @@ public final class PlanJson {
     json.put("program", plan.programText());
     json.set("parameters", PlanTree.parameters(plan.program()));
     PlanTree.durability(json, plan.program());
-    json.set("goals", GoalsTree.write(plan.goals()));
+    json.set("goals", GoalsTree.write(plan.goals(), plan.placement().shards() > 1));
     json.set("workload", GoalsTree.write(plan.workload()));
     ArrayNode steps = json.putArray("steps");
     for (AppliedStep step : plan.steps()) {
@@ -65,6 +65,7 @@ public final class PlanJson {
     }
     ArrayNode refusals = json.putArray("refusals");
     plan.refusals().forEach(refusal -> refusals.add(RefusalTree.write(refusal)));
+    PlanTree.sharding(json, plan.placement());
     json.set("components", components(plan));
     json.set("channels", PlanTree.channels(plan.placement()));
     if (!plan.placement().gates().isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.dedalus.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.certificate.Certificate;
 import dev.dedalus.certificate.CertificateChecker;
@@ -35,6 +36,7 @@ public final class PlanReader {
           "workload",
           "steps",
           "refusals",
+          PlanTree.SHARDING,
           "components",
           "channels",
           "gates",
@@ -61,6 +63,7 @@ public final class PlanReader {
             json, ProgramText.read(json.field("program"), parameters(json.field("parameters"))));
     Replay replay = replay(program, json.field("steps"));
     Placement placement = replay.placement();
+    compareSharding(json, placement);
     compare(json.field("components"), withoutLoads(json), PlanTree.components(placement));
     compare(json, "channels", PlanTree.channels(placement));
     JsonNode gates = json.node().path("gates");
@@ -138,6 +141,18 @@ public final class PlanReader {
                 ? "program and steps give no such entry"
                 : "program and steps give " + wanted);
       }
+    }
+  }
+
+  private static void compareSharding(JsonCursor json, Placement placement)
+      throws PlanFormatException {
+    ObjectNode derived = JsonNodeFactory.instance.objectNode();
+    PlanTree.sharding(derived, placement);
+    JsonNode expected = derived.path(PlanTree.SHARDING);
+    if (!expected.equals(json.node().path(PlanTree.SHARDING))) {
+      throw new PlanFormatException(
+          PlanTree.SHARDING,
+          "program and steps give " + (expected.isMissingNode() ? "no shards" : expected));
     }
   }
 

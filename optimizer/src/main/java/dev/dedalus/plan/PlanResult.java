@@ -13,9 +13,16 @@ public sealed interface PlanResult {
    * @param goal the field of the goals, {@code maxPods}
    * @param message what holds it, one sentence
    * @param help what to change
+   * @param helpWithoutEdits what to change if the user cannot edit the program
    * @param best the best plan that was found
    */
-  record Unreachable(String goal, String message, String help, Plan best) implements PlanResult {}
+  record Unreachable(String goal, String message, String help, String helpWithoutEdits, Plan best)
+      implements PlanResult {
+    /** Creates a result whose help concerns only the goals. */
+    public Unreachable(String goal, String message, String help, Plan best) {
+      this(goal, message, help, help, best);
+    }
+  }
 
   /**
    * A listed step is not admissible.

@@ -49,6 +49,9 @@ public final class PlanText {
         Printer.print(
             new ParsedProgram(
                 source.file(), source.text(), source.name(), source.parameters(), globals)));
+    if (placement.shards() > 1) {
+      out.append("shards ").append(placement.shards()).append(";\n");
+    }
     GeneratedChannels.of(placement)
         .forEach(added -> out.append(GeneratedChannels.declaration(added)).append('\n'));
     for (Declaration declaration : source.declarations()) {

@@ -19,7 +19,11 @@ final class PlanTree {
   /** The key that says whether parts log what they keep; left out where they do not. */
   static final String DURABILITY = "durability";
 
+  /** The key that describes the shards; omitted if there is only one. */
+  static final String SHARDING = "sharding";
+
   private static final String LOG = "Log";
+  private static final String SHARD_HASH = "xxh3-64/4096";
 
   private PlanTree() {}
 
@@ -47,6 +51,13 @@ final class PlanTree {
       throw stated.wrong("only \"" + LOG + "\" is known");
     }
     return program.logged();
+  }
+
+  /** Adds the number of shards and the function that assigns keys to them, if there are several. */
+  static void sharding(ObjectNode json, Placement placement) {
+    if (placement.shards() > 1) {
+      json.putObject(SHARDING).put("shards", placement.shards()).put("hash", SHARD_HASH);
+    }
   }
 
   /** The parts, without loads. */
@@ -78,7 +89,7 @@ final class PlanTree {
       entry.put("from", route.from());
       entry.put("to", route.to());
       entry.put("kind", route.kind().text());
-      if (route.kind() == Route.Kind.KEY) {
+      if (route.kind() == Route.Kind.KEY || !route.key().isEmpty()) {
         StepTree.texts(entry.putArray("key"), route.key());
       }
     }

@@ -9,7 +9,8 @@ import java.util.Locale;
  *
  * @param from a part, or {@code client}
  * @param to a part, or {@code client}
- * @param key names of the columns that decide the partition; empty unless the kind is {@code KEY}
+ * @param key names of the columns that decide the partition; empty unless the kind is {@code KEY},
+ *     or {@code SHARD} for a request
  */
 public record Route(String relation, String from, String to, Kind kind, List<String> key) {
   /** Stands for clients among senders and receivers. */
@@ -23,7 +24,7 @@ public record Route(String relation, String from, String to, Kind kind, List<Str
   public String choice() {
     return switch (kind) {
       case KEY -> "by " + String.join(", ", key);
-      case SHARD -> "by shard";
+      case SHARD -> key.isEmpty() ? "" : "by shard of " + key.getFirst();
       case ANY -> "anywhere";
       case ALL -> "to all";
       case DESIGNATED, SESSION -> "";

@@ -72,7 +72,7 @@ public final class Routes {
           case Distribution.Single ignored ->
               new Route(name, from, to.name(), Route.Kind.DESIGNATED, List.of());
           case Distribution.ByShard _ ->
-              new Route(name, from, to.name(), Route.Kind.SHARD, List.of());
+              new Route(name, from, to.name(), Route.Kind.SHARD, shardKey(to, name));
           case Distribution.Any ignored ->
               new Route(name, from, to.name(), Route.Kind.ANY, List.of());
           case Distribution.ByKey byKey when !byKey.keys().containsKey(name) ->
@@ -86,6 +86,13 @@ public final class Routes {
                   KeyColumns.of(placement, to).getOrDefault(name, List.of()));
         };
     routes.add(route);
+  }
+
+  /** The key column of a request. Other messages stay in their sender's shard and have none. */
+  private List<String> shardKey(Part to, String name) {
+    return placement.program().sharding().requestKey(name).stream()
+        .mapToObj(column -> relation(to, name).orElseThrow().columns().get(column).name())
+        .toList();
   }
 
   private Optional<Relation> relation(Part part, String name) {

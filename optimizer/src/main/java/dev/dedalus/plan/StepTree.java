@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.encoding.CanonicalBytes;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.rewrite.Evidence;
+import dev.dedalus.rewrite.ShardingRewrite;
 import dev.dedalus.rewrite.Step;
 import java.util.List;
 import java.util.Map;
@@ -15,13 +17,16 @@ import java.util.TreeMap;
 /** Steps as JSON trees; fields that say nothing are left out. */
 final class StepTree {
   private static final List<String> FIELDS =
-      List.of("rewrite", "component", "rules", "into", "keys", "partitions", "evidence");
+      List.of("rewrite", "component", "rules", "into", "keys", "partitions", "shards", "evidence");
 
   private StepTree() {}
 
   static ObjectNode write(Step step) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("rewrite", step.rewrite()).put("component", step.component());
+    json.put("rewrite", step.rewrite());
+    if (!step.component().isEmpty()) {
+      json.put("component", step.component());
+    }
     if (!step.rules().isEmpty()) {
       texts(json.putArray("rules"), step.rules());
     }
@@ -31,6 +36,9 @@ final class StepTree {
     }
     if (step.partitions() != 1) {
       json.put("partitions", step.partitions());
+    }
+    if (step.shards() != 1) {
+      json.put("shards", step.shards());
     }
     return json;
   }
@@ -55,13 +63,18 @@ final class StepTree {
     Optional<JsonCursor> rules = place.optional("rules");
     Optional<JsonCursor> into = place.optional("into");
     Optional<JsonCursor> partitions = place.optional("partitions");
+    String rewrite = place.field("rewrite").text();
+    boolean isSharding = rewrite.equals(ShardingRewrite.NAME);
+    Optional<JsonCursor> shards =
+        isSharding ? Optional.of(place.field("shards")) : place.optional("shards");
     return new Step(
-        place.field("rewrite").text(),
-        place.field("component").text(),
+        rewrite,
+        isSharding && place.optional("component").isEmpty() ? "" : place.field("component").text(),
         rules.isPresent() ? rules.get().texts() : List.of(),
         into.isPresent() ? Optional.of(into.get().text()) : Optional.empty(),
         keys(place.optional("keys")),
-        partitions.isPresent() ? partitions.get().integer(1, CanonicalBytes.SLOTS) : 1);
+        partitions.isPresent() ? partitions.get().integer(1, CanonicalBytes.SLOTS) : 1,
+        shards.isPresent() ? shards.get().integer(1, Shard.COUNT_MAX) : 1);
   }
 
   private static SortedMap<String, List<String>> keys(Optional<JsonCursor> place)

@@ -16,8 +16,14 @@ final class RefusedException extends Exception {
 
   /** The step itself makes no sense. */
   static RefusedException wrongStep(Step step, String message) {
+    return of(step, "step", message);
+  }
+
+  /** A condition that concerns no single rule is violated. */
+  static RefusedException of(Step step, String condition, String message) {
     return new RefusedException(
-        new Refusal(step.rewrite(), step.component(), step.rules(), "step", "", 0, message, false));
+        new Refusal(
+            step.rewrite(), step.component(), step.rules(), condition, "", 0, message, false));
   }
 
   /** What was found, or why it was not. */

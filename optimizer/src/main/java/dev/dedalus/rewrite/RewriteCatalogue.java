@@ -23,7 +23,9 @@ public final class RewriteCatalogue {
           new AsymmetricDecoupling(),
           new CoHashPartitioning(),
           new PartialPartitioning(),
-          new AnyPartitioning());
+          new AnyPartitioning(),
+          new ShardingRewrite(),
+          new ShardPartitioning());
 
   private RewriteCatalogue() {}
 
@@ -46,16 +48,16 @@ public final class RewriteCatalogue {
   public static RewriteResult apply(Placement placement, Step step, int number) {
     Optional<Rewrite> rewrite = find(step.rewrite());
     if (rewrite.isEmpty()) {
-      return new RewriteResult.Refused(
-          new Refusal(
-              step.rewrite(),
-              step.component(),
-              step.rules(),
-              "step",
-              "",
-              0,
-              "there is no rewrite \"" + step.rewrite() + "\"",
-              false));
+      return wrongStep(step, "there is no rewrite \"" + step.rewrite() + "\"");
+    }
+    boolean isForShards =
+        rewrite.get() instanceof ShardingRewrite || rewrite.get() instanceof ShardPartitioning;
+    if (!isForShards && placement.shards() > 1) {
+      return wrongStep(
+          step, "a sharded plan allows only shard-partitioning: remove this step or the sharding");
+    }
+    if (!isForShards && step.shards() != 1) {
+      return wrongStep(step, "only the sharding step takes \"shards\": remove the field");
     }
     Step complete = rewrite.get().complete(placement, step);
     return switch (rewrite.get().precondition(placement, complete)) {
@@ -67,7 +69,15 @@ public final class RewriteCatalogue {
     };
   }
 
+  private static RewriteResult wrongStep(Step step, String message) {
+    return new RewriteResult.Refused(RefusedException.wrongStep(step, message).refusal());
+  }
+
   private static RewriteResult outcome(Placement after, AppliedStep applied) {
+    if (after.shards() > 1) {
+      // Each shard derives its own readiness from all of its rows.
+      return new RewriteResult.Applied(after, applied);
+    }
     return Readiness.check(after)
         .<RewriteResult>map(violation ->
             new RewriteResult.Refused(RefusedException.of(applied.step(), violation).refusal()))

@@ -10,12 +10,13 @@ import java.util.TreeMap;
  * One rewrite of one part, as a plan and {@code --steps} list it.
  *
  * @param rewrite a name of the {@link RewriteCatalogue}
- * @param component the part that it changes
+ * @param component the part that it changes; empty for sharding, which changes all parts
  * @param rules ids of the rules that move or are changed; empty where none are
  * @param into the name of the part that they move to
  * @param keys key columns by relation, for a partitioning by key; all relations or some: the others
  *     follow
  * @param partitions how many there are afterwards; 1 where the step does not partition
+ * @param shards the number of shards that a sharding step creates; 1 for all other steps
  */
 public record Step(
     String rewrite,
@@ -23,10 +24,38 @@ public record Step(
     List<String> rules,
     Optional<String> into,
     SortedMap<String, List<String>> keys,
-    int partitions) {
+    int partitions,
+    int shards) {
   public Step {
     rules = List.copyOf(rules);
     keys = Collections.unmodifiableSortedMap(new TreeMap<>(keys));
+  }
+
+  /** Creates a step that creates no shards. */
+  public Step(
+      String rewrite,
+      String component,
+      List<String> rules,
+      Optional<String> into,
+      SortedMap<String, List<String>> keys,
+      int partitions) {
+    this(rewrite, component, rules, into, keys, partitions, 1);
+  }
+
+  /** Returns the step that runs the program as a number of shards. */
+  public static Step sharding(int shards) {
+    return new Step(
+        ShardingRewrite.NAME, "", List.of(), Optional.empty(), new TreeMap<>(), 1, shards);
+  }
+
+  /** Returns the step that distributes the shards of a component over partitions. */
+  public static Step shardPartitioning(String component, int partitions) {
+    return partitioning(ShardPartitioning.NAME, component, new TreeMap<>(), partitions);
+  }
+
+  /** Returns the rewrite and the part that it changes, such as {@code relay of leader}. */
+  public String title() {
+    return component.isEmpty() ? rewrite : rewrite + " of " + component;
   }
 
   /** A step without rules, target or keys. */
@@ -57,11 +86,11 @@ public record Step(
 
   /** The same with other keys. */
   public Step withKeys(SortedMap<String, List<String>> columns) {
-    return new Step(rewrite, component, rules, into, columns, partitions);
+    return new Step(rewrite, component, rules, into, columns, partitions, shards);
   }
 
   /** The same with another number of partitions. */
   public Step withPartitions(int number) {
-    return new Step(rewrite, component, rules, into, keys, number);
+    return new Step(rewrite, component, rules, into, keys, number, shards);
   }
 }

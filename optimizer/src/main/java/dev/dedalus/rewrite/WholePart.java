@@ -78,17 +78,21 @@ final class WholePart {
   }
 
   private static Part whole(Placement placement, Step step) throws RefusedException {
-    Part part =
-        placement.parts().stream()
-            .filter(candidate -> candidate.name().equals(step.component()))
-            .findFirst()
-            .orElseThrow(() -> {
-              List<String> names = placement.parts().stream().map(Part::name).toList();
-              return RefusedException.wrongStep(
-                  step, "there is no part \"" + step.component() + "\"; the parts are " + names);
-            });
+    Part part = named(placement, step);
     requireWhole(step, part);
     return part;
+  }
+
+  /** The part that a step names, partitioned or not. */
+  static Part named(Placement placement, Step step) throws RefusedException {
+    return placement.parts().stream()
+        .filter(candidate -> candidate.name().equals(step.component()))
+        .findFirst()
+        .orElseThrow(() -> {
+          List<String> names = placement.parts().stream().map(Part::name).toList();
+          return RefusedException.wrongStep(
+              step, "there is no part \"" + step.component() + "\"; the parts are " + names);
+        });
   }
 
   private static void requireWhole(Step step, Part part) throws RefusedException {

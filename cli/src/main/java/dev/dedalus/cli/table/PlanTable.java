@@ -4,6 +4,7 @@ import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.explain.ShardNotes;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.Relation;
@@ -27,6 +28,8 @@ public final class PlanTable {
         .append(": ")
         .append(plan.steps().isEmpty() ? "the unoptimized program" : "plan ");
     text.append(plan.steps().isEmpty() ? "" : plan.hash());
+    int shards = plan.placement().shards();
+    text.append(shards == 1 ? "" : ", " + shards + " shards");
     text.append(", ").append(nodes).append(" nodes and ").append(plan.routers());
     text.append(plan.routers() == 1 ? " router\n" : " routers\n");
     int number = 1;
@@ -41,7 +44,12 @@ public final class PlanTable {
       text.append("predicted: unknown, because the cost simulation failed");
     }
     text.append("; added hops: ").append(plan.predicted().addedHops());
-    return text.append("; pods: ").append(plan.predicted().pods()).append('\n').toString();
+    text.append("; pods: ").append(plan.predicted().pods()).append('\n');
+    if (shards > 1) {
+      text.append('\n').append(ShardNotes.DECLARATION).append('\n');
+      text.append(ShardNotes.NEVER_FALLS).append('\n');
+    }
+    return text.toString();
   }
 
   private static String parts(Plan plan) {
@@ -72,11 +80,14 @@ public final class PlanTable {
 
   /** What a step changes, in one line. */
   private static String step(Step step) {
-    StringBuilder text = new StringBuilder(step.rewrite()).append(" of ").append(step.component());
+    StringBuilder text = new StringBuilder(step.title());
     if (!step.rules().isEmpty()) {
       text.append(": ").append(String.join(", ", step.rules()));
     }
     step.into().ifPresent(into -> text.append(" into ").append(into));
+    if (step.shards() > 1) {
+      text.append(", ").append(step.shards()).append(" shards");
+    }
     if (step.partitions() > 1) {
       text.append(", ").append(step.partitions()).append(" partitions");
     }
@@ -87,7 +98,8 @@ public final class PlanTable {
   private static String key(Plan plan, Part part) {
     return switch (part.distribution()) {
       case Distribution.Single ignored -> "";
-      case Distribution.ByShard _ -> "shard";
+      case Distribution.ByShard _ ->
+          "shard (" + ShardNotes.perNode(plan.placement(), part) + " each)";
       case Distribution.Any ignored -> "any";
       case Distribution.ByKey byKey -> {
         List<String> keys = new ArrayList<>();

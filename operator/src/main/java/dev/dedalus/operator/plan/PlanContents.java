@@ -159,7 +159,13 @@ public final class PlanContents {
   private List<String> steps() {
     List<String> steps = new ArrayList<>();
     for (JsonNode step : json.get("steps")) {
-      String text = step.get("rewrite").textValue() + " of " + step.get("component").textValue();
+      String text = step.get("rewrite").textValue();
+      if (step.has("component")) {
+        text += " of " + step.get("component").textValue();
+      }
+      if (step.has("shards")) {
+        text += ", " + step.get("shards").intValue() + " shards";
+      }
       if (step.has("into")) {
         text += " into " + step.get("into").textValue();
       }

@@ -7,19 +7,45 @@ import dev.dedalus.plan.Route;
 import dev.dedalus.plan.Routes;
 import dev.dedalus.plan.search.GoalBounds;
 import dev.dedalus.plan.search.PlanningProblem;
+import dev.dedalus.plan.search.ShardCostModel;
 import dev.dedalus.plan.search.ThroughputPredictor;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
-/** A placement with its measured loads and its predicted throughput. */
+/**
+ * A placement with its measured loads and its predicted throughput.
+ *
+ * @param shares by part, the share of its busiest instance's work that its busiest node does
+ */
 public record CostedPlacement(
-    Placement placement, int routers, Loads loads, Prediction prediction) {
+    Placement placement,
+    int routers,
+    Loads loads,
+    Prediction prediction,
+    SortedMap<String, Double> shares) {
+  public CostedPlacement {
+    shares = Collections.unmodifiableSortedMap(new TreeMap<>(shares));
+  }
+
   static CostedPlacement of(PlanningProblem task, Placement placement, int routers) {
+    GoalBounds bounds = GoalBounds.of(task.goals());
+    SortedMap<String, Double> shares = new TreeMap<>();
+    if (placement.shards() > 1) {
+      ShardCostModel model = ShardCostModel.measure(task);
+      placement
+          .parts()
+          .forEach(part -> shares.put(part.name(), model.share(part, placement.shards())));
+      Prediction prediction = model.predict(placement, routers, bounds);
+      return new CostedPlacement(placement, routers, model.ofOneShard(), prediction, shares);
+    }
+    placement.parts().forEach(part -> shares.put(part.name(), 1.0 / part.partitions()));
     Loads loads = task.loads(placement);
     Prediction prediction =
-        ThroughputPredictor.of(
-            placement, routers, loads, task.profile(), GoalBounds.of(task.goals()));
-    return new CostedPlacement(placement, routers, loads, prediction);
+        ThroughputPredictor.of(placement, routers, loads, task.profile(), bounds);
+    return new CostedPlacement(placement, routers, loads, prediction, shares);
   }
 
   /** Where messages go, in the order of what sends them. */
@@ -63,6 +89,7 @@ public record CostedPlacement(
             "%,.0f requests/s on %d pods",
             prediction.throughputPerSecond(),
             prediction.pods())
+        + (placement.shards() == 1 ? "" : " in " + placement.shards() + " shards")
         + hops;
   }
 }

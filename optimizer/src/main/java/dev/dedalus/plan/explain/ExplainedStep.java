@@ -44,6 +44,9 @@ public record ExplainedStep(
   }
 
   private static List<String> sentence(Placement before, Step step) {
+    if (step.shards() > 1) {
+      return List.of(step.rewrite(), "into", String.valueOf(step.shards()), "shards");
+    }
     List<String> words = new ArrayList<>(List.of(step.rewrite(), "of", step.component()));
     step.into().ifPresent(into -> words.addAll(List.of("into", into)));
     if (step.partitions() != 1) {

@@ -1,5 +1,7 @@
 package dev.dedalus.plan.explain;
 
+import dev.dedalus.placement.Part;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Prediction;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +38,7 @@ public final class ExplanationText {
     plan.outlook()
         .ifPresent(found -> section("Predicted throughput with more pods", outlook(found)));
     section("Rewrites", StepLines.of(plan.steps()));
+    section("Shards", shards(plan.plan().placement()));
     section("Refused (* would have helped)", RefusalLines.of(plan.obstacles()));
     lines.removeLast();
   }
@@ -47,6 +50,23 @@ public final class ExplanationText {
       lines.addAll(content);
       lines.add("");
     }
+  }
+
+  private static List<String> shards(Placement placement) {
+    List<String> lines = new ArrayList<>();
+    ShardNotes.of(placement).forEach(note -> lines.add("  " + note));
+    if (placement.shards() > 1) {
+      lines.add("");
+      for (Part part : placement.parts()) {
+        lines.add(
+            "  Each node of "
+                + part.name()
+                + " hosts "
+                + ShardNotes.perNode(placement, part)
+                + ".");
+      }
+    }
+    return lines;
   }
 
   private static List<String> outlook(List<Prediction> predictions) {

@@ -27,12 +27,17 @@ public record NodeCost(
   static List<NodeCost> of(CostedPlacement costed, MachineProfile profile) {
     List<NodeCost> costs = new ArrayList<>();
     int routers = costed.routers();
-    NodeWork router = costed.loads().router().busiest().over(routers);
+    NodeWork router = costed.loads().router().busiest().times(1.0 / routers);
     MachineProfile prices = profile.ofRouters();
     costs.add(cost(costed, Prediction.ROUTER, routers, terms(router, prices, routers)));
     for (Part part : costed.placement().parts()) {
       int instances = costed.loads().part(part.name()).instances();
-      NodeWork work = costed.loads().part(part.name()).busiest().over(part.partitions());
+      NodeWork work =
+          costed
+              .loads()
+              .part(part.name())
+              .busiest()
+              .times(costed.shares().getOrDefault(part.name(), 1.0));
       int nodes = instances * part.partitions();
       costs.add(cost(costed, part.name(), nodes, terms(work, profile, part.partitions())));
     }

@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 
 /**
@@ -171,12 +172,22 @@ final class NodeGroups {
 
   /** Reads and writes of a node for a batch, with its step. */
   private double sockets(int group, List<Integer> counts) {
+    return operations(group, counts.getFirst(), counts::get);
+  }
+
+  /**
+   * Returns the socket reads and writes of a node for a batch, including the cost of its step.
+   *
+   * @param peers for each group, the number of its partitions with which the node exchanges
+   *     messages
+   */
+  double operations(int group, int routers, IntUnaryOperator peers) {
     if (members.get(group).load().totalMicros() == 0) {
       return 0;
     }
-    double others = STEP + (group == 0 ? 2 * CLIENTS / counts.getFirst() : 0);
+    double others = STEP + (group == 0 ? 2 * CLIENTS / routers : 0);
     for (int other = 0; other < members.size(); other++) {
-      others += sockets[group][other] * counts.get(other);
+      others += sockets[group][other] * peers.applyAsInt(other);
     }
     return others;
   }

@@ -32,7 +32,7 @@ final class PlanSearch {
   PlanResult run() {
     SearchState written = generator.start();
     if (search.size(written).isEmpty()) {
-      return shortfall.pods(base(written));
+      return UnmetGoalDiagnosis.pods(base(written));
     }
     if (task.goals().entry() == Goals.Entry.ROUTERS) {
       return search(written, 0);

@@ -8,15 +8,21 @@ import dev.dedalus.plan.Prediction;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.rewrite.AppliedStep;
+import dev.dedalus.rewrite.Refusal;
+import dev.dedalus.rewrite.ShardingRewrite;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.List;
 
 /**
  * Makes plans. The same arguments give the same plan. A workload names requests of the program
- * only, each once; {@link Workload#equalShares} is one.
+ * only, each once; {@link Workload#equalShares} is one. No plan has fewer shards than {@link
+ * Goals#shards} requires, so the unoptimized program may have a sharding step.
  */
 public final class Planner {
+  /** The condition of a refusal whose plan would have fewer shards than the stored data. */
+  public static final String STORED_SHARDS = "stored-shards";
+
   private static final double MICROS_PER_SECOND = 1e6;
 
   private Planner() {}
@@ -50,9 +56,26 @@ public final class Planner {
       MachineProfile profile,
       CancellationToken cancellation) {
     PlanningProblem task = new PlanningProblem(program, workload, goals, profile, cancellation);
-    return GoalBounds.isAny(goals)
-        ? new PlanSearch(task, SearchLimits.STANDARD).run()
-        : new PlanResult.Planned(base(task));
+    if (Replay.of(program, task.requiredSteps()) instanceof Replay.Stopped stopped) {
+      return tooFewShards(goals, stopped.refusal().message());
+    }
+    return GoalBounds.isAny(goals) ? search(task) : new PlanResult.Planned(task.base());
+  }
+
+  private static PlanResult search(PlanningProblem task) {
+    if (task.goals().shards().min() > 1) {
+      return new ShardSearch(task).required();
+    }
+    PlanResult unsharded = new PlanSearch(task, SearchLimits.STANDARD).run();
+    return ShardSearch.isAllowed(task) ? new ShardSearch(task).orUnsharded(unsharded) : unsharded;
+  }
+
+  private static PlanResult tooFewShards(Goals goals, String why) {
+    String message =
+        "the stored data has %d shards, and shards cannot merge, but %s"
+            .formatted(goals.shards().min(), why);
+    return new PlanResult.StepRefused(
+        1, new Refusal(ShardingRewrite.NAME, "", List.of(), STORED_SHARDS, "", 0, message, false));
   }
 
   /**
@@ -61,21 +84,16 @@ public final class Planner {
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
    */
   public static Plan base(CheckedProgram program, Workload workload, Goals goals) {
-    return base(new PlanningProblem(program, workload, goals, CancellationToken.NONE));
+    return new PlanningProblem(program, workload, goals, CancellationToken.NONE).base();
   }
 
   /** Returns the program as written, with the fewest routers, without simulating its workload. */
   public static Plan unestimated(CheckedProgram program, Workload workload, Goals goals) {
-    Replay start = Replay.start(program);
+    PlanningProblem task = new PlanningProblem(program, workload, goals, CancellationToken.NONE);
+    Replay start = task.replay(task.requiredSteps());
     Prediction predicted =
         Prediction.unestimated(start.placement().nodes().size() + goals.routersMin());
-    return new PlanningProblem(program, workload, goals, CancellationToken.NONE)
-        .plan(start, List.of(), goals.routersMin(), predicted);
-  }
-
-  private static Plan base(PlanningProblem task) {
-    Replay start = Replay.start(task.program());
-    return task.plan(start, List.of(), task.goals().routersMin(), task.loads(start.placement()));
+    return task.plan(start, List.of(), goals.routersMin(), predicted);
   }
 
   /**
@@ -90,13 +108,14 @@ public final class Planner {
   /** The same with the prices of another machine. */
   public static Plan base(Plan plan, MachineProfile profile) {
     Goals goals = plan.goals().withRouters(plan.routers());
-    return base(
-        new PlanningProblem(
-            plan.program(), plan.workload(), goals, profile, CancellationToken.NONE));
+    return new PlanningProblem(
+            plan.program(), plan.workload(), goals, profile, CancellationToken.NONE)
+        .base();
   }
 
   /**
-   * Exactly these steps, with the fewest routers; goals are not looked at.
+   * Exactly these steps, with the fewest routers; of the goals, only the lower bound on shards
+   * applies.
    *
    * @return {@code Planned} or {@code StepRefused}
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
@@ -117,9 +136,9 @@ public final class Planner {
         new PlanningProblem(program, workload, goals, profile, CancellationToken.NONE);
     return switch (Replay.of(program, steps)) {
       case Replay.Stopped(int number, var refusal) -> new PlanResult.StepRefused(number, refusal);
-      case Replay.Followed(Replay replay) ->
-          new PlanResult.Planned(
-              task.plan(replay, List.of(), goals.routersMin(), task.loads(replay.placement())));
+      case Replay.Followed(Replay replay) when replay.placement().shards() < goals.shards().min() ->
+          tooFewShards(goals, "the steps give " + replay.placement().shards());
+      case Replay.Followed(Replay replay) -> new PlanResult.Planned(task.plan(replay));
     };
   }
 

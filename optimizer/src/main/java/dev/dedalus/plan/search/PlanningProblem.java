@@ -13,6 +13,7 @@ import dev.dedalus.plan.ProgramText;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.rewrite.Refusal;
+import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.List;
 
@@ -38,6 +39,43 @@ public record PlanningProblem(
     return Loads.of(
         Meter.measure(placement, workload.traffic(), cancellation::throwIfCancelled, listener),
         profile);
+  }
+
+  /** Simulates a placement and predicts its throughput. */
+  Prediction predict(Placement placement, int routers) {
+    GoalBounds bounds = GoalBounds.of(goals);
+    return placement.shards() == 1
+        ? ThroughputPredictor.of(placement, routers, loads(placement), profile, bounds)
+        : ShardCostModel.measure(this).predict(placement, routers, bounds);
+  }
+
+  /** Returns the steps that every plan needs: none, or the sharding of the stored data. */
+  List<Step> requiredSteps() {
+    return goals.shards().min() == 1 ? List.of() : List.of(Step.sharding(goals.shards().min()));
+  }
+
+  /**
+   * Applies steps that are known to be admissible.
+   *
+   * @throws IllegalArgumentException if a step is refused
+   */
+  Replay replay(List<Step> steps) {
+    return switch (Replay.of(program, steps)) {
+      case Replay.Followed(Replay replay) -> replay;
+      case Replay.Stopped(int _, Refusal refusal) ->
+          throw new IllegalArgumentException(refusal.message());
+    };
+  }
+
+  /** Returns the plan with only the required steps, and the fewest routers. */
+  Plan base() {
+    return plan(replay(requiredSteps()));
+  }
+
+  /** Returns the plan of a replay, with the fewest routers. */
+  Plan plan(Replay replay) {
+    int routers = goals.routersMin();
+    return plan(replay, List.of(), routers, predict(replay.placement(), routers));
   }
 
   /** The plan of steps that were followed. */

@@ -3,12 +3,12 @@ package dev.dedalus.plan.search;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.WaterFilling.Group;
-import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Prediction;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -26,30 +26,36 @@ public final class ThroughputPredictor {
   /** Predicts the throughput of a placement, capped by the bound on cores if there is one. */
   public static Prediction of(
       Placement placement, int routers, Loads loads, MachineProfile profile, GoalBounds bounds) {
-    List<String> names = new ArrayList<>(List.of(Prediction.ROUTER));
     List<Integer> counts = new ArrayList<>(List.of(routers));
-    for (Part part : placement.parts()) {
-      names.add(part.name());
-      counts.add(part.partitions());
-    }
-    SortedMap<String, Double> loadOf = new TreeMap<>();
+    placement.parts().forEach(part -> counts.add(part.partitions()));
     List<Group> groups = NodeGroups.of(placement, loads, profile).at(counts);
-    String busiest = Prediction.ROUTER;
-    double most = 0;
+    List<Double> nodeMicros = new ArrayList<>();
     double total = loads.totalMicros();
     int pods = 0;
     for (int group = 0; group < groups.size(); group++) {
       int count = counts.get(group);
-      double load = groups.get(group).load(count);
-      loadOf.put(names.get(group), rounded(load));
+      nodeMicros.add(groups.get(group).load(count));
       pods += count * groups.get(group).pods();
       total += groups.get(group).moreMicros(count);
-      if (load > most) {
-        most = load;
-        busiest = names.get(group);
-      }
     }
-    double micros = Math.max(most, bounds.enough(total));
+    return of(
+        placement, nodeMicros, Math.max(Collections.max(nodeMicros), bounds.enough(total)), pods);
+  }
+
+  /**
+   * Assembles a prediction.
+   *
+   * @param nodeMicros the load of a router, and then of the busiest node of each part
+   * @param micros the inverse of the throughput
+   */
+  static Prediction of(Placement placement, List<Double> nodeMicros, double micros, int pods) {
+    List<String> names = new ArrayList<>(List.of(Prediction.ROUTER));
+    placement.parts().forEach(part -> names.add(part.name()));
+    SortedMap<String, Double> loadOf = new TreeMap<>();
+    for (int group = 0; group < names.size(); group++) {
+      loadOf.put(names.get(group), rounded(nodeMicros.get(group)));
+    }
+    String busiest = names.get(nodeMicros.indexOf(Collections.max(nodeMicros)));
     double throughput = micros == 0 ? 0 : rounded(MICROS_PER_SECOND / micros);
     return new Prediction(throughput, busiest, AddedHops.of(placement), pods, loadOf);
   }

@@ -48,7 +48,7 @@ final class UnmetGoalDiagnosis {
   }
 
   /** Reports that the unoptimized program already exceeds the pod budget. */
-  PlanResult.Unreachable pods(Plan base) {
+  static PlanResult.Unreachable pods(Plan base) {
     int least = base.predicted().pods();
     return new PlanResult.Unreachable(
         "maxPods",
@@ -162,35 +162,58 @@ final class UnmetGoalDiagnosis {
             .filter(Refusal::wouldHelp)
             .filter(refused -> refused.component().equals(part.name()))
             .findFirst();
-    return unreachable(
-        "throughputPerSecond",
-        held
-            + refusal
-                .map(refused -> "; " + refused.rewrite() + " would help, but " + refused.message())
-                .orElse(" and cannot be split"),
+    String reason =
         refusal
-                .map(refused ->
-                    refused.line() == 0
-                        ? "change the rule that is named above"
-                        : "change line " + refused.line() + " of the program")
-                .orElse("divide the part's work among several components, or allow more rewrites")
-            + ", or set the throughput to "
-            + reachable(best),
+            .map(refused -> "; " + refused.rewrite() + " would help, but " + refused.message())
+            .orElse(" and cannot be split");
+    String lower = "set the throughput to " + reachable(best);
+    return new PlanResult.Unreachable(
+        "throughputPerSecond",
+        outOfReach(task.goals(), held + reason),
+        edit(refusal).map(edit -> edit + ", or " + lower).orElse(lower),
+        lower,
         best);
   }
 
+  /** A change to the user's own text. A refusal without a line concerns an included file. */
+  private Optional<String> edit(Optional<Refusal> refusal) {
+    if (refusal.isEmpty()) {
+      return Optional.of("divide the part's work among several components, or allow more rewrites");
+    }
+    if (refusal.get().line() > 0) {
+      return Optional.of("change line " + refusal.get().line() + " of the program");
+    }
+    return task.program().sharding().isDeclared()
+        ? Optional.empty()
+        : Optional.of("declare `sharded by` if requests for different keys are independent");
+  }
+
   private PlanResult.Unreachable unreachable(String goal, String reason, String help, Plan best) {
-    String rate = number(task.goals().throughputPerSecond().orElse(0));
-    return new PlanResult.Unreachable(
-        goal, rate + " requests per second are out of reach: " + reason, help, best);
+    return unreachable(task.goals(), goal, reason, help, best);
   }
 
-  /** What the best plan reaches at the utilisation that is promised, rounded down. */
-  private static String reachable(Plan best) {
-    return number(Math.floor(GoalBounds.UTILISATION * best.predicted().throughputPerSecond()));
+  static PlanResult.Unreachable unreachable(
+      Goals goals, String goal, String reason, String help, Plan best) {
+    return new PlanResult.Unreachable(goal, outOfReach(goals, reason), help, best);
   }
 
-  private static String number(double number) {
+  private static String outOfReach(Goals goals, String reason) {
+    return number(goals.throughputPerSecond().orElse(0))
+        + " requests per second are out of reach: "
+        + reason;
+  }
+
+  /** The highest goal that the best plan meets, and how it follows from that plan's prediction. */
+  static String reachable(Plan best) {
+    double peak = best.predicted().throughputPerSecond();
+    return "%s (%s %% of the best plan's peak of %s)"
+        .formatted(
+            number(Math.floor(GoalBounds.UTILISATION * peak)),
+            number(Math.rint(100 * GoalBounds.UTILISATION)),
+            number(Math.rint(peak)));
+  }
+
+  static String number(double number) {
     return number == Math.rint(number)
         ? String.format(Locale.ROOT, "%.0f", number)
         : String.format(Locale.ROOT, "%.1f", number);

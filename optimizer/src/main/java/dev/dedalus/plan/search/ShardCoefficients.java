@@ -1,0 +1,36 @@
+package dev.dedalus.plan.search;
+
+/**
+ * The constants of the cost model and the search for sharded plans (docs/plans.md). All other
+ * coefficients come from the machine profile.
+ */
+final class ShardCoefficients {
+  /** The work of a request in a sharded node, relative to the same work in an unsharded node. */
+  static final double NODE_WORK = 1.0;
+
+  /** The work of a request in a router that also selects a shard, relative to one that does not. */
+  static final double ROUTER_WORK = 1.0;
+
+  /**
+   * The fixed cost of each hosted shard in a step, in socket operations. The shards of a node
+   * divide its batch among them, and each evaluates its own ticks.
+   */
+  static final double SHARD_STEP = 1.0;
+
+  /**
+   * How the number of requests in flight grows with the plan. If the busiest node has 1/k of the
+   * work that it has in the unoptimized program, k to this power times as many share a batch.
+   */
+  static final double BATCH_GROWTH = 0.5;
+
+  /** The factor by which shards must raise the throughput or lower the number of pods. */
+  static final double GAIN_MIN = 1.25;
+
+  /** The load of the busiest node, relative to the best plan, that fewer shards may cost. */
+  static final double LOAD_TOLERANCE = 1.05;
+
+  /** The number of pods, relative to the best plan, that fewer shards may cost. */
+  static final double PODS_TOLERANCE = 1.1;
+
+  private ShardCoefficients() {}
+}
