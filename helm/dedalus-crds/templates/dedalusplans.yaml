@@ -228,6 +228,22 @@ spec:
                     routers:
                       description: The number of routers with which the plan starts.
                       type: integer
+                    sharding:
+                      description: How the plan divides keys into shards. The field is absent if the plan has one shard.
+                      properties:
+                        hash:
+                          description: The name of the function that maps a key to its shard.
+                          maxLength: 64
+                          type: string
+                        keys:
+                          additionalProperties:
+                            type: string
+                          description: "The `sharded by` column of each request, by name, and of each table, by `component.table`. A later plan for the same data must not change it."
+                          type: object
+                        shards:
+                          description: "The number of shards, a power of two. A later plan for the same data has as many shards or more."
+                          type: integer
+                      type: object
                     steps:
                       description: "The rewrites that the planner applied, in order."
                       items:

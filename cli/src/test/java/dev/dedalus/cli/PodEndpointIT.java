@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.admin.transfer.ByteStream;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
+import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.crds.resource.PodEndpoint;
 import dev.dedalus.value.Value.NodeValue;
 import io.fabric8.kubernetes.client.Config;
@@ -163,7 +164,7 @@ class PodEndpointIT {
 
   @Test
   void aMissingPermissionIsNamedAndNotRetried() {
-    var nodes = new TreeMap<>(Map.of("store-0-0", new NodeValue("store", 0)));
+    var nodes = new TreeMap<>(Map.of("store-0-0", ShardHost.unsharded(new NodeValue("store", 0))));
     var restore = new RestoreCoordinator("b1", nodes, Map.of("store-0-0", pod("other")), Set.of());
 
     IOException denied = assertThrows(Endpoint.ForbiddenException.class, restore::release);

@@ -2,12 +2,14 @@ package dev.dedalus.transfer;
 
 import dev.dedalus.admin.transfer.ConsistentSnapshot;
 import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.SnapshotSource;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
-import dev.dedalus.value.Value.NodeValue;
+import dev.dedalus.plan.ShardScheme;
 import dev.dedalus.wal.DirectoryDisk;
 import dev.dedalus.wal.Disk;
 import java.io.BufferedOutputStream;
@@ -53,6 +55,17 @@ public final class Backup {
         .toList();
   }
 
+  /** Returns the logical node and shards of each node with a WAL, by physical name. */
+  public static SortedMap<String, ShardHost> hosts(Placement placement) {
+    SortedMap<String, ShardHost> hosts = new TreeMap<>();
+    for (PhysicalNode node : placement.nodes()) {
+      if (WalSchema.isLogged(placement, node)) {
+        hosts.put(node.name(), ShardHost.of(placement, node));
+      }
+    }
+    return hosts;
+  }
+
   /**
    * Takes a backup.
    *
@@ -63,10 +76,11 @@ public final class Backup {
    */
   public static Taken take(String protocol, Plan plan, Map<String, Endpoint> endpoints, Path file)
       throws IOException {
-    SortedMap<String, NodeValue> names = new TreeMap<>();
-    nodes(plan).forEach(node -> names.put(node.name(), node.logical()));
+    SortedMap<String, ShardHost> names = hosts(plan.placement());
     try (ConsistentSnapshot copies = ConsistentSnapshot.copy(names, endpoints)) {
-      BackupManifest manifest = new BackupManifest(newId(), Instant.now(), protocol, names);
+      BackupManifest manifest =
+          new BackupManifest(
+              newId(), Instant.now(), protocol, ShardScheme.of(plan.placement()), names);
       return new Taken(manifest, write(manifest, plan, copies, file), copies.pauseMillis());
     }
   }

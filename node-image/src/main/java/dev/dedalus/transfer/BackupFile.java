@@ -1,8 +1,7 @@
 package dev.dedalus.transfer;
 
+import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.SnapshotSource;
-import dev.dedalus.value.Row;
-import dev.dedalus.value.Value.NodeValue;
 import dev.dedalus.wal.SnapshotFile;
 import dev.dedalus.wal.UnreadableWalException;
 import dev.dedalus.wal.WalSummary;
@@ -15,13 +14,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.NavigableSet;
-import java.util.Objects;
-import java.util.SequencedMap;
 import java.util.SortedMap;
-import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
@@ -94,7 +88,7 @@ public final class BackupFile implements SnapshotSource, StoredState, Closeable 
   }
 
   @Override
-  public SortedMap<String, NodeValue> nodes() {
+  public SortedMap<String, ShardHost> nodes() {
     return manifest.nodes();
   }
 
@@ -140,16 +134,7 @@ public final class BackupFile implements SnapshotSource, StoredState, Closeable 
    */
   public WalSummary log(String node) throws IOException {
     List<WalSummary> found = new ArrayList<>();
-    read(
-        node,
-        rows -> {
-          SequencedMap<String, NavigableSet<Row>> all = new LinkedHashMap<>();
-          rows.owner().relations().forEach(relation -> all.put(relation.name(), new TreeSet<>()));
-          while (rows.next()) {
-            Objects.requireNonNull(all.get(rows.relation().name())).add(rows.row());
-          }
-          found.add(new WalSummary(rows.owner(), all));
-        });
+    read(node, rows -> found.add(WalSummary.read(rows)));
     return found.getFirst();
   }
 

@@ -4,6 +4,7 @@ import dev.dedalus.admin.transfer.TransferConnection;
 import dev.dedalus.admin.transfer.TransferProtocol;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.wal.Disk;
 import dev.dedalus.wal.DurableRowSink;
 import dev.dedalus.wal.SnapshotFile;
@@ -13,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -127,10 +129,12 @@ public final class DeltaReceiver implements Closeable {
   private void follow(long lifeMillis, Sink to) throws IOException, MalformedFrameException {
     passes++;
     long bytes = 0;
+    boolean disjoint = true;
     for (int copy = 0; copy < copies; copy++) {
       String name = ReceivedFile.name(passes, copy);
       bytes += ReceivedFile.receive(connection, disk, name);
       try (SnapshotFile changes = SnapshotFile.open(disk, name)) {
+        disjoint &= copies == 1 || changes.owner().sharding().isSharded();
         if (changes.lifeMillis() >= lifeMillis) {
           throw new IOException(
               changes.owner().node()
@@ -138,8 +142,10 @@ public final class DeltaReceiver implements Closeable {
         }
       }
     }
-    if (copies == 1) {
-      read(passes, 0, to);
+    if (disjoint) {
+      for (int copy = 0; copy < copies; copy++) {
+        read(passes, copy, to);
+      }
     } else {
       merge(1 + (int) (bytes / BYTES_AT_ONCE), to);
     }
@@ -149,19 +155,23 @@ public final class DeltaReceiver implements Closeable {
   private void read(int pass, int copy, DurableRowSink to)
       throws IOException, MalformedFrameException {
     try (SnapshotFile rows = SnapshotFile.open(disk, ReceivedFile.name(pass, copy))) {
-      RowFilter filter = new RowFilter(assignment, rows.owner(), discard);
+      KeyShards keyShards = new KeyShards(assignment.kept().shards().count());
+      RowFilter filter = new RowFilter(assignment, rows.owner(), discard, keyShards);
+      List<Shard> shards = filter.descendants();
       while (rows.next()) {
-        int number = filter.number(rows);
-        if (number != RowFilter.NONE) {
-          to.row(number, rows.comes(), filter.bytes(rows));
+        for (Shard shard : shards) {
+          int number = filter.number(rows, shard);
+          if (number != RowFilter.NONE) {
+            to.row(number, rows.comes(), filter.bytes(rows));
+          }
         }
       }
     }
   }
 
   /**
-   * Merges the deltas of several source nodes. A row is deleted only if no source node still has
-   * it.
+   * Merges the deltas of several source nodes of one shard. A row is deleted only if no source node
+   * still has it.
    *
    * @param parts the number of hash buckets in which deletions are processed, to bound memory
    */

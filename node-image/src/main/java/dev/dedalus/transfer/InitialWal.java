@@ -96,7 +96,8 @@ final class InitialWal implements Closeable {
   void finish(long lifeMillis) throws IOException {
     endFirst();
     kept.begin((relation, comes, row) -> {
-      boolean isNew = !known.contains(kept.relations().get(relation).relation().name());
+      boolean isNew =
+          !known.contains(kept.relations().get(kept.relationOf(relation)).relation().name());
       if (isNew || !hasRows) {
         changes.add(relation, true, row);
       }

@@ -1,12 +1,14 @@
 package dev.dedalus.transfer;
 
-import dev.dedalus.engine.io.WalSchema;
+import dev.dedalus.admin.transfer.ShardHost;
+import dev.dedalus.admin.transfer.TransferRoute;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.value.Value.NodeValue;
 import dev.dedalus.wal.SegmentHeader;
+import dev.dedalus.wal.SnapshotFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -14,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.SortedMap;
 
 /**
  * Writes the WALs from which the nodes of a plan resume with the durable state of the same or
@@ -47,28 +49,47 @@ public final class OfflineRestore {
    */
   public void write(Path nodes) throws IOException {
     List<NodeValue> all = placement.nodes().stream().map(PhysicalNode::logical).distinct().toList();
-    for (Map.Entry<String, NodeValue> copied : rows.nodes().entrySet()) {
-      if (!all.contains(copied.getValue())) {
-        rows.read(copied.getKey(), found -> requireDiscarded(copied.getValue(), found.owner()));
+    SortedMap<String, ShardHost> targets = Backup.hosts(placement);
+    List<NodeValue> logged = targets.values().stream().map(ShardHost::logical).toList();
+    for (Map.Entry<String, ShardHost> source : rows.nodes().entrySet()) {
+      NodeValue logical = source.getValue().logical();
+      if (!all.contains(logical)) {
+        rows.read(source.getKey(), found -> requireDiscarded(logical, found.owner()));
+      } else if (!logged.contains(logical)) {
+        rows.read(source.getKey(), found -> requireNoRows(logical, found));
       }
     }
-    for (NodeValue logical : all) {
-      SequencedMap<RowAssignment, InitialWal> logs = new LinkedHashMap<>();
-      try {
-        for (PhysicalNode node : placement.nodes()) {
-          if (node.logical().equals(logical) && WalSchema.isLogged(placement, node)) {
-            RowAssignment assignment = new RowAssignment(placement, node, plan);
-            logs.put(assignment, new InitialWal(nodes.resolve(node.name()), assignment.kept()));
-          }
+    for (TransferRoute route : TransferRoute.between(rows.nodes(), targets)) {
+      write(route, nodes);
+    }
+  }
+
+  private void write(TransferRoute route, Path nodes) throws IOException {
+    SequencedMap<RowAssignment, InitialWal> logs = new LinkedHashMap<>();
+    try {
+      for (PhysicalNode node : placement.nodes()) {
+        if (route.targets().containsKey(node.name())) {
+          RowAssignment assignment = new RowAssignment(placement, node, plan);
+          logs.put(assignment, new InitialWal(nodes.resolve(node.name()), assignment.kept()));
         }
-        long life = fill(logical, logs);
-        for (InitialWal log : logs.values()) {
-          log.finish(life);
-        }
-      } finally {
-        for (InitialWal log : logs.values()) {
-          log.close();
-        }
+      }
+      SnapshotImport snapshots = new SnapshotImport(logs, discard);
+      for (String source : route.sources().keySet()) {
+        rows.read(source, snapshots::add);
+      }
+      snapshots.finish();
+    } finally {
+      for (InitialWal log : logs.values()) {
+        log.close();
+      }
+    }
+  }
+
+  /** Checks the source of a logical node that has no WAL any more. */
+  private void requireNoRows(NodeValue node, SnapshotFile source) throws IOException {
+    while (source.next()) {
+      if (!discard.contains(DurableSchema.name(node.component(), source.relation().name()))) {
+        throw SnapshotImport.notDurable(source.relation());
       }
     }
   }
@@ -80,20 +101,5 @@ public final class OfflineRestore {
             "the source has rows of " + node + ", but this program has no such node");
       }
     }
-  }
-
-  /** Copies a logical node's rows to its new WALs, and returns its latest incarnation. */
-  private long fill(NodeValue logical, Map<RowAssignment, InitialWal> logs) throws IOException {
-    AtomicLong life = new AtomicLong(Long.MIN_VALUE);
-    for (Map.Entry<String, NodeValue> node : rows.nodes().entrySet()) {
-      if (node.getValue().equals(logical)) {
-        rows.read(
-            node.getKey(),
-            found ->
-                life.accumulateAndGet(
-                    RowAssignment.hand(found, logical.component(), logs, discard), Math::max));
-      }
-    }
-    return life.get();
   }
 }

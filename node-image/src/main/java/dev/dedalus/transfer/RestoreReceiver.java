@@ -261,17 +261,13 @@ public final class RestoreReceiver implements Closeable {
       }
     }
     try (InitialWal log = new InitialWal(directory.lock(), assignment.kept())) {
-      long life = Long.MIN_VALUE;
+      SnapshotImport snapshots = new SnapshotImport(Map.of(assignment, log), discard);
       for (int copy = 0; copy < copies; copy++) {
         try (SnapshotFile rows = SnapshotFile.open(directory.share(), ReceivedFile.name(0, copy))) {
-          life =
-              Math.max(
-                  life,
-                  RowAssignment.hand(
-                      rows, assignment.component(), Map.of(assignment, log), discard));
+          snapshots.add(rows);
         }
       }
-      log.finish(life);
+      snapshots.finish();
     }
     try (Disk disk = directory.lock()) {
       mark(disk, backup);

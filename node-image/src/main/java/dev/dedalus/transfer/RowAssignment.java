@@ -4,15 +4,12 @@ import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Routing;
-import dev.dedalus.plan.DurableSchema;
-import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.value.Row;
 import dev.dedalus.wal.SegmentHeader;
-import dev.dedalus.wal.SnapshotFile;
 import java.io.IOException;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,6 +18,10 @@ import java.util.stream.Collectors;
  * Decides which durable rows of a logical node belong to one of its physical nodes. The plan may
  * differ from the one that wrote the rows. The durable state of a logical node is the union over
  * its parts, and each row goes to the parts and partitions that own it in the new plan.
+ *
+ * <p>A shard takes rows only from its own ancestor, because the logs of different shards are not
+ * comparable. It takes all of them, except that a {@code sharded by} table is divided by key. A row
+ * whose key the ancestor does not own is therefore dropped, even if no shard splits.
  */
 public final class RowAssignment {
   private final Placement placement;
@@ -54,46 +55,11 @@ public final class RowAssignment {
     return kept;
   }
 
-  /**
-   * Distributes the rows of a source node to the WALs of the nodes that now own them.
-   *
-   * @param component the source node's component
-   * @param logs the WALs of some or all physical nodes of the same logical node
-   * @param discard the relations whose rows are dropped ({@link SchemaChange#losses})
-   * @return the start time of the source node's latest incarnation
-   * @throws IOException if rows would be lost, because the number of logical nodes differs or their
-   *     relation is no longer durable
-   */
-  static long hand(
-      SnapshotFile rows, String component, Map<RowAssignment, InitialWal> logs, Set<String> discard)
-      throws IOException {
-    Map<RowFilter, InitialWal> takings = new LinkedHashMap<>();
-    for (Map.Entry<RowAssignment, InitialWal> log : logs.entrySet()) {
-      takings.put(new RowFilter(log.getKey(), rows.owner(), discard), log.getValue());
-      rows.owner().relations().stream()
-          .map(SegmentHeader.DurableRelation::name)
-          .filter(name -> !discard.contains(DurableSchema.name(component, name)))
-          .forEach(log.getValue()::know);
-    }
-    while (rows.next()) {
-      SegmentHeader.DurableRelation relation = rows.relation();
-      if (takings.keySet().stream().noneMatch(filter -> filter.isKnown(rows))
-          && !discard.contains(DurableSchema.name(component, relation.name()))) {
-        throw new IOException(
-            "the source has rows of "
-                + relation.name()
-                + "("
-                + String.join(", ", relation.columns())
-                + "), which is not a durable relation of this program");
-      }
-      for (Map.Entry<RowFilter, InitialWal> taking : takings.entrySet()) {
-        int number = taking.getKey().number(rows);
-        if (number != RowFilter.NONE) {
-          taking.getValue().add(number, taking.getKey().bytes(rows));
-        }
-      }
-    }
-    return rows.lifeMillis();
+  /** Returns the index of the column by which a split divides a table, if there is one. */
+  OptionalInt shardKey(String relation) {
+    return placement.shards() == 1
+        ? OptionalInt.empty()
+        : placement.program().sharding().tableKey(node.component(), relation);
   }
 
   /** Returns whether a relation is durable in any part of the logical node. */
@@ -101,9 +67,9 @@ public final class RowAssignment {
     return keptByAny.contains(relation);
   }
 
-  /** Returns whether the node's part has a single partition, which therefore owns every row. */
-  boolean isWhole() {
-    return placement.part(node.part()).partitions() == 1;
+  /** Returns whether partition keys divide the rows of a shard among several nodes. */
+  boolean isPartitionedByKey() {
+    return placement.shards() == 1 && placement.part(node.part()).partitions() > 1;
   }
 
   /** Returns whether a row of one of the node's durable relations belongs to its partition. */

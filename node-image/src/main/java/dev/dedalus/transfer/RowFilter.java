@@ -1,10 +1,12 @@
 package dev.dedalus.transfer;
 
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.wal.SegmentHeader;
 import dev.dedalus.wal.SnapshotFile;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -17,34 +19,72 @@ final class RowFilter {
   static final int NONE = -1;
 
   private final RowAssignment assignment;
+  private final SegmentHeader before;
+  private final SegmentHeader now;
+  private final KeyShards keyShards;
+
+  /** The index of each source relation in the node's header. */
   private final int[] numbers;
+
+  /** The {@code sharded by} column of each source relation, as the new program declares it. */
+  private final int[] keys;
+
   private final boolean[] known;
+  private final boolean partitionedByKey;
   private final boolean sameBytes;
 
   /**
-   * Creates the filter for the files of one source node.
+   * Creates the filter for one file of a source node.
    *
    * @param discard the relations whose rows are dropped
-   * @throws IOException if the number of logical nodes differs
+   * @param keyShards the cache for this file
+   * @throws IOException if the number of logical nodes differs, or the shards do not fit
    */
-  RowFilter(RowAssignment assignment, SegmentHeader before, Set<String> discard)
+  RowFilter(
+      RowAssignment assignment, SegmentHeader before, Set<String> discard, KeyShards keyShards)
       throws IOException {
     assignment.requireInstances(before);
     this.assignment = assignment;
-    SegmentHeader now = assignment.kept().owner();
+    this.before = before;
+    this.now = assignment.kept().owner();
+    this.keyShards = keyShards;
     int count = before.relations().size();
     numbers = new int[count];
+    keys = new int[count];
     known = new boolean[count];
+    List<String> retained = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       SegmentHeader.DurableRelation relation = before.relations().get(i);
-      boolean lost = discard.contains(DurableSchema.name(assignment.component(), relation.name()));
+      String name = DurableSchema.name(assignment.component(), relation.name());
+      boolean lost = discard.contains(name);
       numbers[i] = lost ? NONE : now.relations().indexOf(relation);
+      keys[i] = assignment.shardKey(relation.name()).orElse(NONE);
       known[i] = lost || assignment.isKeptByAny(relation);
+      if (numbers[i] != NONE) {
+        retained.add(name);
+      }
     }
+    List<String> obstacles = before.sharding().obstacles(now.sharding(), retained);
+    if (!obstacles.isEmpty()) {
+      throw new IOException(String.join("; ", obstacles));
+    }
+    partitionedByKey = assignment.isPartitionedByKey();
     // Values of type node are encoded with the position of their component in the program.
     sameBytes =
         List.copyOf(before.instances().sequencedKeySet())
             .equals(List.copyOf(now.instances().sequencedKeySet()));
+  }
+
+  /** Returns the node's shards whose ancestors are in the file, in ascending order. */
+  List<Shard> descendants() {
+    return now.shards().shards().stream()
+        .filter(shard -> before.shards().contains(ancestor(shard)))
+        .toList();
+  }
+
+  /** Returns the index of the source shard from which a shard descends. */
+  private int ancestor(Shard shard) {
+    return shard.index() * before.shards().count() / shard.count();
   }
 
   /** Returns whether the current row's relation is still durable or is explicitly discarded. */
@@ -52,14 +92,15 @@ final class RowFilter {
     return known[rows.number()];
   }
 
-  /** Returns the number of the current row's relation in the node's WAL, or {@link #NONE}. */
-  int number(SnapshotFile rows) throws IOException {
-    int number = numbers[rows.number()];
-    return number == NONE
-            || assignment.isWhole()
-            || assignment.has(rows.relation().name(), rows.row())
-        ? number
-        : NONE;
+  /** Returns the current row's WAL number in one of the node's shards, or {@link #NONE}. */
+  int number(SnapshotFile rows, Shard shard) throws IOException {
+    int relation = rows.number();
+    boolean imports =
+        numbers[relation] != NONE
+            && rows.shard() == ancestor(shard)
+            && (keys[relation] == NONE || keyShards.of(rows, keys[relation]) == shard.index())
+            && (!partitionedByKey || assignment.has(rows.relation().name(), rows.row()));
+    return imports ? now.number(shard.index(), numbers[relation]) : NONE;
   }
 
   /** Returns the current row in the node's encoding, valid until the next row is read. */

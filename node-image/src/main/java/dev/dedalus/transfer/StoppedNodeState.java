@@ -1,10 +1,10 @@
 package dev.dedalus.transfer;
 
+import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.storage.StorageFile;
-import dev.dedalus.value.Value.NodeValue;
 import dev.dedalus.wal.DirectoryDisk;
 import dev.dedalus.wal.Disk;
 import dev.dedalus.wal.SnapshotFile;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
 public final class StoppedNodeState implements StoredState {
   private final Plan plan;
   private final Path folder;
-  private final SortedMap<String, NodeValue> nodes = new TreeMap<>();
+  private final SortedMap<String, ShardHost> nodes = new TreeMap<>();
 
   /**
    * Finds the WALs of a plan's nodes.
@@ -34,20 +34,17 @@ public final class StoppedNodeState implements StoredState {
   public StoppedNodeState(Plan plan, Path folder) {
     this.plan = plan;
     this.folder = folder;
-    List<NodeValue> present =
+    List<String> present =
         Backup.nodes(plan).stream()
             .filter(node -> Files.exists(folder.resolve(node.name())))
-            .map(PhysicalNode::logical)
+            .map(PhysicalNode::component)
             .toList();
-    for (PhysicalNode node : Backup.nodes(plan)) {
-      if (present.contains(node.logical())) {
-        nodes.put(node.name(), node.logical());
-      }
-    }
+    nodes.putAll(Backup.hosts(plan.placement()));
+    nodes.values().removeIf(host -> !present.contains(host.logical().component()));
   }
 
   @Override
-  public SortedMap<String, NodeValue> nodes() {
+  public SortedMap<String, ShardHost> nodes() {
     return Collections.unmodifiableSortedMap(nodes);
   }
 

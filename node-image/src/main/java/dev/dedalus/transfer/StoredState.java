@@ -1,14 +1,14 @@
 package dev.dedalus.transfer;
 
-import dev.dedalus.value.Value.NodeValue;
+import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.wal.SnapshotFile;
 import java.io.IOException;
 import java.util.SortedMap;
 
 /** The durable state of a protocol's nodes, read from a backup file or from their WALs. */
 public interface StoredState {
-  /** Returns the logical node of each stored physical node, by physical name. */
-  SortedMap<String, NodeValue> nodes();
+  /** Returns the logical node and shards of each stored physical node, by physical name. */
+  SortedMap<String, ShardHost> nodes();
 
   /**
    * Passes the rows of a node to a reader.

@@ -62,12 +62,11 @@ final class ActiveSegment implements Closeable {
       PreallocatedSegment preallocated,
       DiskFullHandler diskFullHandler,
       long log,
-      byte[] first,
+      HeaderBlock first,
       long bytes)
       throws IOException {
-    ByteBuf block = BlockWriter.first(first);
     long id = ThreadLocalRandom.current().nextLong();
-    BlockFormat.seal(block, Kind.FILE, id, 0);
+    ByteBuf block = first.seal(id);
     long head = block.readableBytes();
     long size = room(preallocated, diskFullHandler, head + bytes + BlockFormat.SECTOR);
     Disk.DiskFile file = disk.open(WalFileNames.SPARE);
@@ -126,15 +125,15 @@ final class ActiveSegment implements Closeable {
   /**
    * Ends this segment and starts the next one.
    *
-   * @param first the body of the new segment's header block
+   * @param first the new segment's header block
    * @param bytes the space that the new segment must have after its header block
    */
-  ActiveSegment next(byte[] first, long bytes) throws IOException {
+  ActiveSegment next(HeaderBlock first, long bytes) throws IOException {
     var _ =
         room(
             preallocated,
             diskFullHandler,
-            BlockFormat.HEAD + first.length + bytes + 2 * BlockFormat.SECTOR);
+            BlockFormat.HEAD + first.length() + bytes + 2 * BlockFormat.SECTOR);
     write(BlockWriter.first(new byte[0]), Kind.END);
     file.close();
     ActiveSegment next = begin(disk, preallocated, diskFullHandler, log + 1, first, bytes);

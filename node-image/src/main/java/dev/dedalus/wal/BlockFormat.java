@@ -10,8 +10,14 @@ import org.jspecify.annotations.Nullable;
  * with a 32-byte header.
  */
 final class BlockFormat {
-  /** The format version. Every later release can read this format. */
-  static final int VERSION = 1;
+  /** The version of all blocks, except the header blocks of a plan with several shards. */
+  static final int UNSHARDED_VERSION = 1;
+
+  /**
+   * The latest format version, in which a relation number also identifies a shard. Only the header
+   * block of a file has it, which is enough for earlier releases to refuse the file.
+   */
+  static final int VERSION = 2;
 
   /** The alignment of blocks, and the smallest unit that a disk writes atomically. */
   static final int SECTOR = 512;
@@ -60,9 +66,14 @@ final class BlockFormat {
    * @param number the block's sequence number in its file, from 0
    */
   static void seal(ByteBuf block, Kind kind, long file, long number) {
+    seal(block, kind, UNSHARDED_VERSION, file, number);
+  }
+
+  /** Seals a block that has a specific format version. */
+  static void seal(ByteBuf block, Kind kind, int version, long file, long number) {
     int end = block.writerIndex();
     block.setIntLE(0, MAGIC);
-    block.setShortLE(4, VERSION);
+    block.setShortLE(4, version);
     block.setShortLE(6, kind.number);
     block.setLongLE(8, file);
     block.setLongLE(16, number);

@@ -19,6 +19,7 @@ final class BlockReader implements Closeable {
   private long windowAt;
   private int windowEnd;
   private long id;
+  private int version;
   private long number;
   private long position;
   private long blockPosition;
@@ -52,6 +53,7 @@ final class BlockReader implements Closeable {
     }
     ByteBuffer head = at(at);
     kind = found;
+    version = head.getShort(at + 4);
     id = head.getLong(at + 8);
     int length = head.getInt(at + 24);
     body = new WireInput(window, at + BlockFormat.HEAD, at + BlockFormat.HEAD + length);
@@ -89,17 +91,12 @@ final class BlockReader implements Closeable {
     if (BlockFormat.checksum(block) != BlockFormat.statedChecksum(block)) {
       return -1;
     }
-    int version = block.getShort(whole + 4);
+    int stored = block.getShort(whole + 4);
     Kind known = Kind.of(block.getShort(whole + 6));
-    if (version != BlockFormat.VERSION || known == null) {
+    if (stored < BlockFormat.UNSHARDED_VERSION || stored > BlockFormat.VERSION || known == null) {
       throw new UnreadableWalException(
-          disk
-              + "/"
-              + name
-              + " has format "
-              + version
-              + "; this version reads "
-              + BlockFormat.VERSION);
+          "%s/%s has format %d; this version reads formats up to %d"
+              .formatted(disk, name, stored, BlockFormat.VERSION));
     }
     found = known;
     return whole;
@@ -131,6 +128,11 @@ final class BlockReader implements Closeable {
   /** Returns the type of the current block. */
   Kind kind() {
     return kind;
+  }
+
+  /** Returns the format version of the current block. */
+  int version() {
+    return version;
   }
 
   /** Returns the body of the current block. */

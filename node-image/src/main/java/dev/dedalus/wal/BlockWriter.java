@@ -22,10 +22,10 @@ final class BlockWriter implements Closeable {
   private long position;
 
   /** Creates a file and writes its header block. */
-  BlockWriter(Disk disk, String name, byte[] first) throws IOException {
+  BlockWriter(Disk disk, String name, HeaderBlock header) throws IOException {
     file = disk.open(name);
     try {
-      write(first(first), Kind.FILE);
+      append(header.seal(id));
     } catch (IOException failed) {
       file.close();
       throw failed;
@@ -52,7 +52,12 @@ final class BlockWriter implements Closeable {
   }
 
   private void write(ByteBuf block, Kind kind) throws IOException {
-    BlockFormat.seal(block, kind, id, number++);
+    BlockFormat.seal(block, kind, id, number);
+    append(block);
+  }
+
+  private void append(ByteBuf block) throws IOException {
+    number++;
     file.write(block.nioBuffer(), position);
     position += block.readableBytes();
   }

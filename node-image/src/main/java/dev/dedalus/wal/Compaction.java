@@ -57,10 +57,11 @@ final class Compaction {
    * @param first the first segment that the older snapshot does not include
    * @param next the first segment that the new snapshot does not include, and the new snapshot's
    *     number
-   * @param firstBlock the body of the new snapshot's header block
+   * @param firstBlock the new snapshot's header block
    * @return the new snapshot's size in bytes
    */
-  long run(Optional<Long> before, long first, long next, byte[] firstBlock) throws IOException {
+  long run(Optional<Long> before, long first, long next, HeaderBlock firstBlock)
+      throws IOException {
     try {
       long bytes = merge(before, first, next, firstBlock, false);
       disk.rename(MERGED, WalFileNames.snapshot(next));
@@ -76,7 +77,7 @@ final class Compaction {
    *
    * @param to the name of the output file
    */
-  void changes(long first, long next, byte[] firstBlock, String to) throws IOException {
+  void changes(long first, long next, HeaderBlock firstBlock, String to) throws IOException {
     try {
       var _ = merge(Optional.empty(), first, next, firstBlock, true);
       disk.rename(MERGED, to);
@@ -86,7 +87,7 @@ final class Compaction {
   }
 
   private long merge(
-      Optional<Long> before, long first, long next, byte[] firstBlock, boolean withGone)
+      Optional<Long> before, long first, long next, HeaderBlock firstBlock, boolean withGone)
       throws IOException {
     try {
       List<Run> runs = sort(first, next);
@@ -108,7 +109,7 @@ final class Compaction {
     RowSorter sorter =
         new RowSorter(
             memoryBytes,
-            rowBytesMax -> new BlockWriter(disk, newRun(rowBytesMax).name(), new byte[0]));
+            rowBytesMax -> new BlockWriter(disk, newRun(rowBytesMax).name(), HeaderBlock.EMPTY));
     for (long log = first; log < next; log++) {
       sorter.add(disk, WalFileNames.log(log));
     }
@@ -137,7 +138,7 @@ final class Compaction {
 
   private Run mergeRuns(List<Run> runs) throws IOException {
     Run merged = newRun(runs.stream().mapToInt(Run::rowBytesMax).max().orElse(0));
-    mergeFiles(runs.stream().map(Run::name).toList(), merged.name(), new byte[0], true);
+    mergeFiles(runs.stream().map(Run::name).toList(), merged.name(), HeaderBlock.EMPTY, true);
     for (Run run : runs) {
       disk.delete(run.name());
     }
@@ -145,7 +146,7 @@ final class Compaction {
   }
 
   /** Merges sorted files, which are given from the oldest to the newest. */
-  private long mergeFiles(List<String> files, String to, byte[] firstBlock, boolean withGone)
+  private long mergeFiles(List<String> files, String to, HeaderBlock firstBlock, boolean withGone)
       throws IOException {
     List<SortedRowReader> sources = new ArrayList<>();
     try {
@@ -161,7 +162,7 @@ final class Compaction {
   }
 
   private long mergeRows(
-      List<SortedRowReader> sources, String to, byte[] firstBlock, boolean withGone)
+      List<SortedRowReader> sources, String to, HeaderBlock firstBlock, boolean withGone)
       throws IOException {
     PriorityQueue<SortedRowReader> next = new PriorityQueue<>();
     for (SortedRowReader source : sources) {

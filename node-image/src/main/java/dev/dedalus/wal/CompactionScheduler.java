@@ -1,7 +1,6 @@
 package dev.dedalus.wal;
 
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.NavigableSet;
 import java.util.Optional;
 
@@ -283,15 +282,14 @@ final class CompactionScheduler {
     return snapshots.isEmpty() ? Optional.empty() : Optional.of(snapshots.last());
   }
 
-  /** Returns the body of a segment's header block, which its snapshot repeats. */
-  private byte[] header(long segment) throws IOException {
+  /** Returns a segment's header block, which its snapshot repeats. */
+  private HeaderBlock header(long segment) throws IOException {
     String name = WalFileNames.log(segment);
     try (BlockReader blocks = new BlockReader(disk, name, BlockFormat.SECTOR)) {
       if (!blocks.next()) {
         throw UnreadableWalException.damaged(disk, name, 0, "its header block is corrupt");
       }
-      int from = blocks.body().position();
-      return Arrays.copyOfRange(blocks.body().array(), from, from + blocks.body().left());
+      return HeaderBlock.copyOf(blocks);
     }
   }
 

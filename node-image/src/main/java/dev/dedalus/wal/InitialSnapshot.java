@@ -18,7 +18,7 @@ public final class InitialSnapshot implements Closeable {
   private byte[] last = {};
   private int lastLength;
 
-  InitialSnapshot(Disk disk, byte[] firstBlock) throws IOException {
+  InitialSnapshot(Disk disk, HeaderBlock firstBlock) throws IOException {
     this.disk = disk;
     disk.delete(MADE);
     this.rows = new BlockWriter(disk, MADE, firstBlock);

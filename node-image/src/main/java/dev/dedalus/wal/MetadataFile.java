@@ -34,7 +34,9 @@ public final class MetadataFile {
   public static void write(Disk disk, String name, byte[] content) throws IOException {
     String incomplete = WalFileNames.NEW + name;
     disk.delete(incomplete);
-    try (BlockWriter blocks = new BlockWriter(disk, incomplete, content)) {
+    try (BlockWriter blocks =
+        new BlockWriter(
+            disk, incomplete, new HeaderBlock(BlockFormat.UNSHARDED_VERSION, content))) {
       var _ = blocks.finish();
     }
     disk.rename(incomplete, name);

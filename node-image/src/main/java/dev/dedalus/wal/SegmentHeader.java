@@ -5,11 +5,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.placement.ShardRange;
+import dev.dedalus.plan.ShardScheme;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.SequencedMap;
 
 /**
@@ -19,13 +22,21 @@ import java.util.SequencedMap;
  * @param node the name of the physical node
  * @param plan the plan's nodes hash, which covers what its nodes run
  * @param instances the number of logical nodes of each component, in program order
- * @param relations the durable relations, indexed by their numbers
+ * @param relations the durable relations of each shard
+ * @param sharding how the plan divides keys into shards
+ * @param shards the shards that the node hosts. Each relation of each shard has its own number in
+ *     the WAL: first come all relations of the first shard, then those of the second, and so on.
  */
 public record SegmentHeader(
     String node,
     String plan,
     SequencedMap<String, Integer> instances,
-    List<DurableRelation> relations) {
+    List<DurableRelation> relations,
+    ShardScheme sharding,
+    ShardRange shards) {
+  /** The limit on a node's shards times its durable relations. */
+  public static final int NUMBERS_MAX = ChangeBuffer.LIFE;
+
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   /** A relation, with the types of its columns as the language writes them. */
@@ -38,10 +49,48 @@ public record SegmentHeader(
   public SegmentHeader {
     instances = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(instances));
     relations = List.copyOf(relations);
+    if ((long) shards.size() * relations.size() > NUMBERS_MAX) {
+      throw new IllegalArgumentException(
+          "%s has %d shards with %d durable relations each, but a WAL holds at most %d in total; give its component more partitions"
+              .formatted(node, shards.size(), relations.size(), NUMBERS_MAX));
+    }
+  }
+
+  /** Creates the header of a node in a plan with one shard. */
+  public SegmentHeader(
+      String node,
+      String plan,
+      SequencedMap<String, Integer> instances,
+      List<DurableRelation> relations) {
+    this(node, plan, instances, relations, ShardScheme.UNSHARDED, ShardRange.WHOLE);
+  }
+
+  /** Returns the WAL number of a relation, given by its index, in one of the node's shards. */
+  public int number(int shard, int relation) {
+    return Objects.checkIndex(shard - shards.first(), shards.size()) * relations.size() + relation;
+  }
+
+  /** Returns the index of the shard to which a WAL number belongs. */
+  public int shardOf(int number) {
+    return shards.first() + Objects.checkIndex(number / relations.size(), shards.size());
+  }
+
+  /** Returns the index in {@link #relations} of the relation that has a WAL number. */
+  public int relationOf(int number) {
+    return number % relations.size();
+  }
+
+  /** Names the node, its plan and its shards, for messages. */
+  String describe() {
+    String name = node + " in plan " + plan;
+    return sharding.isSharded()
+        ? "%s (shards %d to %d of %d, hash function %s)"
+            .formatted(name, shards.first(), shards.end() - 1, shards.count(), sharding.hash())
+        : name;
   }
 
   /** Encodes the header as JSON, with the start time of the latest known incarnation. */
-  byte[] write(long lifeMillis) {
+  HeaderBlock write(long lifeMillis) {
     ObjectNode json = MAPPER.createObjectNode();
     json.put("node", node).put("plan", plan).put("life", lifeMillis);
     ObjectNode components = json.putObject("instances");
@@ -49,8 +98,16 @@ public record SegmentHeader(
     ObjectNode kept = json.putObject("relations");
     relations.forEach(
         relation -> kept.set(relation.name(), MAPPER.valueToTree(relation.columns())));
+    int version = BlockFormat.UNSHARDED_VERSION;
+    if (sharding.isSharded()) {
+      version = BlockFormat.VERSION;
+      sharding
+          .write(json.putObject("shards"))
+          .put("first", shards.first())
+          .put("end", shards.end());
+    }
     try {
-      return MAPPER.writeValueAsBytes(json);
+      return new HeaderBlock(version, MAPPER.writeValueAsBytes(json));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("a tree can always be written", e);
     }
@@ -72,9 +129,19 @@ public record SegmentHeader(
             one.getValue().forEach(column -> columns.add(column.textValue()));
             relations.add(new DurableRelation(one.getKey(), columns));
           });
+      JsonNode shards = json.path("shards");
+      ShardScheme sharding = ShardScheme.read(shards);
+      ShardRange range =
+          new ShardRange(
+              shards.path("first").asInt(0), shards.path("end").asInt(1), sharding.count());
       return new FirstBlock(
           new SegmentHeader(
-              json.path("node").asText(), json.path("plan").asText(), instances, relations),
+              json.path("node").asText(),
+              json.path("plan").asText(),
+              instances,
+              relations,
+              sharding,
+              range),
           json.path("life").longValue());
     }
   }

@@ -14,12 +14,15 @@ import java.util.Objects;
 
 /** Reads, row by row, a snapshot or delta file that was copied out of a WAL. */
 public final class SnapshotFile implements Closeable {
+  private final Disk disk;
   private final String name;
   private final SortedRowReader rows;
   private final SegmentHeader.FirstBlock first;
   private final List<RowCodec> codecs;
+  private long rowIndex = -1;
 
-  private SnapshotFile(String name, SortedRowReader rows) throws IOException {
+  private SnapshotFile(Disk disk, String name, SortedRowReader rows) throws IOException {
+    this.disk = disk;
     this.name = name;
     this.rows = rows;
     this.first = rows.first();
@@ -51,11 +54,16 @@ public final class SnapshotFile implements Closeable {
   public static SnapshotFile open(Disk disk, String name) throws IOException {
     SortedRowReader rows = new SortedRowReader(disk, name, 0);
     try {
-      return new SnapshotFile(disk + "/" + name, rows);
+      return new SnapshotFile(disk, name, rows);
     } catch (IOException | RuntimeException other) {
       rows.close();
       throw other;
     }
+  }
+
+  /** Opens the same file again, positioned before its first row. */
+  public SnapshotFile reopen() throws IOException {
+    return open(disk, name);
   }
 
   /** Returns the header that identifies the source node and its relations. */
@@ -74,7 +82,13 @@ public final class SnapshotFile implements Closeable {
    * @throws UnreadableWalException if the file is corrupt or truncated
    */
   public boolean next() throws IOException {
+    rowIndex++;
     return rows.next();
+  }
+
+  /** Returns the number of rows that precede the current row in the file. */
+  public long rowIndex() {
+    return rowIndex;
   }
 
   /** Returns the relation of the current row. */
@@ -84,7 +98,12 @@ public final class SnapshotFile implements Closeable {
 
   /** Returns the index of the current row's relation in the header ({@link #owner}). */
   public int number() {
-    return rows.row().relation();
+    return owner().relationOf(rows.row().relation());
+  }
+
+  /** Returns the index of the current row's shard. */
+  public int shard() {
+    return owner().shardOf(rows.row().relation());
   }
 
   /** Returns true if the current row is present, and false if it was deleted. */
@@ -92,9 +111,12 @@ public final class SnapshotFile implements Closeable {
     return rows.row().comes();
   }
 
-  /** Returns the current row in the wire encoding, valid until the next row is read. */
+  /**
+   * Returns a new view of the current row in the wire encoding, valid until the next row is read.
+   */
   public WireInput bytes() {
-    return rows.row().row();
+    WireInput row = rows.row().row();
+    return new WireInput(row.array(), row.position(), row.position() + row.left());
   }
 
   /** Decodes the current row. */
@@ -102,10 +124,11 @@ public final class SnapshotFile implements Closeable {
     var bytes = rows.row().row();
     try {
       return codecs
-          .get(rows.row().relation())
+          .get(number())
           .read(Unpooled.wrappedBuffer(bytes.array(), bytes.position(), bytes.left()));
     } catch (MalformedFrameException wrong) {
-      throw new UnreadableWalException(name + " has a row that is none: " + wrong.getMessage());
+      throw new UnreadableWalException(
+          disk + "/" + name + " contains an invalid row: " + wrong.getMessage());
     }
   }
 

@@ -47,8 +47,7 @@ final class SortedRowReader implements Closeable, Comparable<SortedRowReader> {
 
   private void requireBlock() throws IOException {
     if (!blocks.next()) {
-      throw UnreadableWalException.damaged(
-          disk, name, blocks.position(), "the block there is not whole");
+      throw UnreadableWalException.damaged(disk, name, blocks.position(), "the block is invalid");
     }
   }
 

@@ -69,8 +69,8 @@ public final class WriteAheadLog implements Closeable {
   private void require(SegmentHeader before) throws UnreadableWalException {
     if (!before.equals(header)) {
       throw new UnreadableWalException(
-          "%s contains the WAL of %s in plan %s, but this node is %s in plan %s"
-              .formatted(disk, before.node(), before.plan(), header.node(), header.plan()));
+          "%s contains the WAL of %s, but this node is %s"
+              .formatted(disk, before.describe(), header.describe()));
     }
   }
 
@@ -233,7 +233,7 @@ public final class WriteAheadLog implements Closeable {
     }
     long bytes = changes.block().writerIndex();
     if (!active.fits(bytes)) {
-      byte[] first = header.write(lifeMillis);
+      HeaderBlock first = header.write(lifeMillis);
       active = active.next(first, bytes);
       long next = active.log();
       durableSize.segmentStarted(next);
@@ -290,7 +290,7 @@ public final class WriteAheadLog implements Closeable {
   }
 
   private <T> CompletableFuture<T> copy(Copying<T> copying) throws IOException {
-    byte[] first = header.write(lifeMillis);
+    HeaderBlock first = header.write(lifeMillis);
     try {
       preallocated.prepare();
     } catch (IOException noRoom) {

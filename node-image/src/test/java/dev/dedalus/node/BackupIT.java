@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
+import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.transfer.Backup;
@@ -18,7 +19,6 @@ import dev.dedalus.transfer.RestoreReceiver;
 import dev.dedalus.transfer.RowAssignment;
 import dev.dedalus.transfer.SnapshotServer;
 import dev.dedalus.value.Row;
-import dev.dedalus.value.Value.NodeValue;
 import dev.dedalus.wal.WalSummary;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -94,7 +94,7 @@ class BackupIT {
     Plan next = TWOPC_16_PODS;
     ExecutorService threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
     try (BackupFile backup = BackupFile.open(file)) {
-      SortedMap<String, NodeValue> nodes = new TreeMap<>();
+      SortedMap<String, ShardHost> nodes = new TreeMap<>();
       Map<String, InetSocketAddress> addresses = new TreeMap<>();
       List<Future<?>> waiting = new ArrayList<>();
       for (PhysicalNode node : Backup.nodes(next)) {
@@ -110,7 +110,7 @@ class BackupIT {
         RowAssignment assignment = new RowAssignment(next.placement(), node, next.nodesHash());
         RestoreReceiver receiver =
             RestoreReceiver.open(0, folder, assignment, backup.contents().id());
-        nodes.put(node.name(), node.logical());
+        nodes.put(node.name(), ShardHost.of(next.placement(), node));
         addresses.put(
             node.name(), new InetSocketAddress(InetAddress.getLoopbackAddress(), receiver.port()));
         waiting.add(

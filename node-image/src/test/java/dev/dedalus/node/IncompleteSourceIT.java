@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.transfer.ConsistentSnapshot;
 import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.semantics.check.Checker;
@@ -114,7 +115,7 @@ class IncompleteSourceIT {
       Endpoint port =
           Endpoint.at(
               new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port().orElseThrow()));
-      var nodes = new TreeMap<>(Map.of(node.name(), node.logical()));
+      var nodes = new TreeMap<>(Map.of(node.name(), ShardHost.unsharded(node.logical())));
       IOException refused =
           assertThrows(
               IOException.class,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
+import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.transfer.Backup;
@@ -13,7 +14,6 @@ import dev.dedalus.transfer.DeltaReceiver;
 import dev.dedalus.transfer.RestoreReceiver;
 import dev.dedalus.transfer.RowAssignment;
 import dev.dedalus.transfer.SnapshotServer;
-import dev.dedalus.value.Value.NodeValue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -140,9 +140,7 @@ class PreCopyTransferIT {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 
-  private static SortedMap<String, NodeValue> names(Plan plan) {
-    SortedMap<String, NodeValue> names = new TreeMap<>();
-    Backup.nodes(plan).forEach(node -> names.put(node.name(), node.logical()));
-    return names;
+  private static SortedMap<String, ShardHost> names(Plan plan) {
+    return Backup.hosts(plan.placement());
   }
 }

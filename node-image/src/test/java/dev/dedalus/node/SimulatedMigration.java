@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
+import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.history.Operation;
 import dev.dedalus.node.MigrationEvents.Event;
@@ -87,7 +88,7 @@ final class SimulatedMigration implements AutoCloseable {
   private final List<SimulatedSource> sources = new ArrayList<>();
   private final List<SimulatedTarget> waiting = new ArrayList<>();
   private final List<SimulatedSource> released = new ArrayList<>();
-  private final SortedMap<String, NodeValue> targetNames = new TreeMap<>();
+  private final SortedMap<String, ShardHost> targetNames = new TreeMap<>();
   private final Map<String, Endpoint> targetPorts = new TreeMap<>();
   private final SortedMap<NodeValue, SortedSet<String>> oldRows = new TreeMap<>();
   private final SortedMap<NodeValue, SortedSet<String>> newRows = new TreeMap<>();
@@ -183,7 +184,7 @@ final class SimulatedMigration implements AutoCloseable {
                 () -> TimeUnit.NANOSECONDS.toMillis(from.now()),
                 random);
         waiting.add(target);
-        targetNames.put(node.name(), node.logical());
+        targetNames.put(node.name(), ShardHost.of(next, node));
         targetPorts.put(node.name(), target.port());
       }
     }
@@ -223,10 +224,10 @@ final class SimulatedMigration implements AutoCloseable {
       var _ = restore.release();
       return;
     }
-    SortedMap<String, NodeValue> names = new TreeMap<>();
+    SortedMap<String, ShardHost> names = new TreeMap<>();
     Map<String, Endpoint> ports = new TreeMap<>();
     for (SimulatedSource source : sources) {
-      names.put(source.node().name(), source.node().logical());
+      names.put(source.node().name(), ShardHost.of(from.placement(), source.node()));
       ports.put(source.node().name(), source.port());
     }
     try (PreCopyTransfer transfer = new PreCopyTransfer(restore)) {

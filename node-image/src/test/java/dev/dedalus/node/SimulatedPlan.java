@@ -135,4 +135,8 @@ final class SimulatedPlan {
   private <T> T any(List<T> choice) {
     return choice.get(random.nextInt(choice.size()));
   }
+
+  Placement placement() {
+    return placement;
+  }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.client.TypeText;
 import dev.dedalus.frame.RowCodec;
+import dev.dedalus.placement.ShardRange;
+import dev.dedalus.plan.ShardScheme;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
@@ -13,9 +15,12 @@ import dev.dedalus.value.Value.NodeValue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,7 +32,8 @@ class WalSummaryTest {
   private static final List<String> TYPES =
       List.of("int", "bool", "string", "bytes", "node", "client", "(int, string)", "set<int>");
 
-  private static SegmentHeader owner() {
+  /** Version 2 has two of eight shards. The tests write to the second. */
+  private static SegmentHeader owner(int version) {
     SequencedMap<String, Integer> instances = new LinkedHashMap<>();
     instances.put("store", 2);
     return new SegmentHeader(
@@ -36,13 +42,17 @@ class WalSummaryTest {
         instances,
         List.of(
             new SegmentHeader.DurableRelation("all", TYPES),
-            new SegmentHeader.DurableRelation("last", List.of("int"))));
+            new SegmentHeader.DurableRelation("last", List.of("int"))),
+        version == 1
+            ? ShardScheme.UNSHARDED
+            : new ShardScheme(8, ShardScheme.HASH, new TreeMap<>(Map.of("put", "key: int"))),
+        version == 1 ? ShardRange.WHOLE : new ShardRange(2, 4, 8));
   }
 
-  private static WriteAheadLog open(Path folder) throws IOException {
+  private static WriteAheadLog open(Path folder, int version) throws IOException {
     return new WriteAheadLog(
         DirectoryDisk.take(folder),
-        owner(),
+        owner(version),
         new WalSettings(
             SMALL_FILES,
             because -> {
@@ -65,21 +75,23 @@ class WalSummaryTest {
   }
 
   /** Rows from one number to another come, and the one before the first goes. */
-  private static void write(WriteAheadLog log, int from, int to) throws IOException {
-    RowCodec all = new RowCodec(TYPES.stream().map(TypeText::parse).toList(), owner().instances());
+  private static void write(WriteAheadLog log, int version, int from, int to) throws IOException {
+    int first = version == 1 ? 0 : 2;
+    RowCodec all =
+        new RowCodec(TYPES.stream().map(TypeText::parse).toList(), owner(version).instances());
     for (int number = from; number < to; number++) {
       ChangeBuffer changes = new ChangeBuffer();
-      all.write(changes.begin(0, true), row(number));
+      all.write(changes.begin(first, true), row(number));
       changes.end();
       if (number > 5) {
-        all.write(changes.begin(0, false), row(number - 5));
+        all.write(changes.begin(first, false), row(number - 5));
         changes.end();
       }
       if (number > 1) {
-        changes.begin(1, false).writeLongLE(number - 1);
+        changes.begin(first + 1, false).writeLongLE(number - 1);
         changes.end();
       }
-      changes.begin(1, true).writeLongLE(number);
+      changes.begin(first + 1, true).writeLongLE(number);
       changes.end();
       log.write(changes, 1_700_000_000_000L);
     }
@@ -107,8 +119,8 @@ class WalSummaryTest {
     for (int version = 1; version <= WalSummary.VERSION; version++) {
       Path stored = VERSIONS.resolve("version-" + version);
       if (Boolean.getBoolean("accept") && !Files.exists(stored)) {
-        try (WriteAheadLog log = open(stored)) {
-          write(log, 1, 12);
+        try (WriteAheadLog log = open(stored, version)) {
+          write(log, version, 1, 12);
         }
         Files.delete(stored.resolve("lock"));
         Files.delete(stored.resolve("spare"));
@@ -121,23 +133,76 @@ class WalSummaryTest {
       String before = text(folder);
       assertEquals(6, before.lines().count(), before);
       assertTrue(before.endsWith("all" + row(11) + "\nlast(11)\n"), before);
-      try (WriteAheadLog log = open(folder)) {
+      try (WriteAheadLog log = open(folder, version)) {
         assertEquals(1_700_000_000_000L, log.lifeMillis());
-        write(log, 12, 40);
+        write(log, version, 12, 40);
       }
       assertTrue(text(folder).endsWith("all" + row(39) + "\nlast(39)\n"));
     }
   }
 
   @Test
+  void rowsAreListedByShard() throws IOException {
+    var shards = WalSummary.read(VERSIONS.resolve("version-2"), line -> {}).shards();
+
+    assertEquals(List.of(2, 3), List.copyOf(shards.keySet()));
+    assertEquals("{all=[], last=[]}", shards.firstEntry().getValue().toString());
+    assertTrue(shards.lastEntry().getValue().toString().endsWith("last=[(11)]}"));
+  }
+
+  /** Earlier releases refuse a file by the version of its first block. */
+  @Test
+  void onlyShardedFilesHaveTheNewVersion(@TempDir Path temporary) throws IOException {
+    for (int version = 1; version <= WalSummary.VERSION; version++) {
+      Path folder = temporary.resolve("" + version);
+      try (WriteAheadLog log = open(folder, version)) {
+        write(log, version, 1, 12);
+      }
+      try (Disk disk = DirectoryDisk.look(folder)) {
+        assertTrue(disk.names().contains(WalFileNames.snapshot(3)));
+        for (String name : disk.names().stream().filter(WalFileNames::isData).toList()) {
+          assertEquals(version, Files.readAllBytes(folder.resolve(name))[4], name);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aNodeWithOtherShardsRefusesTheWal(@TempDir Path folder) throws IOException {
+    copy(VERSIONS.resolve("version-2"), folder);
+
+    String refusal =
+        String.valueOf(
+            assertThrows(UnreadableWalException.class, () -> open(folder, 1)).getMessage());
+
+    assertTrue(refusal.contains("(shards 2 to 3 of 8, hash function xxh3-64/4096), but"), refusal);
+  }
+
+  @Test
+  void relationNumbersStayBelowTheReservedOne() {
+    assertEquals(32_703, withRelations(511).number(63, 510));
+    assertThrows(IllegalArgumentException.class, () -> withRelations(512));
+  }
+
+  private static SegmentHeader withRelations(int count) {
+    return new SegmentHeader(
+        "store-0-0",
+        "plan",
+        owner(1).instances(),
+        Collections.nCopies(count, owner(1).relations().getLast()),
+        new ShardScheme(64, ShardScheme.HASH, new TreeMap<>()),
+        new ShardRange(0, 64, 64));
+  }
+
+  @Test
   void oneProcessHasAFolder(@TempDir Path folder) throws IOException {
-    try (WriteAheadLog log = open(folder)) {
+    try (WriteAheadLog log = open(folder, 1)) {
       assertEquals(Long.MIN_VALUE, log.lifeMillis());
       DirectoryInUseException second =
-          assertThrows(DirectoryInUseException.class, () -> open(folder));
+          assertThrows(DirectoryInUseException.class, () -> open(folder, 1));
       assertEquals(folder + " is in use by another process", second.getMessage());
     }
-    open(folder).close();
+    open(folder, 1).close();
   }
 
   @Test

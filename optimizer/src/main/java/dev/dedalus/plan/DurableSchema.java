@@ -1,6 +1,7 @@
 package dev.dedalus.plan;
 
 import dev.dedalus.placement.KeptRelations;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Relation;
@@ -18,16 +19,20 @@ import java.util.stream.Collectors;
  *     durable state
  * @param relations the declaration of each durable relation, by {@code component.relation};
  *     relations with equal declarations can hold the same rows
+ * @param sharding how the rows are divided into shards
  */
 public record DurableSchema(
-    SortedMap<String, Integer> instances, SortedMap<String, String> relations) {
+    SortedMap<String, Integer> instances,
+    SortedMap<String, String> relations,
+    ShardScheme sharding) {
   public DurableSchema {
     instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
     relations = Collections.unmodifiableSortedMap(new TreeMap<>(relations));
   }
 
-  /** The schema of a program. A program without write-ahead logs has no durable relations. */
-  public static DurableSchema of(CheckedProgram program) {
+  /** The schema of a plan's nodes. A program without write-ahead logs has no durable relations. */
+  public static DurableSchema of(Placement placement) {
+    CheckedProgram program = placement.program();
     SortedMap<String, Integer> instances = new TreeMap<>();
     SortedMap<String, String> relations = new TreeMap<>();
     for (Component component : program.components()) {
@@ -41,7 +46,7 @@ public record DurableSchema(
                     declaration(Objects.requireNonNull(component.relations().get(relation)))));
       }
     }
-    return new DurableSchema(instances, relations);
+    return new DurableSchema(instances, relations, ShardScheme.of(placement));
   }
 
   /** The qualified name by which users refer to a relation of a component. */

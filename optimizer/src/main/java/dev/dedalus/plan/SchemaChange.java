@@ -70,6 +70,11 @@ public record SchemaChange(List<String> obstacles, SortedMap<String, String> los
                 "there are %d nodes of %s, and would be %d".formatted(count, component, now));
           }
         });
+    List<String> retained = new ArrayList<>(before.relations().keySet());
+    retained.removeAll(losses.keySet());
+    if (!before.relations().isEmpty()) {
+      obstacles.addAll(before.sharding().obstacles(after.sharding(), retained));
+    }
     return obstacles;
   }
 

@@ -2,6 +2,7 @@ package dev.dedalus.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.ProgramText;
 import dev.dedalus.plan.SchemaChange;
@@ -64,10 +65,12 @@ class LibraryRevisionsTest {
   void anUpdateNeverNeedsDiscard(String name) {
     for (int number = 1; number < LibraryRevision.LATEST.number(); number++) {
       LibraryRevision old = new LibraryRevision(number);
-      DurableSchema before = DurableSchema.of(program(name, old, old).logged());
+      DurableSchema before =
+          DurableSchema.of(Placement.asWritten(program(name, old, old).logged()));
       for (LibraryRevision text : List.of(old, LibraryRevision.LATEST)) {
         DurableSchema after =
-            DurableSchema.of(program(name, text, LibraryRevision.LATEST).logged());
+            DurableSchema.of(
+                Placement.asWritten(program(name, text, LibraryRevision.LATEST).logged()));
         assertEquals(Optional.empty(), SchemaChange.between(before, after).refusal(List.of()));
       }
     }

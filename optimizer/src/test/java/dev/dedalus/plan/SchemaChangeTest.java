@@ -2,6 +2,7 @@ package dev.dedalus.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
 import java.util.List;
@@ -32,10 +33,11 @@ class SchemaChangeTest {
     var parsed = Parser.parse("shop.ded", text);
     var checked = Checker.check(parsed.program().orElseThrow(), Map.of());
     return DurableSchema.of(
-        checked
-            .program()
-            .orElseThrow(() -> new AssertionError(checked.diagnostics().toString()))
-            .logged());
+        Placement.asWritten(
+            checked
+                .program()
+                .orElseThrow(() -> new AssertionError(checked.diagnostics().toString()))
+                .logged()));
   }
 
   private static SchemaChange to(String after) {

@@ -1,6 +1,7 @@
 package dev.dedalus.cli.kubectl;
 
 import dev.dedalus.admin.transfer.RestoreCoordinator;
+import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.crds.Restore;
@@ -10,14 +11,12 @@ import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.transfer.Backup;
 import dev.dedalus.transfer.BackupFile;
-import dev.dedalus.value.Value.NodeValue;
 import java.io.IOException;
 import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,8 +71,7 @@ final class RestoreCommand implements Callable<Integer> {
                 + name);
       }
       Plan plan = connected.wholePlan(active);
-      SortedMap<String, NodeValue> nodes = new TreeMap<>();
-      Backup.nodes(plan).forEach(node -> nodes.put(node.name(), node.logical()));
+      SortedMap<String, ShardHost> nodes = Backup.hosts(plan.placement());
       var endpoints = connected.transferPorts(active, List.copyOf(nodes.keySet()));
       int told =
           new RestoreCoordinator(id, nodes, endpoints, Set.of())

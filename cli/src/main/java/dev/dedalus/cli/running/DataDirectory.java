@@ -169,7 +169,8 @@ public final class DataDirectory {
 
   /** Determines how a migration between two plans affects the durable state. */
   public static SchemaChange change(Plan from, Plan to) {
-    return SchemaChange.between(DurableSchema.of(from.program()), DurableSchema.of(to.program()));
+    return SchemaChange.between(
+        DurableSchema.of(from.placement()), DurableSchema.of(to.placement()));
   }
 
   /** Refuses to start empty beside WALs that the plan file no longer leads to. */

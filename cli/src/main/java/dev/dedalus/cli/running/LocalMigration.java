@@ -7,7 +7,6 @@ import dev.dedalus.cli.local.MigrationSource;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.transfer.Backup;
 import dev.dedalus.value.Sha256;
-import dev.dedalus.value.Value.NodeValue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -69,13 +68,7 @@ final class LocalMigration implements MigrationSource, AutoCloseable {
 
   @Override
   public Set<String> nodes() {
-    return names(to).keySet();
-  }
-
-  private static SortedMap<String, NodeValue> names(Plan plan) {
-    SortedMap<String, NodeValue> names = new TreeMap<>();
-    Backup.nodes(plan).forEach(node -> names.put(node.name(), node.logical()));
-    return names;
+    return Backup.hosts(to.placement()).keySet();
   }
 
   @Override
@@ -86,9 +79,11 @@ final class LocalMigration implements MigrationSource, AutoCloseable {
         .forEach((name, port) ->
             addresses.put(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
     PreCopyTransfer early =
-        new PreCopyTransfer(new RestoreCoordinator(id(), names(to), Endpoint.at(waiting), discard));
+        new PreCopyTransfer(
+            new RestoreCoordinator(
+                id(), Backup.hosts(to.placement()), Endpoint.at(waiting), discard));
     handover = Optional.of(early);
-    early.begin(names(from.plan()), Endpoint.at(addresses));
+    early.begin(Backup.hosts(from.plan().placement()), Endpoint.at(addresses));
   }
 
   @Override

@@ -23,6 +23,7 @@ class PlanDiffTableTest {
         "n",
         "p",
         List.of(),
+        null,
         "image",
         List.of(parts),
         1,

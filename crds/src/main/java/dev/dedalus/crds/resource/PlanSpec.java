@@ -107,6 +107,11 @@ public record PlanSpec(
           @Size(max = 2000)
           List<KeptRelation> kept,
       @JsonPropertyDescription(
+              "How the plan divides keys into shards. The field is absent if the plan has one"
+                  + " shard.")
+          @JsonInclude(JsonInclude.Include.NON_NULL)
+          @Nullable PlannedSharding sharding,
+      @JsonPropertyDescription(
               "The container image of the nodes and routers, unless `spec.sizing.nodeImage`"
                   + " overrides it.")
           @Required
@@ -160,6 +165,7 @@ public record PlanSpec(
           nodesHash,
           program,
           kept,
+          sharding,
           nodeImage,
           components,
           routers,
@@ -240,6 +246,7 @@ public record PlanSpec(
           plan.nodesHash(),
           plan.program(),
           plan.kept(),
+          plan.sharding(),
           nodeImage == null ? plan.nodeImage() : nodeImage,
           plan.components().stream()
               .map(part ->

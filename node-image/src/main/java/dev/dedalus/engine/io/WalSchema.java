@@ -7,6 +7,9 @@ import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.Shard;
+import dev.dedalus.placement.ShardRange;
+import dev.dedalus.plan.ShardScheme;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.value.Fact;
@@ -18,9 +21,10 @@ import java.util.SequencedMap;
 /**
  * Describes the state that a node recovers after a crash.
  *
- * @param relations the durable relations, by their numbers in the write-ahead log
+ * @param relations the durable relations of one shard, which are the same in all shards. With one
+ *     shard, the index of a relation is its number in the write-ahead log (WAL).
  * @param owner the header that identifies the node in its log
- * @param init the rows of the node's first incarnation
+ * @param init the rows with which each shard starts its first incarnation
  */
 public record WalSchema(List<LoggedRelation> relations, SegmentHeader owner, List<Fact> init) {
   public WalSchema {
@@ -67,13 +71,51 @@ public record WalSchema(List<LoggedRelation> relations, SegmentHeader owner, Lis
         InitialRows.of(placement, node).facts().stream()
             .filter(fact -> names.contains(fact.relation()))
             .toList();
-    return new WalSchema(relations, new SegmentHeader(node.name(), plan, instances, stated), init);
+    SegmentHeader header =
+        new SegmentHeader(
+            node.name(),
+            plan,
+            instances,
+            stated,
+            ShardScheme.of(placement),
+            placement.shardsOf(node));
+    return new WalSchema(relations, header, init);
   }
 
-  /** Writes the rows of the node's first incarnation. */
+  /** Returns the shards that the node hosts. */
+  public ShardRange shards() {
+    return owner.shards();
+  }
+
+  /** Returns the WAL number of a relation, given by its index, in one of the node's shards. */
+  public int number(Shard shard, int relation) {
+    return owner.number(shard.index(), relation);
+  }
+
+  /** Returns the WAL number of a shard's first relation. The others follow in order. */
+  public int firstNumber(Shard shard) {
+    return number(shard, 0);
+  }
+
+  /** Returns the shard to which a WAL number belongs. */
+  public Shard shardOf(int number) {
+    return new Shard(owner.shardOf(number), shards().count());
+  }
+
+  /** Returns the position in {@link #shards} of the shard to which a WAL number belongs. */
+  public int shardOffsetOf(int number) {
+    return owner.shardOf(number) - shards().first();
+  }
+
+  /** Returns the index in {@link #relations} of the relation that has a WAL number. */
+  public int relationOf(int number) {
+    return owner.relationOf(number);
+  }
+
+  /** Writes the rows of the node's first incarnation, for all its shards. */
   public void begin(DurableRowSink to) {
-    for (int number = 0; number < relations.size(); number++) {
-      LoggedRelation kept = relations.get(number);
+    for (int number = 0; number < shards().size() * relations.size(); number++) {
+      LoggedRelation kept = relations.get(relationOf(number));
       for (Fact fact : init) {
         if (fact.relation().equals(kept.relation().name())) {
           hand(number, kept.rows().bytes(fact.row()), to);

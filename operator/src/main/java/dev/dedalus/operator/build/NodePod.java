@@ -10,9 +10,10 @@ import java.util.List;
  * @param node its physical name
  * @param part that it is a partition of
  * @param instance the logical node
+ * @param partition its number among the partitions of its part
  * @param pod its name
  */
-public record NodePod(String node, PlannedPart part, int instance, String pod) {
+public record NodePod(String node, PlannedPart part, int instance, int partition, String pod) {
   /** All of a plan. */
   public static List<NodePod> of(Blueprint blueprint) {
     List<NodePod> pods = new ArrayList<>();
@@ -21,7 +22,7 @@ public record NodePod(String node, PlannedPart part, int instance, String pod) {
         String set = blueprint.names().nodes(part.name(), instance);
         for (int partition = 0; partition < part.partitions(); partition++) {
           String node = part.name() + "-" + instance + "-" + partition;
-          pods.add(new NodePod(node, part, instance, set + "-" + partition));
+          pods.add(new NodePod(node, part, instance, partition, set + "-" + partition));
         }
       }
     }

@@ -3,11 +3,13 @@ package dev.dedalus.operator.migrate;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
+import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.TransferProtocol;
 import dev.dedalus.crds.resource.PodEndpoint;
 import dev.dedalus.inputs.RecordedState;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.NodePod;
+import dev.dedalus.placement.ShardRange;
 import dev.dedalus.value.Value.NodeValue;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -173,11 +175,17 @@ public final class PortForwardStateTransfer implements StateTransfer {
     return new RestoreCoordinator(move(to), nodes(to), ports(client, to), discard);
   }
 
-  private static SortedMap<String, NodeValue> nodes(Blueprint blueprint) {
-    SortedMap<String, NodeValue> nodes = new TreeMap<>();
-    NodePod.ofLogged(blueprint)
-        .forEach(
-            pod -> nodes.put(pod.node(), new NodeValue(pod.part().component(), pod.instance())));
+  private static SortedMap<String, ShardHost> nodes(Blueprint blueprint) {
+    SortedMap<String, ShardHost> nodes = new TreeMap<>();
+    int shards = RecordedState.shards(blueprint.plan());
+    for (NodePod pod : NodePod.ofLogged(blueprint)) {
+      ShardRange range =
+          shards == 1
+              ? ShardRange.WHOLE
+              : ShardRange.ofPartition(pod.partition(), pod.part().partitions(), shards);
+      nodes.put(
+          pod.node(), new ShardHost(new NodeValue(pod.part().component(), pod.instance()), range));
+    }
     return nodes;
   }
 

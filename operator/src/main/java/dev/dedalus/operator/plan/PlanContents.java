@@ -11,6 +11,7 @@ import dev.dedalus.crds.resource.PlanSpec.PlannedObjects;
 import dev.dedalus.crds.resource.PlanSpec.PlannedPart;
 import dev.dedalus.crds.resource.PlanSpec.Predicted;
 import dev.dedalus.crds.status.FragileAnswer;
+import dev.dedalus.inputs.RecordedState;
 import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.DurableSchema;
@@ -57,9 +58,10 @@ public final class PlanContents {
         plan.hash(),
         plan.nodesHash(),
         contents.program(),
-        DurableSchema.of(plan.program()).relations().entrySet().stream()
+        DurableSchema.of(plan.placement()).relations().entrySet().stream()
             .map(kept -> new KeptRelation(kept.getKey(), kept.getValue()))
             .toList(),
+        RecordedState.sharding(plan.placement()),
         nodeImage,
         parts,
         plan.routers(),

@@ -41,6 +41,7 @@ class PlanChangeTest {
             null,
             null,
             null,
+            null,
             two.nodeImage(),
             two.components(),
             two.routers(),

@@ -1,6 +1,5 @@
 package dev.dedalus.admin.transfer;
 
-import dev.dedalus.value.Value.NodeValue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -21,11 +20,11 @@ import java.util.concurrent.TimeUnit;
  * <p>After writing all copies, the caller can ask for the changes since the cut.
  */
 public final class ConsistentSnapshot implements SnapshotSource, Closeable {
-  private final SortedMap<String, NodeValue> nodes;
+  private final SortedMap<String, ShardHost> nodes;
   private final SequencedMap<String, SnapshotClient> copies = new TreeMap<>();
   private long pauseMillis;
 
-  private ConsistentSnapshot(SortedMap<String, NodeValue> nodes) {
+  private ConsistentSnapshot(SortedMap<String, ShardHost> nodes) {
     this.nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
   }
 
@@ -36,7 +35,7 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
    * @throws IOException if a node is unreachable or did not pause in time
    */
   public static ConsistentSnapshot copy(
-      SortedMap<String, NodeValue> nodes, Map<String, Endpoint> endpoints) throws IOException {
+      SortedMap<String, ShardHost> nodes, Map<String, Endpoint> endpoints) throws IOException {
     ConsistentSnapshot snapshot = new ConsistentSnapshot(nodes);
     try {
       for (String name : nodes.keySet()) {
@@ -84,7 +83,7 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
   }
 
   @Override
-  public SortedMap<String, NodeValue> nodes() {
+  public SortedMap<String, ShardHost> nodes() {
     return nodes;
   }
 

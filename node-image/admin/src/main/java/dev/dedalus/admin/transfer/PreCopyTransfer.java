@@ -1,6 +1,5 @@
 package dev.dedalus.admin.transfer;
 
-import dev.dedalus.value.Value.NodeValue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,20 +30,19 @@ public final class PreCopyTransfer implements Closeable {
    * Performs the bulk copy. Returns when all target nodes have loaded their rows, without starting
    * them.
    *
-   * @param nodes the logical node of each source node, by physical name
+   * @param nodes the logical node and shards of each source node, by physical name
    * @param endpoints the state transfer port of each source node
    * @throws IOException if a node is unreachable, or the rows do not fit the new program
    */
-  public void begin(SortedMap<String, NodeValue> nodes, Map<String, Endpoint> endpoints)
+  public void begin(SortedMap<String, ShardHost> nodes, Map<String, Endpoint> endpoints)
       throws IOException {
     coordinator.awaitAll();
     ConsistentSnapshot snapshot = ConsistentSnapshot.copy(nodes, endpoints);
     copies = Optional.of(snapshot);
-    for (RestoreCoordinator.Route heirs : coordinator.routes(snapshot)) {
-      RestoreTargets targets = coordinator.connect(heirs);
+    for (TransferRoute route : coordinator.routes(snapshot)) {
+      RestoreTargets targets = coordinator.targets(route);
       parts.add(targets);
-      targets.begin(snapshot, coordinator.discard());
-      targets.each(RestoreClient::load);
+      targets.begin(snapshot, coordinator.discard(), RestoreClient::load);
     }
     for (RestoreTargets targets : parts) {
       targets.each(RestoreClient::awaitKept);

@@ -49,7 +49,7 @@ final class RestoreClient implements Closeable {
   }
 
   /**
-   * Announces the number of snapshots that follow, one for each source node of the logical node.
+   * Announces the number of snapshots that follow, one for each source node of the target.
    *
    * @param discard the relations whose rows the node must skip
    */

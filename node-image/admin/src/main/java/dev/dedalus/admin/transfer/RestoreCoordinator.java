@@ -8,7 +8,6 @@ import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,7 +37,7 @@ public final class RestoreCoordinator {
   }
 
   private final String id;
-  private final SortedMap<String, NodeValue> nodes;
+  private final SortedMap<String, ShardHost> nodes;
   private final Map<String, Endpoint> endpoints;
   private final Set<String> discard;
   private final Scheduler scheduler;
@@ -47,13 +46,13 @@ public final class RestoreCoordinator {
    * Creates a coordinator for a set of target nodes.
    *
    * @param id the id of the backup for which the nodes wait
-   * @param nodes the logical node of each target node, by physical name
+   * @param nodes the logical node and shards of each target node, by physical name
    * @param endpoints the state transfer port of each target node
    * @param discard the relations whose rows are dropped ({@link SchemaChange#losses})
    */
   public RestoreCoordinator(
       String id,
-      SortedMap<String, NodeValue> nodes,
+      SortedMap<String, ShardHost> nodes,
       Map<String, Endpoint> endpoints,
       Set<String> discard) {
     this(id, nodes, endpoints, discard, Scheduler.SYSTEM);
@@ -62,7 +61,7 @@ public final class RestoreCoordinator {
   /** Creates a coordinator that takes its time and its threads from a scheduler. */
   public RestoreCoordinator(
       String id,
-      SortedMap<String, NodeValue> nodes,
+      SortedMap<String, ShardHost> nodes,
       Map<String, Endpoint> endpoints,
       Set<String> discard,
       Scheduler scheduler) {
@@ -96,54 +95,31 @@ public final class RestoreCoordinator {
    */
   private void hand(SnapshotSource copies) throws IOException {
     awaitAll();
-    for (Route heirs : routes(copies)) {
-      try (RestoreTargets targets = connect(heirs)) {
-        targets.begin(copies, discard);
+    for (TransferRoute route : routes(copies)) {
+      try (RestoreTargets targets = targets(route)) {
+        targets.begin(copies, discard, _ -> {});
         targets.each(RestoreClient::awaitKept);
       }
     }
   }
 
   /**
-   * The physical nodes of one logical node, before and after the transfer.
-   *
-   * @param copied the source nodes
-   * @param waiting the target nodes
-   */
-  record Route(List<String> copied, List<String> waiting) {
-    Route {
-      copied = List.copyOf(copied);
-      waiting = List.copyOf(waiting);
-    }
-  }
-
-  /**
    * Returns the route of each logical node.
    *
-   * @throws IOException if the rows of a source node would have no target
+   * @throws IOException if rows of a source node would have no target, or a shard has no source
    */
-  List<Route> routes(SnapshotSource copies) throws IOException {
-    Map<NodeValue, List<String>> parts = new LinkedHashMap<>();
-    nodes.forEach(
-        (name, logical) -> parts.computeIfAbsent(logical, first -> new ArrayList<>()).add(name));
-    for (NodeValue copied : copies.nodes().values()) {
+  List<TransferRoute> routes(SnapshotSource copies) throws IOException {
+    List<NodeValue> targets = nodes.values().stream().map(ShardHost::logical).toList();
+    for (ShardHost source : copies.nodes().values()) {
+      NodeValue copied = source.logical();
       String relations = DurableSchema.name(copied.component(), "");
-      if (!parts.containsKey(copied)
+      if (!targets.contains(copied)
           && discard.stream().noneMatch(relation -> relation.startsWith(relations))) {
         throw new IOException(
             "the source has rows of " + copied + ", but the target has no such node with a WAL");
       }
     }
-    List<Route> heirs = new ArrayList<>();
-    parts.forEach((logical, waiting) ->
-        heirs.add(
-            new Route(
-                copies.nodes().entrySet().stream()
-                    .filter(copied -> copied.getValue().equals(logical))
-                    .map(Map.Entry::getKey)
-                    .toList(),
-                waiting)));
-    return heirs;
+    return TransferRoute.between(copies.nodes(), nodes);
   }
 
   /** Returns the relations whose rows are dropped. */
@@ -155,20 +131,9 @@ public final class RestoreCoordinator {
     return scheduler;
   }
 
-  /** Connects to the target nodes of a route. */
-  RestoreTargets connect(Route heirs) throws IOException {
-    List<RestoreClient> waiting = new ArrayList<>();
-    try {
-      for (String node : heirs.waiting()) {
-        waiting.add(ask(node));
-      }
-      return new RestoreTargets(heirs.copied(), waiting);
-    } catch (IOException away) {
-      for (RestoreClient node : waiting) {
-        node.close();
-      }
-      throw away;
-    }
+  /** Returns the target nodes of a route, which are not connected yet. */
+  RestoreTargets targets(TransferRoute route) {
+    return new RestoreTargets(route, this::ask);
   }
 
   /** Blocks until all nodes are reachable, and fails if one is already running. */

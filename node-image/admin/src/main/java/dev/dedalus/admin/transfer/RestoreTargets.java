@@ -3,51 +3,84 @@ package dev.dedalus.admin.transfer;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * The physical nodes of one logical node that are waiting for a restore. All of them receive the
- * whole state of the logical node, and each selects its own rows.
+ * The physical nodes of one logical node that are waiting for a restore. Each receives the files of
+ * the source nodes whose shards overlap its own, and selects its own rows from them.
  */
 final class RestoreTargets implements Closeable {
-  private final List<String> copied;
-  private final List<RestoreClient> nodes;
+  private final TransferRoute route;
+  private final Connector connector;
+  private final SequencedMap<String, RestoreClient> nodes = new LinkedHashMap<>();
 
-  /**
-   * Groups the connections to the target nodes of one logical node.
-   *
-   * @param copied the names of the source nodes
-   */
-  RestoreTargets(List<String> copied, List<RestoreClient> nodes) {
-    this.copied = List.copyOf(copied);
-    this.nodes = List.copyOf(nodes);
+  /** Opens the connection to a target node. */
+  interface Connector {
+    RestoreClient connect(String node) throws IOException;
   }
 
-  /** Sends the full snapshots. */
-  void begin(SnapshotSource copies, Set<String> discard) throws IOException {
-    for (RestoreClient node : nodes) {
-      node.begin(copied.size(), discard);
+  RestoreTargets(TransferRoute route, Connector connector) {
+    this.route = route;
+    this.connector = connector;
+  }
+
+  /**
+   * Sends the full snapshots. A node closes a connection that is silent for 30 seconds, so it is
+   * connected just before its first file, and gets its next command right after its last file.
+   *
+   * @param afterLastFile that next command
+   */
+  void begin(SnapshotSource copies, Set<String> discard, Exchange afterLastFile)
+      throws IOException {
+    if (route.sources().isEmpty()) {
+      for (String target : route.targets().keySet()) {
+        connect(target, discard);
+        afterLastFile.with(node(target));
+      }
     }
-    send(copies);
+    for (String source : route.sources().keySet()) {
+      long size = copies.size(source);
+      for (String target : route.targetsOf(source)) {
+        if (!nodes.containsKey(target)) {
+          connect(target, discard);
+        }
+      }
+      send(copies, source, size);
+      for (String target : route.targetsOf(source)) {
+        if (route.sourcesOf(target).getLast().equals(source)) {
+          afterLastFile.with(node(target));
+        }
+      }
+    }
+  }
+
+  private void connect(String target, Set<String> discard) throws IOException {
+    nodes.put(target, connector.connect(target));
+    node(target).begin(route.sourcesOf(target).size(), discard);
+  }
+
+  private RestoreClient node(String target) {
+    return Objects.requireNonNull(nodes.get(target), target);
   }
 
   /** Sends the deltas. */
   void follow(SnapshotSource changes) throws IOException {
-    for (RestoreClient node : nodes) {
-      node.follow();
+    each(RestoreClient::follow);
+    for (String source : route.sources().keySet()) {
+      send(changes, source, changes.size(source));
     }
-    send(changes);
   }
 
-  private void send(SnapshotSource copies) throws IOException {
-    for (String name : copied) {
-      long size = copies.size(name);
-      for (RestoreClient node : nodes) {
-        node.next(size);
-      }
-      copies.write(name, new ToAll(nodes));
+  private void send(SnapshotSource copies, String source, long size) throws IOException {
+    List<RestoreClient> receivers = route.targetsOf(source).stream().map(this::node).toList();
+    for (RestoreClient node : receivers) {
+      node.next(size);
     }
+    copies.write(source, new ToAll(receivers));
   }
 
   /** One step of the transfer protocol: a command, a response, or both. */
@@ -58,14 +91,14 @@ final class RestoreTargets implements Closeable {
 
   /** Performs a step with each target node in turn. */
   void each(Exchange word) throws IOException {
-    for (RestoreClient node : nodes) {
+    for (RestoreClient node : nodes.values()) {
       word.with(node);
     }
   }
 
   @Override
   public void close() {
-    for (RestoreClient node : nodes) {
+    for (RestoreClient node : nodes.values()) {
       try {
         node.close();
       } catch (IOException gone) {

@@ -37,7 +37,12 @@ class RestoreCoordinatorTest {
     RestoreCoordinator coordinator =
         new RestoreCoordinator(
             "0123456789ab",
-            new TreeMap<>(Map.of("a-0-0", new NodeValue("a", 0), "a-1-0", new NodeValue("a", 1))),
+            new TreeMap<>(
+                Map.of(
+                    "a-0-0",
+                    ShardHost.unsharded(new NodeValue("a", 0)),
+                    "a-1-0",
+                    ShardHost.unsharded(new NodeValue("a", 1)))),
             Map.of("a-0-0", failing, "a-1-0", waiting),
             Set.of());
     assertEquals("denied", assertThrows(IOException.class, coordinator::release).getMessage());

@@ -1,0 +1,36 @@
+package dev.dedalus.transfer;
+
+import dev.dedalus.placement.Shard;
+import dev.dedalus.wal.SnapshotFile;
+import java.io.IOException;
+import java.util.Arrays;
+
+/**
+ * The new shard of each row's key in one source file. A split reads the file once for each child,
+ * so the result is cached, at one byte for each row of the file.
+ */
+final class KeyShards {
+  private static final int FIRST_ROWS = 1024;
+
+  private final int count;
+
+  /** The shard's index plus one, or zero if it has not been computed. */
+  private byte[] cached = new byte[FIRST_ROWS];
+
+  /** Creates the cache for a plan with this many shards. */
+  KeyShards(int count) {
+    this.count = count;
+  }
+
+  /** Returns the index of the shard that owns the value in a column of the current row. */
+  int of(SnapshotFile rows, int column) throws IOException {
+    int row = Math.toIntExact(rows.rowIndex());
+    if (row >= cached.length) {
+      cached = Arrays.copyOf(cached, Math.addExact(row, row / 2));
+    }
+    if (cached[row] == 0) {
+      cached[row] = (byte) (Shard.ofKey(rows.row().get(column), count).index() + 1);
+    }
+    return cached[row] - 1;
+  }
+}
