@@ -12,6 +12,7 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -35,7 +36,7 @@ public final class LibraryPlans {
     return Planner.base(program, Workload.equalShares(program), goals(OptionalInt.empty()));
   }
 
-  /** The plan for so many pods. */
+  /** Returns the plan for a number of pods, without shards. */
   public static Plan planned(String name, int pods) {
     CheckedProgram program = program(name);
     PlanResult result =
@@ -70,6 +71,6 @@ public final class LibraryPlans {
         Goals.Entry.ROUTERS,
         1,
         1,
-        new TreeSet<>());
+        new TreeSet<>(List.of("sharding")));
   }
 }

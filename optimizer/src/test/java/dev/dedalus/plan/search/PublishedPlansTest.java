@@ -46,10 +46,13 @@ class PublishedPlansTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"kv", "lock", "log"})
-  void replicasAreWhatStandsInTheWay(String name) {
+  void withoutShardsTheReplicasAreTheLimit(String name) {
     CheckedProgram program = Programs.library(name).ephemeral();
 
-    Plan plan = planned(Planner.plan(program, Workload.equalShares(program), Aims.pods(20)));
+    Plan plan =
+        planned(
+            Planner.plan(
+                program, Workload.equalShares(program), Aims.without(Aims.pods(20), "sharding")));
 
     assertEquals("replica", plan.predicted().busiest());
     List<Refusal> helping = plan.refusals().stream().filter(Refusal::wouldHelp).toList();
