@@ -17,9 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The tests that stand in the programs of the library. */
+/** Runs the tests that the library's programs contain. */
 class LibraryTestsTest {
   private static final TestSeeds SEEDS = TestSeeds.of("library", 1, 20).withQuickCount(3);
+
+  /** The number of seeds that {@code dedalus test} runs by default. */
+  private static final int COMMAND_SEEDS = 100;
 
   static List<String> names() {
     return ProgramLibrary.names();
@@ -45,11 +48,16 @@ class LibraryTestsTest {
     assertTrue(tests.size() >= 2, name);
     Placement placement = Placement.asWritten(program);
     for (ScriptedTest test : tests) {
-      TestResult result =
-          TestRunner.run(placement, test, seeds.values().getFirst(), seeds.count(), seed -> {});
-      // A failure without a seed is about the coverage of all runs together.
+      long first = seeds.values().getFirst();
       Optional<TestResult.Failure> failure =
-          result.failure().filter(found -> seeds.isFull() || found.seed().isPresent());
+          TestRunner.run(placement, test, first, seeds.count(), seed -> {}).failure();
+      if (failure.isPresent() && failure.get().seed().isEmpty()) {
+        // No run has satisfied `pre`. Timers fire early, so a commit can be as rare as 1 run in 20.
+        failure =
+            seeds.isFull()
+                ? TestRunner.run(placement, test, first, COMMAND_SEEDS, seed -> {}).failure()
+                : Optional.empty();
+      }
       assertEquals(Optional.empty(), failure, name + ": " + test.name());
     }
   }
