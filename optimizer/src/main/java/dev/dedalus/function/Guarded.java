@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A user's function, held to what it says of itself: its name, types and cost are asked for once,
- * and a result that is not of them, or an exception, stops the node with the function's name.
+ * Wraps a user-defined function. Its name, types and cost are read once. An exception, or a result
+ * of the wrong type, fails the step with an error that names the function.
  */
 record Guarded(
     String name,
@@ -27,16 +27,16 @@ record Guarded(
   }
 
   /**
-   * Applies it.
+   * Calls the function. Running out of memory is not attributed to the function.
    *
-   * @throws FunctionException if it throws, or returns what it should not
+   * @throws FunctionException if the function throws, or returns a value of the wrong type
    */
   @Override
   public Optional<List<Value>> apply(List<Value> arguments) {
     Optional<List<Value>> found;
     try {
       found = function.apply(arguments);
-    } catch (RuntimeException e) {
+    } catch (Exception | StackOverflowError | AssertionError | LinkageError e) {
       throw new FunctionException(title() + " failed: " + e, e);
     }
     if (found == null || (found.isPresent() && !ValueTypes.match(found.get(), results))) {

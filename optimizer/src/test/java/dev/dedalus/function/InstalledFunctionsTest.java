@@ -103,6 +103,19 @@ class InstalledFunctionsTest {
         failure(registry, "nothing"));
   }
 
+  @Test
+  void errorsThatAFunctionCausesFailOnlyTheStep() throws IOException {
+    classes.put("Endless", "endless return apply(arguments);");
+    classes.put("Asserting", "asserting throw new AssertionError();");
+    classes.put("Incomplete", "incomplete throw new NoClassDefFoundError();");
+    FunctionRegistry registry = registry();
+    assertEquals(
+        "function `endless` (user.Endless) failed: java.lang.StackOverflowError",
+        failure(registry, "endless"));
+    assertTrue(failure(registry, "asserting").endsWith("AssertionError"));
+    assertTrue(failure(registry, "incomplete").endsWith("NoClassDefFoundError"));
+  }
+
   private static String failure(FunctionRegistry registry, String function) {
     ProgramFunction found = registry.find(function).orElseThrow();
     return String.valueOf(
