@@ -64,6 +64,12 @@ final class CliProcess implements AutoCloseable {
     return start(java, ROOT, temporary, arguments);
   }
 
+  /** Starts a command with a jar on the class path. */
+  static CliProcess startWith(Path jar, Path temporary, String... arguments) throws IOException {
+    String classPath = ClassCaches.made().classPath() + ":" + jar;
+    return start(cachedJava(classPath), ROOT, temporary, arguments);
+  }
+
   private static List<String> cachedJava(String classPath) {
     List<String> java = new ArrayList<>(java());
     java.addAll(ClassCaches.made().options());
@@ -106,8 +112,7 @@ final class CliProcess implements AutoCloseable {
 
   /** Runs a command with a jar on the class path to its end. */
   static CliProcess runWith(Path jar, Path temporary, String... arguments) throws Exception {
-    String classPath = ClassCaches.made().classPath() + ":" + jar;
-    CliProcess command = start(cachedJava(classPath), ROOT, temporary, arguments);
+    CliProcess command = startWith(jar, temporary, arguments);
     var _ = command.status();
     return command;
   }

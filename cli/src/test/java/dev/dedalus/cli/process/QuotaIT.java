@@ -3,14 +3,15 @@ package dev.dedalus.cli.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.client.ClientOptions;
 import dev.dedalus.client.DedalusClient;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Reply;
 import dev.dedalus.client.RequestException;
 import dev.dedalus.value.Value;
+import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,7 +27,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Stores with a small heap are filled until the quota rejects writes, and then restarted. */
+/**
+ * Stores with a small heap or disk are filled until the quota rejects writes, and then restarted.
+ */
 @Tag("slow-storage")
 @Timeout(900)
 class QuotaIT {
@@ -84,6 +87,48 @@ class QuotaIT {
     assertEquals(1, fillAndRestart("store", program, "shelf-0-0", 1_000, 200, 5_000));
   }
 
+  /** The quota of a 100 MB volume is 12.5 MB. All rounds together write more than the volume. */
+  @Test
+  void aSmallVolumeNeverFillsUp() throws Exception {
+    Path volume = Files.createDirectory(temporary.resolve("volume"));
+    String mount = "mount -t tmpfs -o size=100000000 tmpfs \"$0\" && exec \"$@\"";
+    List<String> launcher = List.of("unshare", "-rm", "sh", "-c", mount, volume.toString());
+    assumeTrue(works(launcher), "this host does not allow a mount namespace");
+    IntFunction<Value> value = key -> Value.of(String.format("%08d", key).repeat(12_500));
+    try (Running running = start(launcher, volume.resolve("data"), program(STORE));
+        DedalusClient client = connect(running)) {
+      List<Integer> stored = List.of();
+      for (int round = 0; round < 8; round++) {
+        stored.stream()
+            .map(key -> client.send("delete", key(key)))
+            .toList()
+            .forEach(CompletableFuture::join);
+        running
+            .command()
+            .await(() -> isStored(client.send("put", key(0), value.apply(0))), "space");
+        stored = fill(client, value, 10);
+        assertTrue(stored.size() >= 115 && stored.size() <= 135, stored.size() + " keys");
+      }
+      assertRejected(running, "store", "disk");
+      running.kill("shelf-0-0");
+      running.awaitAgain("shelf-0-0", 1, "stops").orElseThrow();
+      for (int key : stored) {
+        assertEquals(value.apply(key), get(client, key));
+      }
+      assertFalse(running.command().errors().contains("waits for room"), running.toString());
+    }
+  }
+
+  private static boolean works(List<String> launcher) throws InterruptedException {
+    List<String> command = new ArrayList<>(launcher);
+    command.add("true");
+    try {
+      return new ProcessBuilder(command).start().waitFor() == 0;
+    } catch (IOException missing) {
+      return false;
+    }
+  }
+
   private String program(String text) throws Exception {
     return Files.writeString(temporary.resolve("store.ded"), text).toString();
   }
@@ -113,7 +158,7 @@ class QuotaIT {
       assertEquals(value.apply(stored.getLast()), get(client, stored.getLast()));
       int more = fill(client, value, concurrency, 2 * stored.size() + concurrency).size();
       assertTrue(more <= stored.size() / 10, more + " more keys after the restart");
-      assertRejected(running, name);
+      assertRejected(running, name, "memory");
       String backup = temporary.resolve("full.zip").toString();
       assertEquals(0, InProcess.run(temporary, "backup", "-o", backup, name).status());
       for (int from = 0; from < stored.size(); from += concurrency) {
@@ -132,13 +177,14 @@ class QuotaIT {
     }
   }
 
-  private static void assertRejected(Running running, String name) throws Exception {
+  private static void assertRejected(Running running, String name, String resource)
+      throws Exception {
     HttpResponse<String> response =
         running.post("/v1/requests/put", "application/json", "{\"key\": \"k\", \"value\": \"v\"}");
     assertEquals(507, response.statusCode(), response.body());
     assertTrue(response.body().contains("urn:dedalus:problem:quota"), response.body());
     String call = running.call(name, "put", "k", "v").toString();
-    assertTrue(call.contains("the memory quota is exceeded"), call);
+    assertTrue(call.contains("the " + resource + " quota is exceeded"), call);
     assertTrue(running.metric("router-0", "dedalus_router_request_errors_total") >= 2);
   }
 
@@ -198,19 +244,21 @@ class QuotaIT {
   }
 
   private Running start(String input) throws Exception {
-    String data = temporary.resolve("data").toString();
+    return start(List.of("env", SMALL_HEAP), temporary.resolve("data"), input);
+  }
+
+  private Running start(List<String> launcher, Path data, String input) throws Exception {
     CliProcess command =
         CliProcess.startBy(
-            List.of("env", SMALL_HEAP),
+            launcher,
             temporary,
             "run",
             "--output",
             "json",
             "--base",
             "--data",
-            data,
+            data.toString(),
             input);
-    return new Running(
-        command, temporary, new ObjectMapper().readTree(command.awaitLine("{\"protocol\"")));
+    return Running.of(command, temporary);
   }
 }

@@ -1,6 +1,7 @@
 package dev.dedalus.cli.process;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,8 @@ import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Reply;
 import dev.dedalus.client.RequestException;
 import dev.dedalus.value.Value;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -22,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -137,16 +141,62 @@ class ReplicaRecoveryIT {
       assertEquals(Value.of(55), client.send("total", Value.of(10)).get().value("sum"));
       long start = System.nanoTime();
 
-      ExecutionException failure =
-          assertThrows(ExecutionException.class, client.send("total", Value.of(2_000_000))::get);
+      assertFails(client.send("total", Value.of(2_000_000)));
 
       System.out.printf("the error arrived after %.1f s%n", (System.nanoTime() - start) / 1e9);
-      assertEquals(
-          RefusalReason.FAILED,
-          assertInstanceOf(RequestException.class, failure.getCause()).reason());
       assertEquals(Value.of(55), client.send("total", Value.of(10)).get().value("sum"));
       assertTrue(running.metric(SECOND, "dedalus_step_failures_total") > 0);
     }
+  }
+
+  @Test
+  void theSenderOfACommandWhoseFunctionThrowsGetsAnErrorAndOthersContinue(@TempDir Path sources)
+      throws Exception {
+    String throwing =
+        FunctionJar.example("java")
+            .replace("return x % 2", "if (x == 7) throw new IllegalStateException(); return x % 2");
+    String halves =
+        SUMS.replace("type answer", "function half(x: int) -> (h: int) pure;\ntype answer")
+            .replace("sum(i)", "max(h)")
+            .replace("i in 0..n", "half(n, h)");
+    CliProcess command =
+        CliProcess.startWith(
+            FunctionJar.build(sources, throwing),
+            temporary,
+            "run",
+            "--output",
+            "json",
+            "--base",
+            "--data",
+            data.toString(),
+            Files.writeString(sources.resolve("sums.ded"), halves).toString());
+    try (Running running = Running.of(command, temporary);
+        DedalusClient client = DedalusClient.connect(running.router(), PATIENT)) {
+      assertEquals(Value.of(5), client.send("total", Value.of(10)).get().value("sum"));
+
+      assertFails(client.send("total", Value.of(7)));
+
+      assertEquals(Value.of(6), client.send("total", Value.of(12)).get().value("sum"));
+      assertTrue(running.metric(SECOND, "dedalus_step_failures_total") > 0);
+      command.await(() -> secondLog().contains("function `half` (shop.Half) failed"), "the cause");
+      assertFalse(command.errors().contains("runs again"), command.errors());
+    }
+  }
+
+  private String secondLog() {
+    try (Stream<Path> files = Files.walk(temporary)) {
+      return Files.readString(
+          files.filter(file -> file.endsWith(SECOND + ".log")).findFirst().orElseThrow());
+    } catch (IOException failed) {
+      throw new UncheckedIOException(failed);
+    }
+  }
+
+  private static void assertFails(CompletableFuture<Reply> reply) {
+    ExecutionException failure = assertThrows(ExecutionException.class, reply::get);
+    assertEquals(
+        RefusalReason.FAILED,
+        assertInstanceOf(RequestException.class, failure.getCause()).reason());
   }
 
   private Running start(String program) throws Exception {

@@ -23,7 +23,11 @@ record Running(CliProcess command, Path temporary, JsonNode description) impleme
   static Running start(Path temporary, String... arguments) throws IOException {
     List<String> all = new ArrayList<>(List.of("run", "--output", "json"));
     all.addAll(List.of(arguments));
-    CliProcess command = CliProcess.start(temporary, all.toArray(String[]::new));
+    return of(CliProcess.start(temporary, all.toArray(String[]::new)), temporary);
+  }
+
+  /** Waits until the protocol of a {@code run --output json} command accepts requests. */
+  static Running of(CliProcess command, Path temporary) throws IOException {
     String line = command.awaitLine("{\"protocol\"");
     return new Running(command, temporary, new ObjectMapper().readTree(line));
   }
