@@ -53,10 +53,11 @@ final class BackupCommand implements Callable<Integer> {
   public Integer call() throws CommandException {
     RunningProtocol.Reach reach = running.require(name, terminal).reach();
     if (reach.plan().isEmpty()) {
-      throw CommandException.input(name + " is run by an earlier version, which has no backups");
+      throw CommandException.input(
+          name + " runs an earlier version, which does not support backups");
     }
     if (reach.copyPorts().isEmpty()) {
-      throw CommandException.input(name + " keeps nothing over a crash, so there is no backup");
+      throw CommandException.input(name + " has no durable state to back up");
     }
     Map<String, InetSocketAddress> nodes = new TreeMap<>();
     reach
@@ -66,7 +67,7 @@ final class BackupCommand implements Callable<Integer> {
     try {
       return target.take(name, PlanFile.read(reach.plan().get()), Endpoint.at(nodes), terminal);
     } catch (IOException ended) {
-      throw CommandException.failed(name + " has ended: " + ended.getMessage());
+      throw CommandException.failed(name + " has stopped: " + ended.getMessage());
     }
   }
 }

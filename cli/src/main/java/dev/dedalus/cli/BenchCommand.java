@@ -173,10 +173,11 @@ final class BenchCommand implements Callable<Integer> {
     Ranges.check("--requests", requests, 1, REQUESTS_MAX);
     Ranges.check("--rounds", Optional.of(rounds), 2, ROUNDS_MAX);
     if (compare && choice.base()) {
-      throw CommandException.usage("--compare drives base and plan: leave out --base");
+      throw CommandException.usage(
+          "--compare already measures the unoptimized program; omit --base");
     }
     if (machine.isPresent() && requests.isPresent()) {
-      throw CommandException.usage("--machine needs a warm-up: leave out --requests");
+      throw CommandException.usage("--machine needs a warm-up; omit --requests");
     }
     Optional<ProgramLoader.Prepared> found =
         new ProgramLoader(terminal, source, output)
@@ -279,7 +280,7 @@ final class BenchCommand implements Callable<Integer> {
     }
     for (BenchedProtocol protocol : protocols) {
       if (!protocol.failed().isEmpty()) {
-        terminal.errors().println("ended meanwhile: " + String.join(", ", protocol.failed()));
+        terminal.errors().println("exited during the run: " + String.join(", ", protocol.failed()));
         status = ExitStatus.FAILED;
       }
     }

@@ -99,14 +99,15 @@ final class CalibrateCommand implements Callable<Integer> {
     try (TemporaryDirectory folder = TemporaryDirectory.create()) {
       return Calibration.run(folder.path(), WARMUP, MEASURED, terminal::progress);
     } catch (IOException e) {
-      throw CommandException.failed("this machine was not measured: " + e.getMessage());
+      throw CommandException.failed("cannot measure this host: " + e.getMessage());
     }
   }
 
   private MachineProfile watch(String name) throws CommandException {
     RunningProtocol.Reach reach = running.require(name, terminal).reach();
     if (reach.plan().isEmpty()) {
-      throw CommandException.input(name + " is run by an earlier version, which does not say how");
+      throw CommandException.input(
+          name + " runs an earlier version, which does not report its load");
     }
     try {
       Plan plan = PlanFile.read(reach.plan().get());
@@ -118,11 +119,14 @@ final class CalibrateCommand implements Callable<Integer> {
       List<BenchReport.Node> nodes = WorkloadObserver.of(target, WATCHED);
       if (nodes.isEmpty()) {
         throw CommandException.input(
-            name + " has answered nothing for " + WATCHED.toSeconds() + " s: use it meanwhile");
+            name
+                + " has answered no request for "
+                + WATCHED.toSeconds()
+                + " s; put it under load and try again");
       }
       return ObservedCosts.of(plan, nodes);
     } catch (IOException ended) {
-      throw CommandException.failed(name + " has ended: " + ended.getMessage());
+      throw CommandException.failed(name + " has stopped: " + ended.getMessage());
     }
   }
 }

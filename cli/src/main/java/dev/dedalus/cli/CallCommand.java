@@ -95,7 +95,7 @@ final class CallCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     if (json.isPresent() && !words.isEmpty()) {
-      throw CommandException.usage("give the fields either as words or with --json");
+      throw CommandException.usage("give the fields either as arguments or with --json");
     }
     if (timeout.compareTo(TIMEOUT_MAX) > 0) {
       throw CommandException.usage("--timeout is at most " + TIMEOUT_MAX.toMinutes() + "m");

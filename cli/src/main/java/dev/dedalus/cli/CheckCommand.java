@@ -94,7 +94,7 @@ final class CheckCommand implements Callable<Integer> {
         : reading.source().name()
             + ": a small change would let "
             + String.join(" and ", components)
-            + " run on more nodes; dedalus explain says which\n";
+            + " run on more nodes; dedalus explain shows the change\n";
   }
 
   /** The document of a single file, or a list of one for each. */

@@ -25,7 +25,7 @@ final class DurationConverter implements ITypeConverter<Duration> {
           default -> Duration.ofHours(number);
         };
     if (duration.isZero()) {
-      throw new TypeConversionException("expected more than no time");
+      throw new TypeConversionException("expected a duration greater than zero");
     }
     return duration;
   }

@@ -43,7 +43,7 @@ final class InitCommand implements Callable<Integer> {
     String name = String.valueOf(folder.getFileName());
     if (!name.matches(Metadata.NAME)) {
       throw CommandException.usage(
-          "a name has up to 40 lower-case letters, digits and dashes, and begins with a letter; "
+          "a name must have up to 40 lower-case letters, digits and dashes, and begin with a letter; "
               + SourceArguments.quoted(name)
               + " does not");
     }
@@ -55,7 +55,7 @@ final class InitCommand implements Callable<Integer> {
         Files.writeString(folder.resolve(named(file, name)), named(template(file), name));
       }
     } catch (FileAlreadyExistsException e) {
-      throw CommandException.usage(e.getFile() + " exists already");
+      throw CommandException.usage(e.getFile() + " already exists");
     } catch (IOException e) {
       throw CommandException.failed(folder + " cannot be written: " + e.getMessage());
     }

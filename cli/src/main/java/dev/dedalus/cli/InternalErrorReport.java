@@ -11,8 +11,8 @@ final class InternalErrorReport {
   /** Prints the details for a bug report, and returns the exit status. */
   static int report(Throwable defect, Terminal terminal, String... arguments) {
     PrintStream errors = terminal.errors();
-    errors.println("dedalus: this is a defect of dedalus, not of your input. Please report it to");
-    errors.println("where you got dedalus from, with the files that the command reads, and this:");
+    errors.println("dedalus: internal error, not caused by your input. Please report it to the");
+    errors.println("project's maintainers, with the command's input files and this stack trace:");
     errors.println("  " + Version.line());
     errors.println("  " + System.getProperty("os.name") + " on " + System.getProperty("os.arch"));
     errors.println("  dedalus " + String.join(" ", arguments));

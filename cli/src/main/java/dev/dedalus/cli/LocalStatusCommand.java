@@ -81,7 +81,7 @@ final class LocalStatusCommand implements Callable<Integer> {
   public Integer call() throws CommandException {
     if (name.isPresent() && running.require(name.get(), terminal).reach().healthPorts().isEmpty()) {
       throw CommandException.input(
-          name.get() + " is run by an earlier version, which does not say how it does");
+          name.get() + " runs an earlier version, which does not report its status");
     }
     signal.attend();
     var _ = look();
@@ -105,7 +105,7 @@ final class LocalStatusCommand implements Callable<Integer> {
   private List<StatusSnapshot> look() throws CommandException {
     List<String> names = name.map(List::of).orElseGet(running::names);
     if (name.isPresent() && running.find(name.get()).isEmpty()) {
-      throw CommandException.failed(name.get() + " has ended");
+      throw CommandException.failed(name.get() + " has stopped");
     }
     known.keySet().retainAll(names);
     List<StatusSnapshot> pictures = new ArrayList<>();
@@ -127,7 +127,9 @@ final class LocalStatusCommand implements Callable<Integer> {
       return json(pictures);
     }
     if (pictures.isEmpty()) {
-      return "no protocol runs here; start one with: " + terminal.command() + " run MANIFEST\n";
+      return "no protocol is running on this host; start one with: "
+          + terminal.command()
+          + " run MANIFEST\n";
     }
     return name.isPresent()
         ? LiveStatusTable.of(pictures.getFirst())

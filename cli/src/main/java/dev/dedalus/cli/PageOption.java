@@ -66,7 +66,7 @@ final class PageOption {
     } catch (IOException e) {
       status.close();
       throw CommandException.failed(
-          NAME + ": port " + port.get() + " is in use; choose another, or none");
+          NAME + ": port " + port.get() + " is in use; choose another port, or omit the number");
     }
   }
 

@@ -30,8 +30,7 @@ final class PlanOptions {
   void requireNone(Path file) throws CommandException {
     if (base || steps.isPresent()) {
       throw CommandException.usage(
-          file
-              + " is a plan with steps of its own; --base and --steps are for what it was made of");
+          file + " is already a plan; use --base and --steps with a manifest or a program");
     }
   }
 

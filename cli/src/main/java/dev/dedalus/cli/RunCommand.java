@@ -123,7 +123,8 @@ final class RunCommand implements Callable<Integer> {
       throw CommandException.usage("--load needs --for, such as --for 20s");
     }
     if (restore.isPresent() && data.isEmpty()) {
-      throw CommandException.usage("--restore needs --data, a new folder for what the backup has");
+      throw CommandException.usage(
+          "--restore needs --data with a new directory for the restored data");
     }
     Ranges.check("--load", load, 1, LoadRun.OUTSTANDING_MAX);
     Ranges.check("--port", port, 1, Ranges.PORT_MAX);
@@ -137,7 +138,7 @@ final class RunCommand implements Callable<Integer> {
   private int run(ProgramLoader.Prepared prepared) throws CommandException {
     if (data.isPresent() && !prepared.plan().program().durable()) {
       throw CommandException.usage(
-          source.file() + " is a plan without logs; --data needs one with durability.mode Log");
+          source.file() + " is a plan without WALs; --data needs one with durability.mode Log");
     }
     Optional<DataDirectory> folder = data.map(DataDirectory::new);
     if (folder.isPresent()) {
@@ -162,7 +163,7 @@ final class RunCommand implements Callable<Integer> {
       signal.clearInterrupt();
       List<String> failed = protocol.current().failed();
       if (!failed.isEmpty()) {
-        terminal.errors().println("ended meanwhile: " + String.join(", ", failed));
+        terminal.errors().println("exited during the run: " + String.join(", ", failed));
         return ExitStatus.FAILED;
       }
       return status;
@@ -200,7 +201,7 @@ final class RunCommand implements Callable<Integer> {
 
   private int drive(ProgramLoader.Prepared prepared, LocalProtocol protocol, Optional<String> url)
       throws CommandException {
-    url.ifPresent(at -> terminal.errors().println("Watch it at " + at));
+    url.ifPresent(at -> terminal.errors().println("Dashboard: " + at));
     Duration whole = time.orElse(FOR_EVER);
     Duration warmup = LoadRun.warmup(whole);
     String plan = prepared.plan().steps().isEmpty() ? "base" : "plan";

@@ -49,7 +49,7 @@ final class SourceArguments {
     try {
       return ProfileJson.read(text.text());
     } catch (IllegalArgumentException e) {
-      throw CommandException.input(text.name() + " is no profile: " + e.getMessage());
+      throw CommandException.input(text.name() + " is not a machine profile: " + e.getMessage());
     }
   }
 

@@ -42,11 +42,11 @@ final class StartupBanner {
       text.append("  ").append(Examples.curl(form, port)).append('\n');
       text.append("  ").append(Examples.call(command, inputs.name(), form)).append('\n');
     }
-    text.append("Described at http://127.0.0.1:").append(port).append("/openapi.json\n");
-    page.ifPresent(url -> text.append("Watch it at ").append(url).append('\n'));
+    text.append("OpenAPI description: http://127.0.0.1:").append(port).append("/openapi.json\n");
+    page.ifPresent(url -> text.append("Dashboard: ").append(url).append('\n'));
     return text.append(
-            time.map(given -> "It ends after " + given.toSeconds() + " s, or with Ctrl-C.\n")
-                .orElse("It ends with Ctrl-C.\n"))
+            time.map(given -> "It stops after " + given.toSeconds() + " s, or with Ctrl-C.\n")
+                .orElse("Press Ctrl-C to stop it.\n"))
         .toString();
   }
 

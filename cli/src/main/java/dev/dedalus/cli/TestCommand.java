@@ -77,7 +77,7 @@ final class TestCommand implements Callable<Integer> {
             test.name()
                 + " reads "
                 + gone.get()
-                + ", which a step has inlined; leave that step out, or the test");
+                + ", which a step has inlined; omit that step or this test");
       }
     }
     List<TestResult> results = new ArrayList<>();
@@ -115,7 +115,7 @@ final class TestCommand implements Callable<Integer> {
   private List<ScriptedTest> chosen(List<ScriptedTest> tests) throws CommandException {
     List<String> known = tests.stream().map(ScriptedTest::name).toList();
     if (known.isEmpty()) {
-      throw CommandException.usage("the program has no test; one is written `test NAME { .. }`");
+      throw CommandException.usage("the program has no test; add one with `test NAME { .. }`");
     }
     for (String name : names) {
       if (!known.contains(name)) {

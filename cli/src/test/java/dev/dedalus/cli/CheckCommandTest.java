@@ -108,7 +108,7 @@ class CheckCommandTest {
     assertEquals("dedalus: there is no file nowhere.yaml\n", missing.errors());
     assertEquals(2, missing.status());
     Outcome folder = Outcome.of("check", "src");
-    assertEquals("dedalus: src is a folder; a file is needed\n", folder.errors());
+    assertEquals("dedalus: src is a directory, not a file\n", folder.errors());
     assertEquals(2, folder.status());
   }
 }

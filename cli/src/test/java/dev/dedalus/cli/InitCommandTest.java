@@ -31,7 +31,7 @@ class InitCommandTest {
     assertEquals(0, Outcome.of("init", made).status());
     Outcome again = Outcome.of("init", made);
     assertEquals(2, again.status());
-    assertEquals("dedalus: " + made + " exists already\n", again.errors());
+    assertEquals("dedalus: " + made + " already exists\n", again.errors());
   }
 
   @Test

@@ -33,8 +33,8 @@ class InternalErrorReportTest {
     int status = Main.execute(all, terminal, "plan");
     String text = errors.toString(StandardCharsets.UTF_8);
     assertEquals(70, status, text);
-    assertTrue(text.startsWith("dedalus: this is a defect of dedalus, not of your input."), text);
-    assertTrue(text.contains("Please report it to\nwhere you got dedalus from"), text);
+    assertTrue(text.startsWith("dedalus: internal error, not caused by your input."), text);
+    assertTrue(text.contains("Please report it to the\nproject's maintainers"), text);
     assertTrue(text.contains("  dedalus plan\n"), text);
     assertTrue(text.contains(expected), text);
   }

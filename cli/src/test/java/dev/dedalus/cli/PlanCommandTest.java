@@ -69,7 +69,7 @@ class PlanCommandTest {
 
   @Test
   void saysWhatWillBeSlow() {
-    String why = "far depends on itself within a tick, through a register or what is new\n";
+    String why = "far depends on itself within a tick, through a register or `new`\n";
     String explanation = done("explain", FOLDER.resolve("interpreted.ded").toString());
     assertTrue(explanation.endsWith("are interpreted, which is slow:\n  " + why), explanation);
     assertFalse(done("explain", SMALL).contains("interpreted"));
@@ -96,7 +96,8 @@ class PlanCommandTest {
     assertTrue(planned.contains("limited by router"), planned);
     assertTrue(planned.contains("4 routers"), planned);
     Outcome wrong = Outcome.of("plan", "--profile", SMALL, SMALL);
-    assertEquals("dedalus: " + SMALL + " is no profile: it is no JSON\n", wrong.errors());
+    assertEquals(
+        "dedalus: " + SMALL + " is not a machine profile: it is not valid JSON\n", wrong.errors());
     assertEquals(1, wrong.status());
   }
 

@@ -94,7 +94,7 @@ class SavedFilesTest {
         write("changed.json", stored.replace("\"hash\": \"", "\"hash\": \"0").getBytes(UTF_8));
     Outcome refused = Outcome.of("explain", changed);
     assertEquals(1, refused.status());
-    assertTrue(refused.errors().contains("is no plan that can be used"), refused.errors());
+    assertTrue(refused.errors().contains("is not a valid plan"), refused.errors());
   }
 
   private static Map<String, byte[]> saved(String text) {

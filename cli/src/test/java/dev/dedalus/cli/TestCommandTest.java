@@ -37,7 +37,7 @@ class TestCommandTest {
   void aFailedRunCanBeHadOnceMore() {
     String found = Outcome.of("test", "-p", "name=it's", SHOP, "all_have_it").out();
     String command =
-        found.lines().filter(line -> line.startsWith("  once more: ")).findFirst().get();
+        found.lines().filter(line -> line.startsWith("  reproduce with: ")).findFirst().get();
     assertTrue(command.contains(" -p 'name=it'\\''s' " + SHOP + " all_have_it"), command);
     String seed = command.replaceAll(".*--seed ([0-9]+) .*", "$1");
     Outcome again = Outcome.of("test", "-p", "name=it's", "--seed", seed, SHOP, "all_have_it");
@@ -101,7 +101,7 @@ class TestCommandTest {
     Files.writeString(file, "program untested;");
     Outcome outcome = Outcome.of("test", file.toString());
     assertEquals(
-        "dedalus: the program has no test; one is written `test NAME { .. }`\n", outcome.errors());
+        "dedalus: the program has no test; add one with `test NAME { .. }`\n", outcome.errors());
     assertEquals(2, outcome.status());
   }
 
@@ -136,8 +136,8 @@ class TestCommandTest {
         outcome
             .errors()
             .endsWith(
-                "dedalus: is_known reads shop::known, which a step has inlined; leave that step out,"
-                    + " or the test\n"),
+                "dedalus: is_known reads shop::known, which a step has inlined; omit that step"
+                    + " or this test\n"),
         outcome.errors());
     assertEquals(2, outcome.status());
   }

@@ -122,10 +122,10 @@ class UsageTest {
         "test",
         SAMPLE,
         "x");
-    assertUsage("leave out --base", "bench", "--base", "--compare", SAMPLE);
+    assertUsage("omit --base", "bench", "--base", "--compare", SAMPLE);
     assertUsage("--outstanding must be from 1", "bench", "--outstanding", "0", SAMPLE);
     assertUsage("--rate must be from 1 to 1000000", "bench", "--rate", "0", SAMPLE);
-    assertUsage("leave out --requests", "bench", "--machine", "0.1", "--requests", "9", SAMPLE);
+    assertUsage("omit --requests", "bench", "--machine", "0.1", "--requests", "9", SAMPLE);
     assertUsage("--machine must be from 0.01 to ", "bench", "--machine", "2", SAMPLE);
     assertUsage("--machine must be from 0.01 to ", "bench", "--machine", "NaN", SAMPLE);
     assertUsage("no protocol nobody runs here", "call", "nobody", "command", "x");
@@ -136,7 +136,7 @@ class UsageTest {
         "ded",
         SAMPLE);
     assertUsage("Missing required option: '--from=DIALECT'", "convert", SAMPLE);
-    assertUsage("either as words or with --json", "call", "a", "b", "c", "--json", "{}");
+    assertUsage("either as arguments or with --json", "call", "a", "b", "c", "--json", "{}");
   }
 
   private static void assertUsage(String expected, String... arguments) {

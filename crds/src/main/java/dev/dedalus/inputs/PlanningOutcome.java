@@ -99,7 +99,7 @@ public record PlanningOutcome(
                   PlanningCode.STEPS_FORMAT,
                   "",
                   String.valueOf(e.getMessage()),
-                  "a list of steps is JSON; an example is in crds/samples/steps/")));
+                  "write the steps as a JSON list; examples are in crds/samples/steps/")));
     }
     return of(
         reading,
@@ -233,7 +233,7 @@ public record PlanningOutcome(
         PlanningCode.STEP_REFUSED,
         "",
         message + "is refused: " + refusal.message(),
-        "the condition that fails is " + refusal.condition() + literal + place);
+        "the failed precondition is " + refusal.condition() + literal + place);
   }
 
   private static Finding finding(

@@ -95,7 +95,7 @@ public final class TypedValues {
     return switch (type) {
       case Type.Basic basic ->
           switch (basic) {
-            case INT -> "int, a whole number of 64 bits";
+            case INT -> "int, a 64-bit integer";
             case BOOL -> "bool, true or false";
             case STRING -> "string";
             case BYTES -> "bytes, a string or 0x followed by hexadecimal digits";

@@ -32,9 +32,9 @@ class TypedValuesTest {
 
   @Test
   void saysWhatIsExpected() {
-    assertWrong("expected int, a whole number of 64 bits", "1.5", Basic.INT);
-    assertWrong("expected int, a whole number of 64 bits", "99999999999999999999", Basic.INT);
-    assertWrong("expected int, a whole number of 64 bits", "3 4", Basic.INT);
+    assertWrong("expected int, a 64-bit integer", "1.5", Basic.INT);
+    assertWrong("expected int, a 64-bit integer", "99999999999999999999", Basic.INT);
+    assertWrong("expected int, a 64-bit integer", "3 4", Basic.INT);
     assertWrong("expected bool, true or false", "yes", Basic.BOOL);
     assertWrong("expected an even number of hexadecimal digits after 0x", "0xfff", Basic.BYTES);
     assertWrong("expected (int, bytes), a JSON array of 2", "[3]", PAIR);

@@ -85,7 +85,7 @@ final class NodeReadiness {
   /** Returns why the node is not ready, as a phrase that follows its name; empty if it is ready. */
   Optional<String> waitsFor() {
     if (stopping) {
-      return Optional.of("has been told to stop");
+      return Optional.of("is shutting down");
     }
     if (!reachable) {
       return Optional.of("waits for the addresses of its peers");

@@ -139,9 +139,9 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
       return;
     }
     if (waitsFor.isEmpty()) {
-      say.accept("waits for room on its disk: " + because.getMessage());
+      say.accept("waits for disk space: " + because.getMessage());
     }
-    waitsFor = Optional.of("waits for room on its disk");
+    waitsFor = Optional.of("waits for disk space");
     try {
       if (ends.await(ROOM_MILLIS, TimeUnit.MILLISECONDS)) {
         throw because;

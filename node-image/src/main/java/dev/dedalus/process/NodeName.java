@@ -32,7 +32,7 @@ public final class NodeName {
           OPTION
               + " "
               + arguments[option + 1]
-              + " needs the number that the host's name ends in; HOSTNAME is "
+              + " requires a host name that ends in a number; HOSTNAME is "
               + (host == null ? "not set" : host));
     }
     String[] whole = arguments.clone();

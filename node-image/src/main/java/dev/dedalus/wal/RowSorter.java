@@ -43,8 +43,7 @@ final class RowSorter {
         }
       }
       if (blocks.kind() != Kind.END) {
-        throw UnreadableWalException.damaged(
-            disk, log, blocks.position(), "the block there is not whole");
+        throw UnreadableWalException.damaged(disk, log, blocks.position(), "the block is invalid");
       }
     }
   }

@@ -38,7 +38,7 @@ public final class UnreadableWalException extends IOException {
   /** Reports that the source of a node's rows, such as a backup file, is corrupt. */
   public static UnreadableWalException of(String where, IOException damaged) {
     return new UnreadableWalException(
-        Reason.CORRUPT, where + " is damaged: " + damaged.getMessage());
+        Reason.CORRUPT, where + " is corrupt: " + damaged.getMessage());
   }
 
   /** Reports that a node's WAL is gone, or is known to lack writes. */
@@ -49,6 +49,6 @@ public final class UnreadableWalException extends IOException {
   /** Reports corruption at an offset of a file. */
   static UnreadableWalException damaged(Disk disk, String file, long at, String why) {
     return new UnreadableWalException(
-        Reason.CORRUPT, disk + "/" + file + " is damaged at byte " + at + ": " + why);
+        Reason.CORRUPT, disk + "/" + file + " is corrupt at byte " + at + ": " + why);
   }
 }

@@ -133,7 +133,7 @@ final class WalRecovery {
               disk, name, blocks.position(), "no segment contains these restored rows");
         }
         say.accept(
-            "%s/%s is damaged at byte %d; recovering from the previous snapshot and segments"
+            "%s/%s is corrupt at byte %d; recovering from the previous snapshot and segments"
                 .formatted(disk, name, blocks.position()));
       }
     }

@@ -94,7 +94,7 @@ class NodeReadinessTest {
     second.step(List.of(), StepBatch.EMPTY, StepSize.MAX);
     assertEquals("waits for `full`", waits(readiness));
     readiness.stopping();
-    assertEquals("has been told to stop", waits(readiness));
+    assertEquals("is shutting down", waits(readiness));
   }
 
   @Test

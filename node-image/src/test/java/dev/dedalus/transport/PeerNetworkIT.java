@@ -263,7 +263,7 @@ class PeerNetworkIT {
       addresses.put("b", new Address("127.0.0.1", b.port()));
       a.send("b", 2, 9, 10);
       assertEquals(ids(2, 9), b.await(8));
-      assertEquals("b confirms nothing; connecting again", a.awaitLog());
+      assertEquals("b has stopped acknowledging messages; reconnecting", a.awaitLog());
       assertEquals(0, lost(a, "b"));
     }
   }

@@ -229,7 +229,7 @@ class WriteAheadLogTest {
     assertTrue(
         String.valueOf(damaged.getMessage())
             .contains(
-                "/log-000000000001 is damaged at byte 512: the block is invalid, but a valid block"
+                "/log-000000000001 is corrupt at byte 512: the block is invalid, but a valid block"
                     + " follows at byte 1024"),
         damaged.getMessage());
   }

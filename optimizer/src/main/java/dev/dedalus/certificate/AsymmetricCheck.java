@@ -25,7 +25,7 @@ final class AsymmetricCheck implements StepCheck {
     Set<String> shared = halves.shared();
     Set<String> derived = halves.returned();
     if (shared.isEmpty() && derived.isEmpty()) {
-      throw UnprovenException.of("step", "what stays reads nothing of what moves");
+      throw UnprovenException.of("step", "the remaining rules read nothing from the moved rules");
     }
     SortedMap<String, List<String>> evidence = halves.evidence();
     evidence.put("shared", List.copyOf(shared));
@@ -54,7 +54,8 @@ final class AsymmetricCheck implements StepCheck {
       for (BodyItem.Literal literal : view.changing(rule)) {
         if ((waits || view.is(literal.relation(), Relation.Kind.TIMER))
             && ofMoves.contains(literal.relation())) {
-          throw UnprovenException.literal("S10", literal, rule.id() + " has a timer of what moves");
+          throw UnprovenException.literal(
+              "S10", literal, rule.id() + " reads a timer of the moved rules");
         }
       }
     }

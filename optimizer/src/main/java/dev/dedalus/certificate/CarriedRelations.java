@@ -66,8 +66,7 @@ final class CarriedRelations {
     if (keeps.isPresent()) {
       long kept = relations.stream().filter(keeps.get()::contains).count();
       if (kept > 0 && kept < relations.size()) {
-        throw UnprovenException.of(
-            "keeps", "of " + relations + " some are kept over a crash, not all");
+        throw UnprovenException.of("keeps", "of " + relations + " only some are durable");
       }
     }
   }

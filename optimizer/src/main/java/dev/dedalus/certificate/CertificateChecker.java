@@ -67,7 +67,7 @@ public final class CertificateChecker {
                 UnprovenException.of(
                     "step", "there is no part \"" + step.component() + "\" to change"));
     if (part.partitions() != 1 || !(part.distribution() instanceof Distribution.Single)) {
-      throw UnprovenException.of("step", "part \"" + part.name() + "\" is partitioned already");
+      throw UnprovenException.of("step", "part \"" + part.name() + "\" is already partitioned");
     }
     PartView view = GatePosition.view(placement, part, step);
     KnownConstructs.require(view);

@@ -93,7 +93,8 @@ final class DuplicateArgument {
     if (view.is(message, Relation.Kind.REPLY)
         && view.placement().program().requests().stream()
             .noneMatch(request -> request.replies().contains(message))) {
-      throw UnprovenException.head("S1", rule, "clients count what " + rule.id() + " sends");
+      throw UnprovenException.head(
+          "S1", rule, "clients can observe duplicates of the replies that " + rule.id() + " sends");
     }
   }
 
@@ -109,7 +110,7 @@ final class DuplicateArgument {
       for (CheckedRule other : part.rules()) {
         if (!other.id().equals(rule.id()) && mayDeriveTheSame(rule, other)) {
           throw UnprovenException.head(
-              "S1", rule, rule.id() + " and " + other.id() + " may derive the same");
+              "S1", rule, rule.id() + " and " + other.id() + " may derive the same fact");
         }
       }
     }
@@ -119,7 +120,9 @@ final class DuplicateArgument {
     }
     if (!new KnownFromHead(rule, view.placement().program().functions()).determines(read)) {
       throw UnprovenException.literal(
-          "S1", read, "the head of " + rule.id() + " does not determine all that it reads");
+          "S1",
+          read,
+          "the head of " + rule.id() + " does not determine all the facts that the rule reads");
     }
     for (CheckedRule origin : moved) {
       if (origin.rule().head().relation().equals(read.relation()) && isDependent(origin)) {
@@ -161,13 +164,14 @@ final class DuplicateArgument {
             throw UnprovenException.head(
                 "S1",
                 reader,
-                reader.id() + " does more than remember what " + rule.id() + " sends");
+                reader.id() + " does more than store the messages that " + rule.id() + " sends");
           }
         }
       }
     }
     if (readers.isEmpty() || !view.is(message, Relation.Kind.CHANNEL)) {
-      throw UnprovenException.head("S1", rule, "no node copies what " + rule.id() + " sends");
+      throw UnprovenException.head(
+          "S1", rule, "no node stores the messages that " + rule.id() + " sends");
     }
   }
 

@@ -22,7 +22,7 @@ final class FactoringCheck implements StepCheck {
     List<CheckedRule> named = StepCheck.named(view, step, 1);
     if (step.rules().size() != 1) {
       throw UnprovenException.of(
-          "step", "\"" + step.component() + "\" has no one rule of this step");
+          "step", "\"" + step.component() + "\" must have exactly one rule that this step names");
     }
     CheckedRule rule = named.getFirst();
     RuleHalves halves = RuleHalves.of(view, rule);

@@ -24,7 +24,8 @@ final class FunctionalRules {
           && rule.literals().stream()
               .map(BodyItem.Literal::relation)
               .anyMatch(reachable(rule, rules)::contains)) {
-        throw UnprovenException.head("functional", rule, rule.id() + " remembers what it derives");
+        throw UnprovenException.head(
+            "functional", rule, rule.id() + " retains its own results across ticks");
       }
     }
   }
@@ -33,7 +34,8 @@ final class FunctionalRules {
     switch (rule.rule().kind()) {
       case NOW, NEXT, SEND -> {}
       case FORGET, AFTER ->
-          throw UnprovenException.head("functional", rule, rule.id() + " is about rows that stand");
+          throw UnprovenException.head(
+              "functional", rule, rule.id() + " deletes stored rows, or sets a timer on them");
     }
     if (rule.rule().head().arguments().stream().anyMatch(Term.Aggregate.class::isInstance)) {
       throw UnprovenException.head("functional", rule, rule.id() + " aggregates");
@@ -41,18 +43,19 @@ final class FunctionalRules {
     List<BodyItem.Literal> changing = view.changing(rule);
     for (BodyItem.Literal literal : changing) {
       if (literal.negated()) {
-        throw UnprovenException.literal("functional", literal, rule.id() + " negates what changes");
+        throw UnprovenException.literal(
+            "functional", literal, rule.id() + " negates a non-constant relation");
       }
       if (view.isUnkeyedTimer(literal.relation())) {
         throw UnprovenException.literal("S10", literal, rule.id() + " reads a timer");
       }
     }
     if (changing.isEmpty()) {
-      throw UnprovenException.head("pinned", rule, rule.id() + " reads nothing that changes");
+      throw UnprovenException.head("pinned", rule, rule.id() + " reads only constant relations");
     }
     if (changing.size() > 1) {
       throw UnprovenException.literal(
-          "functional", changing.get(1), rule.id() + " reads several literals that change");
+          "functional", changing.get(1), rule.id() + " joins several non-constant relations");
     }
   }
 

@@ -24,7 +24,7 @@ final class GatePosition {
               .acknowledgedGateTo(part.name())
               .orElseThrow(() ->
                   UnprovenException.of(
-                      "step", "part \"" + part.name() + "\" is behind no acknowledged gate"));
+                      "step", "part \"" + part.name() + "\" is not behind an acknowledged gate"));
       requireOneNode(placement, gate.from());
       return new PartView(placement, part, gate.channels());
     }
@@ -33,7 +33,7 @@ final class GatePosition {
       if (!step.rewrite().equals(BEFORE)
           || !gate.from().equals(part.name())
           || gate.delivery() != Gate.Delivery.ACKNOWLEDGED) {
-        throw UnprovenException.of("step", "part \"" + part.name() + "\" is at a gate already");
+        throw UnprovenException.of("step", "part \"" + part.name() + "\" already has a gate");
       }
       requireOneNode(placement, gate.to());
     }

@@ -29,7 +29,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
   static Halves of(PartView view, StatedStep step) throws UnprovenException {
     String into =
         step.into()
-            .orElseThrow(() -> UnprovenException.of("step", "no part is named that rules move to"));
+            .orElseThrow(() -> UnprovenException.of("step", "the step does not name the new part"));
     requireNew(view, into);
     Set<String> moving = moving(view, step);
     List<CheckedRule> stays = new ArrayList<>();
@@ -77,7 +77,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
       if (rule.rule().kind() == Rule.Kind.SEND
           && rule.generatingStep() > 0
           && carrying.contains(rule.generatingStep())) {
-        throw UnprovenException.of("step", rule.id() + " forwards what another part carries");
+        throw UnprovenException.of("step", rule.id() + " forwards the state of another part");
       }
     }
   }
@@ -92,7 +92,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
       }
     }
     if (moving.isEmpty()) {
-      throw UnprovenException.of("step", "no rule moves");
+      throw UnprovenException.of("step", "the step moves no rule");
     }
     for (CheckedRule implied : view.rules()) {
       List<CheckedRule> served =
@@ -141,7 +141,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
       for (BodyItem.Literal literal : view.changing(rule)) {
         if (derived.contains(literal.relation())) {
           throw UnprovenException.literal(
-              "independence", literal, rule.id() + " reads what the other half derives");
+              "independence", literal, rule.id() + " reads a relation that the other half derives");
         }
         if (arriving.contains(literal.relation())) {
           throw UnprovenException.literal(
@@ -161,7 +161,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
           && both
           && requests.stream().noneMatch(request -> request.replies().contains(message))) {
         throw UnprovenException.head(
-            "S1", moved, moved.id() + " sends what a rule that stays sends, too");
+            "S1", moved, moved.id() + " sends the same message as a remaining rule");
       }
     }
   }

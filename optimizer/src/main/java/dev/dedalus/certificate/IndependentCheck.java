@@ -21,7 +21,12 @@ final class IndependentCheck implements StepCheck {
             && starting.mayFire(moved)
             && starting.mayFire(staying)) {
           throw UnprovenException.head(
-              "S1", moved, moved.id() + " and " + staying.id() + " may both send it at the start");
+              "S1",
+              moved,
+              moved.id()
+                  + " and "
+                  + staying.id()
+                  + " may both send this message in the first tick");
         }
       }
     }

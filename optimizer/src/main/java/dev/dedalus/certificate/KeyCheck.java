@@ -89,7 +89,11 @@ final class KeyCheck implements StepCheck {
       throws UnprovenException {
     if (!keyed(view).containsAll(step.keys().keySet())) {
       throw UnprovenException.of(
-          "step", "keys are stated of " + step.keys().keySet() + ", not of some of " + keyed(view));
+          "step",
+          "the step gives keys for "
+              + step.keys().keySet()
+              + ", but may give them only for "
+              + keyed(view));
     }
     SortedMap<String, Key> keys = new TreeMap<>();
     for (String name : step.keys().keySet()) {
@@ -118,12 +122,15 @@ final class KeyCheck implements StepCheck {
         boolean permits = here && permits(view, rule, name);
         if (part.component().equals(view.part().component()) && rule.reads(name) && !permits) {
           throw UnprovenException.head(
-              "step", rule, "no key is stated of `" + name + "`, and " + rule.id() + " needs one");
+              "step",
+              rule,
+              "the step gives no key for `" + name + "`, and " + rule.id() + " needs one");
         }
       }
     }
     if (!view.is(name, Relation.Kind.CHANNEL)) {
-      throw UnprovenException.of("step", "no key is stated of `" + name + "`, which is no channel");
+      throw UnprovenException.of(
+          "step", "the step gives no key for `" + name + "`, which is not a channel");
     }
   }
 

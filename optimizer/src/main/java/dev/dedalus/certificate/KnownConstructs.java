@@ -17,7 +17,10 @@ final class KnownConstructs {
           };
       if (!known
           || rule.literals().stream().anyMatch(one -> one.fresh() || !one.rows().isEmpty())) {
-        throw UnprovenException.head("construct", rule, rule.id() + " is not in plain terms");
+        throw UnprovenException.head(
+            "construct",
+            rule,
+            rule.id() + " uses a construct that the certificate checker does not support");
       }
     }
   }

@@ -116,11 +116,12 @@ final class MonotoneRules {
               rule.written().filter(written -> reads(written, rule)).isPresent()
                   || rule.rule().head().relation().endsWith(GeneratedNames.SEEN);
           throw UnprovenException.head(
-              ends ? "monotone" : "persistence", rule, rule.id() + " carries no row for ever");
+              ends ? "monotone" : "persistence",
+              rule,
+              rule.id() + " does not retain its rows permanently");
         }
       }
-      case FORGET ->
-          throw UnprovenException.head("monotone", rule, rule.id() + " lets rows vanish");
+      case FORGET -> throw UnprovenException.head("monotone", rule, rule.id() + " deletes rows");
       case AFTER -> throw UnprovenException.head("S10", rule, rule.id() + " is a timer");
     }
   }
@@ -142,14 +143,15 @@ final class MonotoneRules {
                     .contains(aggregates.getFirst().kind()));
     if (!grows) {
       throw UnprovenException.head(
-          "monotone", rule, rule.id() + " aggregates what may shrink or be sent");
+          "monotone", rule, rule.id() + " has an aggregate that may decrease, or that is sent");
     }
   }
 
   private void requireLasting(CheckedRule rule, BodyItem.Literal read) throws UnprovenException {
     String name = read.relation();
     if (read.negated()) {
-      throw UnprovenException.literal("monotone", read, rule.id() + " negates what changes");
+      throw UnprovenException.literal(
+          "monotone", read, rule.id() + " negates a non-constant relation");
     }
     if (view.is(name, Relation.Kind.TIMER)) {
       throw UnprovenException.literal("S10", read, rule.id() + " reads a timer");
@@ -160,7 +162,7 @@ final class MonotoneRules {
             : carried.contains(name) || !foreign.contains(name) || onlyBecomesRows(name);
     if (!lasts) {
       throw UnprovenException.literal(
-          "persistence", read, rule.id() + " reads what is there for one tick");
+          "persistence", read, rule.id() + " reads facts that last only one tick");
     }
   }
 
@@ -187,7 +189,7 @@ final class MonotoneRules {
       for (int place : maxima.replaced(literal.relation())) {
         if (!(literal.arguments().get(place) instanceof Term.Wildcard)) {
           throw UnprovenException.literal(
-              "monotone", literal, rule.id() + " uses what a register may hold no more");
+              "monotone", literal, rule.id() + " uses a value that a register may overwrite");
         }
       }
       for (int place : aggregated(literal.relation())) {
@@ -197,7 +199,9 @@ final class MonotoneRules {
             && !(value instanceof Term.Variable variable
                 && isLowerBounded(rule, variable.name()))) {
           throw UnprovenException.literal(
-              "monotone", literal, rule.id() + " uses an aggregate that goes on growing");
+              "monotone",
+              literal,
+              rule.id() + " depends on the exact value of a growing aggregate");
         }
       }
     }

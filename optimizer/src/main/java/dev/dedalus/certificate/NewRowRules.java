@@ -135,19 +135,21 @@ final class NewRowRules {
   void requireAlone(CheckedRule rule) throws UnprovenException {
     if (!Set.of(Rule.Kind.NOW, Rule.Kind.SEND).contains(rule.rule().kind())) {
       throw UnprovenException.head(
-          "persistence", rule, rule.id() + " carries what holds for one tick");
+          "persistence", rule, rule.id() + " retains facts that last only one tick");
     }
     if (rule.rule().head().arguments().stream().anyMatch(Term.Aggregate.class::isInstance)) {
       throw UnprovenException.head(
-          "monotone", rule, rule.id() + " aggregates rows that are new together");
+          "monotone", rule, rule.id() + " aggregates the rows that are new in one tick");
     }
     for (BodyItem.Literal read : view.changing(rule)) {
       if (read.negated()) {
-        throw UnprovenException.literal("monotone", read, rule.id() + " negates what changes");
+        throw UnprovenException.literal(
+            "monotone", read, rule.id() + " negates a non-constant relation");
       }
     }
     if (view.changing(rule).size() != 1) {
-      throw UnprovenException.head("monotone", rule, rule.id() + " joins a row when it is new");
+      throw UnprovenException.head(
+          "monotone", rule, rule.id() + " joins a `new` row with another non-constant relation");
     }
   }
 }

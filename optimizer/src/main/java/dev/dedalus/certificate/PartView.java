@@ -159,7 +159,7 @@ final class PartView {
   void requireUnpinned(List<CheckedRule> rules) throws UnprovenException {
     for (CheckedRule rule : rules) {
       if (rule.rule().kind() != Rule.Kind.NOW && changing(rule).isEmpty()) {
-        throw UnprovenException.head("pinned", rule, rule.id() + " reads nothing that changes");
+        throw UnprovenException.head("pinned", rule, rule.id() + " reads only constant relations");
       }
     }
   }

@@ -26,7 +26,9 @@ final class PartialCheck implements StepCheck {
     for (CheckedRule rule : view.rules()) {
       if (view.changing(rule).isEmpty()) {
         throw UnprovenException.head(
-            "pinned", rule, rule.id() + " reads only what every partition has, and is of one");
+            "pinned",
+            rule,
+            rule.id() + " reads only constant relations, so every partition would run it");
       }
     }
     SortedSet<String> sealed = new TreeSet<>(step.claimed(SEALED));

@@ -14,7 +14,8 @@ final class PartitionConditions {
   /** No rule belongs to one node: it reads no timer, no incarnation, and something that changes. */
   static void require(PartView view, StatedStep step) throws UnprovenException {
     if (step.partitions() < 1 || step.partitions() > CanonicalBytes.SLOTS) {
-      throw UnprovenException.of("step", "there are 1 to " + CanonicalBytes.SLOTS + " partitions");
+      throw UnprovenException.of(
+          "step", "the step must create 1 to " + CanonicalBytes.SLOTS + " partitions");
     }
     for (CheckedRule rule : view.part().rules()) {
       view.requireNoIncarnation(List.of(rule));

@@ -70,16 +70,20 @@ final class PlanComparison {
     follows.forEach(extra::remove);
     if (!missing.isEmpty()) {
       JsonNode first = missing.getFirst();
-      return differs(step.applyAsInt(first), first, "\"" + field + "\" lacks what follows");
+      return differs(
+          step.applyAsInt(first), first, "\"" + field + "\" lacks an entry that the steps produce");
     }
     if (!extra.isEmpty()) {
       JsonNode first = extra.getFirst();
-      return differs(step.applyAsInt(first), first, "\"" + field + "\" has what does not follow");
+      return differs(
+          step.applyAsInt(first),
+          first,
+          "\"" + field + "\" has an entry that the steps do not produce");
     }
     return said.size() == follows.size()
         ? Optional.empty()
         : Optional.of(
-            new Certificate.Fails(0, "outcome", "", "\"" + field + "\" has an entry twice"));
+            new Certificate.Fails(0, "outcome", "", "\"" + field + "\" has a duplicate entry"));
   }
 
   private static Optional<Certificate.Fails> differs(int step, JsonNode entry, String message) {
@@ -98,7 +102,7 @@ final class PlanComparison {
   private Optional<Certificate.Fails> routersAndHash() {
     JsonNode routers = stated.json().path("routers");
     if (!(routers instanceof IntNode) || routers.intValue() < 1) {
-      return differs(0, routers, "\"routers\" is to be a whole number, at least 1");
+      return differs(0, routers, "\"routers\" must be an integer of at least 1");
     }
     String hash = derived.hash(stated, routers.intValue());
     return stated.json().path("hash").equals(TextNode.valueOf(hash))

@@ -29,7 +29,7 @@ final class ProjectionCheck implements StepCheck {
     List<String> kept = step.keys().getOrDefault(channel.name(), List.of());
     if (kept.isEmpty() || !kept.equals(names.stream().filter(kept::contains).toList())) {
       throw UnprovenException.of(
-          "step", "\"" + channel.name() + "\" has no such columns, in this order");
+          "step", "\"" + channel.name() + "\" does not have these columns in this order");
     }
     List<Integer> stay =
         IntStream.range(0, names.size()).filter(i -> kept.contains(names.get(i))).boxed().toList();
@@ -86,7 +86,8 @@ final class ProjectionCheck implements StepCheck {
         || view.placement().generated().containsKey(channel.get().name())
         || !view.part().reads(channel.get().name())) {
       throw UnprovenException.of(
-          "step", "\"" + step.component() + "\" reads no one channel of this step");
+          "step",
+          "\"" + step.component() + "\" must read exactly one channel that this step names");
     }
     return channel.get();
   }
@@ -95,7 +96,7 @@ final class ProjectionCheck implements StepCheck {
     boolean counts =
         rule.rule().head().arguments().stream().anyMatch(Term.Aggregate.class::isInstance);
     if (counts || rule.implied() || !rule.rule().kind().isWritten()) {
-      throw UnprovenException.head("project", rule, rule.id() + " does more than pass rows on");
+      throw UnprovenException.head("project", rule, rule.id() + " does more than forward rows");
     }
   }
 
@@ -115,7 +116,8 @@ final class ProjectionCheck implements StepCheck {
     for (BodyItem item : rule.body()) {
       if (item instanceof BodyItem.Literal read && read.relation().equals(channel.name())) {
         if (read.fresh() || !read.rows().isEmpty()) {
-          throw UnprovenException.literal("project", read, whole.id() + " reads more than rows");
+          throw UnprovenException.literal(
+              "project", read, whole.id() + " reads the channel with `new`, or as a batch of rows");
         }
         List<Term> columns = some(read.arguments(), stay);
         left.addAll(columns);
@@ -134,7 +136,8 @@ final class ProjectionCheck implements StepCheck {
     Set<String> used = new TreeSet<>(TermTree.variables(left).keySet());
     for (Term term : gone) {
       if (!(term instanceof Term.Variable variable) || !used.add(variable.name())) {
-        throw UnprovenException.head("project", whole, whole.id() + " uses a column that goes");
+        throw UnprovenException.head(
+            "project", whole, whole.id() + " uses a column that the step removes");
       }
     }
     return new Rule(rule.kind(), head, body, rule.span());
@@ -149,11 +152,15 @@ final class ProjectionCheck implements StepCheck {
               || term instanceof Term.Named
               || term instanceof Term.Constant;
       if (!stay.contains(i) && !certain) {
-        throw UnprovenException.head("project", rule, rule.id() + " may fail to compute what goes");
+        throw UnprovenException.head(
+            "project",
+            rule,
+            rule.id() + " computes a removed column with an expression that can fail");
       }
     }
     if (!head.rows().isEmpty()) {
-      throw UnprovenException.head("project", rule, rule.id() + " sends messages of rows");
+      throw UnprovenException.head(
+          "project", rule, rule.id() + " sends a batch of rows as one message");
     }
   }
 

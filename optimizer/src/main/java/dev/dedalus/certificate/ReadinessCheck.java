@@ -36,12 +36,12 @@ final class ReadinessCheck {
     }
     if (deriving.size() != 1) {
       throw UnprovenException.of(
-          CONDITION, deriving.size() + " parts derive `" + relation + "`, which is to be one");
+          CONDITION, deriving.size() + " parts derive `" + relation + "`, but exactly one must");
     }
     Part only = deriving.getFirst();
     if (only.partitions() != 1 || !(only.distribution() instanceof Distribution.Single)) {
       throw UnprovenException.of(
-          CONDITION, "partitions of \"" + only.name() + "\" derive `" + relation + "`, each alone");
+          CONDITION, "partitions of \"" + only.name() + "\" derive `" + relation + "` separately");
     }
   }
 
@@ -50,7 +50,8 @@ final class ReadinessCheck {
     Component component = view.placement().program().component(view.part().component());
     for (CheckedRule rule : moves) {
       if (component.ready().filter(rule.rule().head().relation()::equals).isPresent()) {
-        throw UnprovenException.head(CONDITION, rule, rule.id() + " says when a node is ready");
+        throw UnprovenException.head(
+            CONDITION, rule, rule.id() + " is part of the node's readiness condition");
       }
     }
   }

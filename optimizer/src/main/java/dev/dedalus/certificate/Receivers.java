@@ -34,7 +34,7 @@ record Receivers(List<Boolean> items, List<String> described) {
         || head.arguments().stream().anyMatch(Term.Aggregate.class::isInstance)
         || head.location().filter(Term.Variable.class::isInstance).isEmpty()) {
       throw UnprovenException.head(
-          "factor", rule, rule.id() + " does not send rows to one of several");
+          "factor", rule, rule.id() + " is not a broadcast of single rows");
     }
     Set<String> columns = new TreeSet<>();
     head.arguments().stream()
@@ -58,7 +58,7 @@ record Receivers(List<Boolean> items, List<String> described) {
             .map(item -> names(TermTree.of(item)).stream().anyMatch(apart::contains))
             .toList();
     if (names(head.arguments()).stream().anyMatch(apart::contains)) {
-      throw UnprovenException.head("factor", rule, "a column differs from receiver to receiver");
+      throw UnprovenException.head("factor", rule, "a column depends on the receiver");
     }
     requireKnown(view, rule, belongs, columns);
     return new Receivers(belongs, described(rule.rule(), belongs));
@@ -77,7 +77,8 @@ record Receivers(List<Boolean> items, List<String> described) {
       if (belongs.get(i)) {
         missing.addAll(names(TermTree.of(body.get(i))));
         if (body.get(i) instanceof BodyItem.Literal read && !view.isConstant(read.relation())) {
-          throw UnprovenException.literal("factor", read, rule.id() + " tells whom this says");
+          throw UnprovenException.literal(
+              "factor", read, rule.id() + " takes its destination from this non-constant relation");
         }
       }
     }
@@ -98,7 +99,9 @@ record Receivers(List<Boolean> items, List<String> described) {
     }
     if (!changes || !missing.isEmpty()) {
       throw UnprovenException.head(
-          "factor", rule, rule.id() + " has no value of its own for " + missing);
+          "factor",
+          rule,
+          rule.id() + " does not bind these variables independently of the receiver: " + missing);
     }
   }
 

@@ -21,7 +21,8 @@ final class RelayCheck implements StepCheck {
     if (view.placement().partsOf(part.component()).size() != 1
         || part.rules().stream().anyMatch(rule -> rule.generatingStep() > 0)) {
       throw UnprovenException.of(
-          "step", "\"" + part.name() + "\" was changed before: a relay comes first");
+          "step",
+          "\"" + part.name() + "\" has already been rewritten, but a relay must be the first step");
     }
     SortedMap<String, Forwarding> relayed = new TreeMap<>();
     for (CheckedRule rule : part.rules()) {

@@ -45,7 +45,10 @@ record RuleHalves(List<Boolean> second, List<Relation.Column> columns) {
       if (second[i]
           && body.get(i) instanceof BodyItem.Literal literal
           && !view.isConstant(literal.relation())) {
-        throw UnprovenException.literal("factor", literal, rule.id() + " sends to whom this says");
+        throw UnprovenException.literal(
+            "factor",
+            literal,
+            rule.id() + " takes its destination from this non-constant relation");
       }
     }
     return new RuleHalves(List.copyOf(chosen), columns(view, rule, second));
@@ -58,7 +61,8 @@ record RuleHalves(List<Boolean> second, List<Relation.Column> columns) {
         || head.arguments().stream().anyMatch(Term.Aggregate.class::isInstance)
         || view.changing(rule).size() < 2
         || head.location().filter(Term.Variable.class::isInstance).isEmpty()) {
-      throw UnprovenException.head("factor", rule, rule.id() + " sends no join to one of several");
+      throw UnprovenException.head(
+          "factor", rule, rule.id() + " does not broadcast the result of a join");
     }
   }
 

@@ -29,8 +29,9 @@ record RuleKey(
         view.changing(rule).stream()
             .filter(literal -> !literal.negated())
             .findFirst()
-            .orElseThrow(
-                () -> UnprovenException.head("key", rule, "nothing fixes the key of " + rule.id()));
+            .orElseThrow(() ->
+                UnprovenException.head(
+                    "key", rule, "no literal determines the key of " + rule.id()));
     TermEquivalence values = dependencies.values(view.part().component(), rule);
     List<Term> key = terms(values, keys, fixing.relation(), values.columns(fixing));
     return new RuleKey(view, rule, keys, values, key);
@@ -97,7 +98,9 @@ record RuleKey(
     }
     if (!kept) {
       throw UnprovenException.head(
-          "S1", rule, rule.id() + " may send at the start what another partition sends too");
+          "S1",
+          rule,
+          rule.id() + " may send the same message from several partitions in the first tick");
     }
   }
 

@@ -28,7 +28,7 @@ final class SharingCheck implements StepCheck {
       if (!rule.rule().head().relation().equals(first.rule().head().relation())
           || !receivers.getLast().described().equals(receivers.getFirst().described())) {
         throw UnprovenException.head(
-            "factor", rule, rule.id() + " tells others, or something else");
+            "factor", rule, rule.id() + " sends another message, or sends to other nodes");
       }
     }
     String message = first.rule().head().relation();

@@ -86,7 +86,10 @@ final class SplittingCheck implements StepCheck {
         || channel.kind() != Relation.Kind.CHANNEL
         || named.stream().anyMatch(rule -> !rule.rule().head().relation().equals(name))) {
       throw UnprovenException.of(
-          "step", "\"" + step.component() + "\" sends no one channel by these");
+          "step",
+          "\""
+              + step.component()
+              + "\" must send one channel with all the rules that this step names");
     }
     return channel;
   }
@@ -95,7 +98,7 @@ final class SplittingCheck implements StepCheck {
       Relation channel, List<CheckedRule> named, List<CheckedRule> rest) throws UnprovenException {
     if (rest.isEmpty()) {
       throw UnprovenException.head(
-          CONDITION, named.getFirst(), "nothing else sends " + channel.name());
+          CONDITION, named.getFirst(), "no other rule sends " + channel.name());
     }
     List<CheckedRule> all = new ArrayList<>(named);
     all.addAll(rest);
@@ -108,7 +111,7 @@ final class SplittingCheck implements StepCheck {
     for (CheckedRule rule : named) {
       for (CheckedRule other : rest) {
         if (Renaming.meet(rule.rule().head().arguments(), other.rule().head().arguments())) {
-          throw UnprovenException.head(CONDITION, other, other.id() + " may send the same");
+          throw UnprovenException.head(CONDITION, other, other.id() + " may send the same message");
         }
       }
     }
@@ -144,7 +147,9 @@ final class SplittingCheck implements StepCheck {
             .anyMatch(Term.Aggregate.class::isInstance);
     if (both.size() > 1 || (counts && !both.isEmpty())) {
       throw UnprovenException.literal(
-          CONDITION, both.getFirst(), rule.id() + " needs both at once");
+          CONDITION,
+          both.getFirst(),
+          rule.id() + " needs the messages of both channels in the same tick");
     }
     return !both.isEmpty();
   }

@@ -18,7 +18,8 @@ final class StateMachineCheck implements StepCheck {
     halves.requireReadsNothing(halves.stays(), halves.moves());
     for (CheckedRule moved : halves.moves()) {
       if (moved.rule().kind() == Rule.Kind.AFTER) {
-        throw UnprovenException.head("S10", moved, moved.id() + " waits for rows of what moves");
+        throw UnprovenException.head(
+            "S10", moved, moved.id() + " sets a timer on the rows of the moved rules");
       }
     }
     halves.requireOwnMessages();

@@ -42,7 +42,7 @@ final class StatedDependencies {
     for (String text : texts) {
       Claim claim = dependencies.read(text);
       if (dependencies.claims.contains(claim)) {
-        throw UnprovenException.of("evidence", "this is said twice: " + text);
+        throw UnprovenException.of("evidence", "duplicate dependency: " + text);
       }
       dependencies.claims.add(claim);
     }
@@ -72,7 +72,7 @@ final class StatedDependencies {
             ComputationText.parse(
                 sides[sides.length - 1], known, placement().program().functions()));
     if (claim.length < 2 || sides.length < 2 || by.isEmpty() || !names.contains(sides[0])) {
-      throw UnprovenException.of("evidence", "this says no dependency: " + text);
+      throw UnprovenException.of("evidence", "invalid dependency: " + text);
     }
     return new Claim(component, relation.orElseThrow(), names.indexOf(sides[0]), by.get());
   }
@@ -103,7 +103,8 @@ final class StatedDependencies {
     List<Row> init = claim.relation().table().map(Relation.Table::init).orElse(List.of());
     for (Row row : init) {
       if (!claim.by().value(row.values()).equals(Optional.of(row.get(claim.column())))) {
-        throw UnprovenException.of("dependencies", "a row of `init` is not as stated: " + text);
+        throw UnprovenException.of(
+            "dependencies", "a row of `init` violates the dependency " + text);
       }
     }
     for (Part part : placement().parts()) {
@@ -115,7 +116,7 @@ final class StatedDependencies {
           if (!values.same(
               head.arguments().get(claim.column()), values.term(claim.by(), head.arguments()))) {
             throw UnprovenException.head(
-                "dependencies", rule, rule.id() + " does not give " + text);
+                "dependencies", rule, rule.id() + " does not preserve the dependency " + text);
           }
         }
       }

@@ -44,10 +44,10 @@ record StatedPlan(
     try {
       json = MAPPER.readTree(text);
     } catch (JsonProcessingException e) {
-      throw UnprovenException.of("format", "this is not JSON: " + e.getOriginalMessage());
+      throw UnprovenException.of("format", "invalid JSON: " + e.getOriginalMessage());
     }
     if (json == null || !json.path("format").isInt() || json.path("format").intValue() != FORMAT) {
-      throw UnprovenException.of("format", "this is no plan of format " + FORMAT);
+      throw UnprovenException.of("format", "expected a plan of format " + FORMAT);
     }
     SortedMap<String, Value> parameters = new TreeMap<>();
     for (Map.Entry<String, JsonNode> parameter : json.path("parameters").properties()) {
@@ -59,7 +59,7 @@ record StatedPlan(
   private static List<StatedStep> steps(JsonNode list) throws UnprovenException {
     if (!list.isArray() || list.size() > STEPS_MAX) {
       throw UnprovenException.of(
-          "format", "\"steps\" is to be a list of at most " + STEPS_MAX + " steps");
+          "format", "\"steps\" must be a list of at most " + STEPS_MAX + " steps");
     }
     List<StatedStep> steps = new ArrayList<>();
     for (JsonNode step : list) {
@@ -85,14 +85,15 @@ record StatedPlan(
   private static int count(JsonNode step, String field) throws UnprovenException {
     JsonNode count = step.path(field);
     if (!count.isInt() && !count.isMissingNode()) {
-      throw UnprovenException.of("format", "\"" + field + "\" is to be a whole number: " + count);
+      throw UnprovenException.of("format", "\"" + field + "\" must be an integer: " + count);
     }
     return count.asInt(1);
   }
 
   private static SortedMap<String, List<String>> lists(JsonNode object) throws UnprovenException {
     if (!object.isObject() && !object.isMissingNode()) {
-      throw UnprovenException.of("format", "keys and evidence are objects of lists");
+      throw UnprovenException.of(
+          "format", "keys and evidence must be objects whose values are lists");
     }
     SortedMap<String, List<String>> lists = new TreeMap<>();
     for (Map.Entry<String, JsonNode> list : object.properties()) {
@@ -103,7 +104,7 @@ record StatedPlan(
 
   private static List<String> texts(JsonNode list) throws UnprovenException {
     if (!list.isArray()) {
-      throw UnprovenException.of("format", "this is to be a list: " + list);
+      throw UnprovenException.of("format", "expected a list: " + list);
     }
     List<String> texts = new ArrayList<>();
     for (JsonNode element : list) {
@@ -114,7 +115,7 @@ record StatedPlan(
 
   private static String text(JsonNode node) throws UnprovenException {
     if (!node.isTextual()) {
-      throw UnprovenException.of("format", "this is to be a string: " + node);
+      throw UnprovenException.of("format", "expected a string: " + node);
     }
     return node.textValue();
   }

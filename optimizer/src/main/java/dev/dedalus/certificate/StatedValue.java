@@ -56,6 +56,6 @@ final class StatedValue {
   }
 
   private static UnprovenException wrong(JsonNode json) {
-    return UnprovenException.of("format", "this is no value of the language: " + json);
+    return UnprovenException.of("format", "expected a value of the language: " + json);
   }
 }

@@ -14,7 +14,7 @@ final class StatelessCheck implements StepCheck {
     List<CheckedRule> rules = view.rules();
     if (!step.keys().isEmpty() || rules.isEmpty()) {
       throw UnprovenException.of(
-          "step", "a partitioning without keys names none and has rules to spread");
+          "step", "this partitioning takes no keys, and needs a part with rules");
     }
     FunctionalRules.require(view, rules);
     SortedMap<String, List<String>> evidence = new TreeMap<>();

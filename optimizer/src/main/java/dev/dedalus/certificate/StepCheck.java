@@ -54,7 +54,11 @@ interface StepCheck {
             .toList();
     if (named.size() < least || named.size() != ids.size()) {
       throw UnprovenException.of(
-          "step", "\"" + step.component() + "\" has no such rules, " + least + " at least");
+          "step",
+          "\""
+              + step.component()
+              + "\" lacks a rule that the step names, or the step names fewer than "
+              + least);
     }
     return named;
   }
@@ -64,7 +68,7 @@ interface StepCheck {
     if (part.partitions() != 1
         || !(part.distribution() instanceof Distribution.Single)
         || view.placement().gateAt(part.name()).isPresent()) {
-      throw UnprovenException.of("step", "\"" + part.name() + "\" is partitioned, or at a gate");
+      throw UnprovenException.of("step", "\"" + part.name() + "\" is partitioned or has a gate");
     }
   }
 

@@ -35,7 +35,7 @@ final class Substitution {
     for (Term column : rule.rule().head().arguments()) {
       if (!(column instanceof Term.Variable variable) || !found.remove(variable.name())) {
         throw UnprovenException.head(
-            "inline", rule, rule.id() + " has no different variables in its head");
+            "inline", rule, rule.id() + " must have only distinct variables in its head");
       }
     }
   }

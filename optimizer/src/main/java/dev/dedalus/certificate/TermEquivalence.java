@@ -70,7 +70,7 @@ final class TermEquivalence {
   List<Term> columns(BodyItem.Literal literal) throws UnprovenException {
     List<Term> found = columns.getOrDefault(literal, List.of());
     if (found.size() != literal.arguments().size()) {
-      throw UnprovenException.literal("key", literal, "the literal stands twice");
+      throw UnprovenException.literal("key", literal, "the literal appears twice");
     }
     return found;
   }

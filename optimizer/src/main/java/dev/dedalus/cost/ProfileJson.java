@@ -55,10 +55,10 @@ public final class ProfileJson {
     try {
       json = MAPPER.readTree(text);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("it is no JSON", e);
+      throw new IllegalArgumentException("it is not valid JSON", e);
     }
     if (json.path("format").asInt() != FORMAT || !json.path("micros").isObject()) {
-      throw new IllegalArgumentException("it is no machine profile of format " + FORMAT);
+      throw new IllegalArgumentException("expected a machine profile of format " + FORMAT);
     }
     return refined(required(json), json.path("micros"));
   }

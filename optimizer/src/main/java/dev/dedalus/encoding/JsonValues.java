@@ -70,7 +70,7 @@ public final class JsonValues {
     return switch (type) {
       case INT -> {
         if (!json.isIntegralNumber() || !json.canConvertToLong()) {
-          throw expected("int, a whole number of 64 bits");
+          throw expected("int, a 64-bit integer");
         }
         yield Value.of(json.longValue());
       }

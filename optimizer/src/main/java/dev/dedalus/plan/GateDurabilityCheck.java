@@ -51,11 +51,11 @@ public final class GateDurabilityCheck {
                 "keeps",
                 "",
                 0,
-                "what \""
+                "the messages from \""
                     + gate.from()
-                    + "\" hands over to \""
+                    + "\" to \""
                     + gate.to()
-                    + "\" is in no log, and they keep rows over a crash; it works with"
+                    + "\" are not written to a WAL, but these parts have durable state; the step requires"
                     + " durability.mode Ephemeral",
                 false));
       }

@@ -90,7 +90,7 @@ final class GoalsTree {
     return switch (place.text()) {
       case ROUTERS -> Goals.Entry.ROUTERS;
       case RELAY -> Goals.Entry.RELAY;
-      default -> throw place.wrong("this is to be \"Routers\" or \"Relay\"");
+      default -> throw place.wrong("expected \"Routers\" or \"Relay\"");
     };
   }
 

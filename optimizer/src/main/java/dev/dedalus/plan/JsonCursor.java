@@ -35,7 +35,7 @@ record JsonCursor(JsonNode node, String path) {
     } catch (JsonProcessingException e) {
       JsonLocation at = e.getLocation();
       String place = at == null ? "" : "line " + at.getLineNr() + ", column " + at.getColumnNr();
-      throw new PlanFormatException(place, "this is not JSON: " + e.getOriginalMessage());
+      throw new PlanFormatException(place, "invalid JSON: " + e.getOriginalMessage());
     }
   }
 
@@ -46,12 +46,15 @@ record JsonCursor(JsonNode node, String path) {
   /** An object with no fields but these. */
   JsonCursor object(List<String> known) throws PlanFormatException {
     if (!node.isObject()) {
-      throw wrong("this is to be an object: {..}");
+      throw wrong("expected an object");
     }
     for (Map.Entry<String, JsonNode> field : node.properties()) {
       if (!known.contains(field.getKey())) {
         throw wrong(
-            "there is no field \"" + field.getKey() + "\"; known are " + String.join(", ", known));
+            "unknown field \""
+                + field.getKey()
+                + "\"; the known fields are "
+                + String.join(", ", known));
       }
     }
     return this;
@@ -75,7 +78,7 @@ record JsonCursor(JsonNode node, String path) {
   /** All fields, by name. */
   SequencedMap<String, JsonCursor> fields() throws PlanFormatException {
     if (!node.isObject()) {
-      throw wrong("this is to be an object: {..}");
+      throw wrong("expected an object");
     }
     SequencedMap<String, JsonCursor> fields = new TreeMap<>();
     for (Map.Entry<String, JsonNode> field : node.properties()) {
@@ -86,7 +89,7 @@ record JsonCursor(JsonNode node, String path) {
 
   List<JsonCursor> elements() throws PlanFormatException {
     if (!node.isArray()) {
-      throw wrong("this is to be a list: [..]");
+      throw wrong("expected a list");
     }
     List<JsonCursor> elements = new ArrayList<>();
     for (JsonNode element : node) {
@@ -105,14 +108,14 @@ record JsonCursor(JsonNode node, String path) {
 
   String text() throws PlanFormatException {
     if (!node.isTextual()) {
-      throw wrong("this is to be a string");
+      throw wrong("expected a string");
     }
     return node.textValue();
   }
 
   boolean flag() throws PlanFormatException {
     if (!node.isBoolean()) {
-      throw wrong("this is to be true or false");
+      throw wrong("expected true or false");
     }
     return node.booleanValue();
   }
@@ -120,14 +123,14 @@ record JsonCursor(JsonNode node, String path) {
   int integer(int least, int most) throws PlanFormatException {
     boolean fits = node.isIntegralNumber() && node.canConvertToInt();
     if (!fits || node.intValue() < least || node.intValue() > most) {
-      throw wrong("this is to be a whole number from " + least + " to " + most);
+      throw wrong("expected an integer from " + least + " to " + most);
     }
     return node.intValue();
   }
 
   double number() throws PlanFormatException {
     if (!node.isNumber() || !(node.doubleValue() >= 0) || Double.isInfinite(node.doubleValue())) {
-      throw wrong("this is to be a number, at least 0");
+      throw wrong("expected a number of at least 0");
     }
     return node.doubleValue();
   }

@@ -138,8 +138,8 @@ public final class PlanReader {
         throw new PlanFormatException(
             place.path() + "[" + i + "]",
             wanted.isMissingNode()
-                ? "program and steps give no such entry"
-                : "program and steps give " + wanted);
+                ? "the program and the steps do not produce this entry"
+                : "the program and the steps produce " + wanted);
       }
     }
   }
@@ -158,7 +158,7 @@ public final class PlanReader {
 
   private static void compareRules(JsonCursor place, JsonNode expected) throws PlanFormatException {
     if (!place.node().equals(expected)) {
-      throw place.wrong("program and steps give " + expected);
+      throw place.wrong("the program and the steps produce " + expected);
     }
   }
 

@@ -26,7 +26,8 @@ public final class StepsJson {
   static List<Step> read(JsonCursor place) throws PlanFormatException {
     List<JsonCursor> elements = place.elements();
     if (elements.size() > MOST) {
-      throw place.wrong("there are " + elements.size() + " steps; at most " + MOST + " may be");
+      throw place.wrong(
+          "there are " + elements.size() + " steps; at most " + MOST + " are allowed");
     }
     List<Step> steps = new ArrayList<>();
     for (JsonCursor element : elements) {

@@ -65,7 +65,7 @@ final class ValueJson {
     } else if (node.isObject() && node.size() == 1) {
       return form(place.object(FORMS));
     }
-    throw place.wrong("this is no value of the language");
+    throw place.wrong("expected a value of the language");
   }
 
   private static List<Value> list(JsonCursor place) throws PlanFormatException {
@@ -87,7 +87,7 @@ final class ValueJson {
     try {
       return BytesValue.wrap(HexFormat.of().parseHex(bytes.text()));
     } catch (IllegalArgumentException e) {
-      throw bytes.wrong("this is to be pairs of hexadecimal digits");
+      throw bytes.wrong("expected an even number of hexadecimal digits");
     }
   }
 }

@@ -63,10 +63,10 @@ final class TestRun {
       run.happen(ScriptPhase.of(test.script()));
       return new RunOutcome.Quiet(observer.observe(run.network, run.asked, run.crashed));
     } catch (StepException exceeded) {
-      return new RunOutcome.Stopped("a node stops: " + exceeded.getMessage());
+      return new RunOutcome.Stopped("a node failed: " + exceeded.getMessage());
     } catch (NeverQuietException e) {
       return new RunOutcome.Stopped(
-          "not quiet after " + MOST_STEPS + " steps: messages lead to messages");
+          "not quiet after " + MOST_STEPS + " steps: the nodes keep sending messages");
     }
   }
 

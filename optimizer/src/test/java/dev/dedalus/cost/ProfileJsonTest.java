@@ -44,8 +44,8 @@ class ProfileJsonTest {
 
   @Test
   void saysWhatIsWrong() {
-    assertRefused("it is no JSON", "{");
-    assertRefused("it is no machine profile of format 1", "{\"format\": 2, \"micros\": {}}");
+    assertRefused("it is not valid JSON", "{");
+    assertRefused("expected a machine profile of format 1", "{\"format\": 2, \"micros\": {}}");
     assertRefused(
         "\"skew\" must be a number from 1 to 4096",
         stored.replace("\"skew\" : 1.0", "\"skew\" : 0.5"));

@@ -49,7 +49,7 @@ class PlanJsonTest {
     String text = PlanJson.write(plan);
     assertEquals(plan.placement().gates(), PlanJson.read(text).placement().gates());
     assertEquals(1, plan.placement().gates().size());
-    assertRefused(text, "\"gates\": [", "\"gates\": [1,", "gates[0]: program and steps");
+    assertRefused(text, "\"gates\": [", "\"gates\": [1,", "gates[0]: the program and the steps");
   }
 
   @Test
@@ -87,11 +87,14 @@ class PlanJsonTest {
     String text = PlanJson.write(Programs.published());
     assertRefused(text, "\"format\": 1", "\"format\": 2", "format: this plan has format 2; ");
     assertRefused(text, "\"routers\": 1", "\"routers\": 2", "hash: the hash of this plan is ");
-    assertRefused(text, "\"name\": \"leader\"", "\"name\": \"x\"", "components[0]: program and ");
+    assertRefused(text, "\"name\": \"leader\"", "\"name\": \"x\"", "components[0]: the program ");
     assertRefused(text, "\"kind\": \"session\"", "\"kind\": \"any\"", "routes[");
-    assertRefused(text, "\"s1.1\": \"relay", "\"s1.1\": \"relax", "rewritten: program and steps");
-    assertRefused(text, "channel relay::", "channel relax::", "channels[0]: program and steps");
-    assertRefused(text, "\"goals\": {", "\"goal\": {", "there is no field \"goal\"; known are ");
+    assertRefused(
+        text, "\"s1.1\": \"relay", "\"s1.1\": \"relax", "rewritten: the program and the steps");
+    assertRefused(
+        text, "channel relay::", "channel relax::", "channels[0]: the program and the steps");
+    assertRefused(
+        text, "\"goals\": {", "\"goal\": {", "unknown field \"goal\"; the known fields are ");
     assertRefused(text, "program voting(", "program voting[", "program: line 1: ");
     assertRefused(text, "\"participants\": 3", "\"participants\": 0", "program: line 1: ");
     assertRefused(

@@ -31,17 +31,17 @@ class StepsJsonTest {
   @Test
   void namesThePlaceOfAMistake() {
     assertWrong("", "the text is empty");
-    assertWrong("[", "line 1, column 2: this is not JSON: ");
-    assertWrong("[] []", "line 1, column 4: this is not JSON: ");
-    assertWrong("{}", "this is to be a list: [..]");
-    assertWrong("[1]", "[0]: this is to be an object: {..}");
+    assertWrong("[", "line 1, column 2: invalid JSON: ");
+    assertWrong("[] []", "line 1, column 4: invalid JSON: ");
+    assertWrong("{}", "expected a list");
+    assertWrong("[1]", "[0]: expected an object");
     assertWrong("[{\"rewrite\": \"relay\"}]", "[0]: the field \"component\" is missing");
-    assertWrong(step("\"rule\": []"), "[0]: there is no field \"rule\"; known are rewrite, ");
-    assertWrong(step("\"rules\": [\"r1\", 2]"), "[0].rules[1]: this is to be a string");
-    assertWrong(step("\"keys\": {\"vote\": 1}"), "[0].keys.vote: this is to be a list");
     assertWrong(
-        step("\"partitions\": 0"), "[0].partitions: this is to be a whole number from 1 to");
-    assertWrong(step("\"partitions\": 2.5"), "[0].partitions: this is to be a whole number");
+        step("\"rule\": []"), "[0]: unknown field \"rule\"; the known fields are rewrite, ");
+    assertWrong(step("\"rules\": [\"r1\", 2]"), "[0].rules[1]: expected a string");
+    assertWrong(step("\"keys\": {\"vote\": 1}"), "[0].keys.vote: expected a list");
+    assertWrong(step("\"partitions\": 0"), "[0].partitions: expected an integer from 1 to");
+    assertWrong(step("\"partitions\": 2.5"), "[0].partitions: expected an integer");
     assertWrong(step("\"component\": \"a\""), "line 1, column ");
   }
 
@@ -49,7 +49,7 @@ class StepsJsonTest {
   void limitsTheList() {
     String step = step("\"partitions\": 1").replaceAll("[\\[\\]]", "");
     String list = "[" + (step + ", ").repeat(StepsJson.MOST) + step + "]";
-    assertWrong(list, "there are 1001 steps; at most 1000 may be");
+    assertWrong(list, "there are 1001 steps; at most 1000 are allowed");
   }
 
   private static String step(String more) {

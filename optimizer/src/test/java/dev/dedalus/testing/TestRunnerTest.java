@@ -252,7 +252,7 @@ class TestRunnerTest {
   @Test
   void whatIsNeverQuietIsNotRunForEver() {
     assertEquals(
-        "not quiet after 100000 steps: messages lead to messages",
+        "not quiet after 100000 steps: the nodes keep sending messages",
         failure(
                 """
                 program ping;
@@ -274,7 +274,7 @@ class TestRunnerTest {
   @Test
   void aNodeThatStopsFailsTheTest() {
     assertEquals(
-        "a node stops: row limit exceeded: `n` gained more than 1,000,000 rows in one tick. Bound the"
+        "a node failed: row limit exceeded: `n` gained more than 1,000,000 rows in one tick. Bound the"
             + " rows that one request can derive. Rules: `n(x) :- go(_, x)`, `n(x + 1) :- n(x)`",
         failure(
                 """

@@ -173,7 +173,7 @@ public final class Bench {
             all.getFirst().shares(), all.stream().flatMap(one -> one.tenants().stream()).toList());
       }
     } catch (IOException e) {
-      unlimited = "not every process got a small machine: " + e.getMessage();
+      unlimited = "the CPU quota could not be set for every process: " + e.getMessage();
     }
   }
 

@@ -57,7 +57,7 @@ record NodeSample(BenchTarget.Member process, long replies, MetricsText page) {
             .filter(sample -> sample.page.isEmpty())
             .map(sample -> sample.process.name())
             .collect(Collectors.joining(", "));
-    return unread.isEmpty() ? "" : "no metrics came from " + unread;
+    return unread.isEmpty() ? "" : "cannot read the metrics of " + unread;
   }
 
   /** Time that the process has spent compiling since an earlier sample. */

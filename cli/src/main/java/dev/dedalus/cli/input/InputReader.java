@@ -58,7 +58,9 @@ public final class InputReader {
     }
     if (!parameters.isEmpty()) {
       throw CommandException.usage(
-          "-p is for programs (" + PROGRAM + "); a manifest has its values in spec.parameters");
+          "-p is for programs ("
+              + PROGRAM
+              + "); a manifest sets its parameters in spec.parameters");
     }
     return ManifestInputs.read(source);
   }

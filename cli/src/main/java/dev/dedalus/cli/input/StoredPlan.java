@@ -34,8 +34,7 @@ public final class StoredPlan {
     try {
       return Optional.of(PlanJson.read(source.text()));
     } catch (PlanFormatException e) {
-      throw CommandException.input(
-          source.name() + " is no plan that can be used: " + e.getMessage());
+      throw CommandException.input(source.name() + " is not a valid plan: " + e.getMessage());
     }
   }
 }

@@ -23,7 +23,7 @@ public final class TextFile {
    */
   public static SourceText read(Path file) throws CommandException {
     if (Files.isDirectory(file)) {
-      throw CommandException.usage(file + " is a folder; a file is needed");
+      throw CommandException.usage(file + " is a directory, not a file");
     }
     byte[] bytes;
     try (InputStream stream = Files.newInputStream(file)) {

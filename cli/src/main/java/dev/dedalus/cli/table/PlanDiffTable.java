@@ -24,7 +24,7 @@ public final class PlanDiffTable {
   public static String of(String name, Optional<PlanContent> active, PlanContent proposed) {
     StringBuilder text = new StringBuilder();
     text.append(name).append(" waits for approval");
-    text.append(active.isPresent() ? "\n\n" : "; nothing runs now\n\n");
+    text.append(active.isPresent() ? "\n\n" : "; no plan is running\n\n");
     text.append(figures(active, proposed));
     for (String step : proposed.steps()) {
       text.append("  step: ").append(step).append('\n');

@@ -6,7 +6,7 @@ import dev.dedalus.cost.MachineProfile;
 public final class ProfileTable {
   private static final int DIGITS = 3;
 
-  private final TextTable table = new TextTable("us of a core", "#here", "#shipped");
+  private final TextTable table = new TextTable("CPU time in us", "#here", "#shipped");
 
   private ProfileTable() {}
 
@@ -16,21 +16,20 @@ public final class ProfileTable {
     MachineProfile shipped = MachineProfile.SHIPPED;
     prices.row("a batch read or written", profile.batchMicros(), shipped.batchMicros());
     prices.row("a message", profile.messageMicros(), shipped.messageMicros());
-    prices.row("more through a gate", profile.gateMicros(), shipped.gateMicros());
+    prices.row("extra for a gate", profile.gateMicros(), shipped.gateMicros());
     prices.row("1,000 bytes", 1_000 * profile.byteMicros(), 1_000 * shipped.byteMicros());
-    prices.row("a fact that passes", profile.rowMicros().passing(), shipped.rowMicros().passing());
-    prices.row(
-        "a fact that stands", profile.rowMicros().standing(), shipped.rowMicros().standing());
+    prices.row("a transient fact", profile.rowMicros().passing(), shipped.rowMicros().passing());
+    prices.row("a derived row", profile.rowMicros().standing(), shipped.rowMicros().standing());
     prices.row("a row of a table", profile.rowMicros().stored(), shipped.rowMicros().stored());
     prices.row("a row with a timer", profile.rowMicros().timed(), shipped.rowMicros().timed());
     prices.row("a tick", profile.tickMicros(), shipped.tickMicros());
-    prices.row("a logged row", profile.loggedMicros(), shipped.loggedMicros());
-    prices.row("forcing the log", profile.forceMicros(), shipped.forceMicros());
+    prices.row("a row in the WAL", profile.loggedMicros(), shipped.loggedMicros());
+    prices.row("an fsync of the WAL", profile.forceMicros(), shipped.forceMicros());
     prices.row("a router's message", profile.routerMessageMicros(), shipped.routerMessageMicros());
     return prices.table.text()
         + "\nwith "
         + profile.outstanding()
-        + " requests under way; the busiest partition gets "
+        + " requests in flight; the busiest partition gets "
         + Numbers.decimal(profile.skew(), 2)
         + " times its share\n";
   }

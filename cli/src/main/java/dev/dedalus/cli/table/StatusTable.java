@@ -31,7 +31,7 @@ public final class StatusTable {
     }
     text.append(conditions(status));
     if (status.observedGeneration() != protocol.getMetadata().getGeneration()) {
-      text.append("\nThe operator has not looked at the latest change yet.\n");
+      text.append("\nThe operator has not reconciled the latest change yet.\n");
     }
     return text.toString();
   }
@@ -77,7 +77,7 @@ public final class StatusTable {
   }
 
   private static String fragileAnswers(ProtocolStatus status) {
-    TextTable table = new TextTable("request", "answer", "may be lost when a node restarts of");
+    TextTable table = new TextTable("request", "answer", "may be lost on a restart of");
     for (FragileAnswer answer : status.fragileAnswers()) {
       table.row(answer.request(), answer.reply(), String.join(", ", answer.components()));
     }
@@ -95,7 +95,7 @@ public final class StatusTable {
           condition.message());
     }
     if (status.conditions().isEmpty()) {
-      table.row(NONE, NONE, NONE, NONE, "no operator has looked at it: is one installed?");
+      table.row(NONE, NONE, NONE, NONE, "not reconciled yet: is the operator installed?");
     }
     return table.text();
   }

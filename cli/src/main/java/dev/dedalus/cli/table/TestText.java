@@ -26,9 +26,9 @@ public final class TestText {
     failure
         .seed()
         .ifPresent(seed -> {
-          text.append("  what happened:\n");
+          text.append("  trace:\n");
           lines(failure.trace(), text);
-          text.append("  once more: ").append(command).append(" --seed ").append(seed);
+          text.append("  reproduce with: ").append(command).append(" --seed ").append(seed);
           text.append(' ').append(program).append(' ').append(result.name()).append('\n');
         });
     return text.toString();

@@ -61,7 +61,7 @@ class NodeSampleTest {
     NodeSample gone = sample(5, "");
     assertEquals(0, gone.compileSecondsSince(before));
     assertEquals(0, gone.since(before).cpuMicrosPerRequest());
-    assertEquals("no metrics came from leader-0-0", NodeSample.unread(List.of(before, gone)));
+    assertEquals("cannot read the metrics of leader-0-0", NodeSample.unread(List.of(before, gone)));
     assertEquals("", NodeSample.unread(List.of(before)));
   }
 }

@@ -156,7 +156,7 @@ class CrashIT {
       }
       running.command().stop();
       assertEquals(3, running.command().status(), running.command().toString());
-      assertTrue(running.command().errors().contains("ended meanwhile: participant-1-0"));
+      assertTrue(running.command().errors().contains("exited during the run: participant-1-0"));
     }
     assertEquals(List.of(), CliProcess.files(temporary));
   }

@@ -115,7 +115,7 @@ class QuotaIT {
       for (int key : stored) {
         assertEquals(value.apply(key), get(client, key));
       }
-      assertFalse(running.command().errors().contains("waits for room"), running.toString());
+      assertFalse(running.command().errors().contains("waits for disk"), running.toString());
     }
   }
 

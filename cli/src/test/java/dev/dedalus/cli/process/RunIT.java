@@ -96,7 +96,7 @@ class RunIT {
     CliProcess command = CliProcess.run(temporary, "run", "--base", "--for", "1s", SMALL);
     assertEquals(0, command.status(), command.toString());
     assertTrue(command.out().contains("./dedalus call voting-small command payload=hello"));
-    assertTrue(command.out().contains("It ends after 1 s, or with Ctrl-C."));
+    assertTrue(command.out().contains("It stops after 1 s, or with Ctrl-C."));
     assertEquals(List.of(), CliProcess.files(temporary));
   }
 

@@ -32,7 +32,9 @@ class StatusIT {
 
   @Test
   void tableJsonAndPageSayTheSame() throws Exception {
-    assertEquals("no protocol runs here; start one with: ./dedalus run MANIFEST\n", status().out());
+    assertEquals(
+        "no protocol is running on this host; start one with: ./dedalus run MANIFEST\n",
+        status().out());
     try (Running running = Running.start(temporary, "--ui", "--base", SMALL)) {
       Outcome all = status();
       assertEquals(0, all.status(), all.toString());

@@ -44,7 +44,7 @@ class RequestArgumentsTest {
     assertWrong("put has no field contents; " + FIELDS, "a", "1", "contents=x");
     assertWrong("id is set by the router and must be omitted; " + FIELDS, "a", "1", "x", "id=1");
     assertWrong("item is given twice", "item=a", "item=b");
-    assertWrong("version: expected int, a whole number of 64 bits", "a", "one", "x");
+    assertWrong("version: expected int, a 64-bit integer", "a", "one", "x");
   }
 
   @Test
@@ -52,7 +52,7 @@ class RequestArgumentsTest {
     assertWrongJson("--json must be an object; " + FIELDS, "[]");
     assertWrongJson("put has no field x; " + FIELDS, "{\"x\": 1}");
     assertWrongJson("item is missing; " + FIELDS, "{}");
-    assertWrongJson("version: expected int, a whole number of 64 bits", "{\"version\": \"1\"}");
+    assertWrongJson("version: expected int, a 64-bit integer", "{\"version\": \"1\"}");
   }
 
   private void assertWrong(String expected, String... words) {

@@ -83,7 +83,7 @@ public final class RecursiveComponents {
     if (other) {
       throw new NotCompiledException(
           catalog.shape(stores.getFirst()).relation()
-              + " depends on itself within a tick, through a register or what is new");
+              + " depends on itself within a tick, through a register or `new`");
     }
     for (int store : stores) {
       inputs.put(store, catalog.intermediate(Role.INNER, catalog.shape(store).relation()));

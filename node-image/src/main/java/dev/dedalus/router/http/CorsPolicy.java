@@ -38,7 +38,9 @@ public record CorsPolicy(List<String> allowed) {
     for (String origin : origins) {
       if (!ORIGIN.matcher(origin).matches() && !origins.equals(List.of(ALL))) {
         throw new IllegalArgumentException(
-            "an origin is like https://app.example.com, or * for all; \"" + origin + "\" is not");
+            "expected an origin such as https://app.example.com, or * for all, not \""
+                + origin
+                + "\"");
       }
     }
     return new CorsPolicy(origins);

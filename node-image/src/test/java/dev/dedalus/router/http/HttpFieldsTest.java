@@ -35,7 +35,7 @@ class HttpFieldsTest {
   void saysWhichFieldIsWrong() {
     assertEquals(
         "{\"type\":\"urn:dedalus:problem:field\",\"title\":\"Invalid field\",\"status\":400,"
-            + "\"detail\":\"k: expected int, a whole number of 64 bits\",\"field\":\"k\"}",
+            + "\"detail\":\"k: expected int, a 64-bit integer\",\"field\":\"k\"}",
         problem("put", "", "{\"k\": \"x\"}").json());
     assertEquals("k is missing; expected int", problem("put", "", "{}").detail());
     assertEquals(

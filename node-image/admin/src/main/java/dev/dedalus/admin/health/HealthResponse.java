@@ -53,7 +53,7 @@ record HealthResponse(boolean ok, String body) {
     while (answers.size() < count) {
       long millis = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
       if (millis <= 0 || bytes.size() > BYTES_MAX) {
-        throw new IOException("the answer takes too long, or is too long");
+        throw new IOException("the response timed out or is too large");
       }
       socket.setSoTimeout((int) millis);
       int read = in.read(some);
