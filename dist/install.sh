@@ -1,7 +1,7 @@
 #!/bin/sh
-# Puts the dedalus command, the plugin of kubectl and what shells complete where programs are looked for.
+# Installs the dedalus command, the kubectl plugin and the shell completions.
 # Usage: ./install.sh [--uninstall] [--prefix FOLDER]
-# FOLDER is /usr/local for root, and ~/.local for everybody else.
+# FOLDER defaults to /usr/local for root, and to ~/.local for other users.
 set -eu
 here=$(cd -P "$(dirname "$0")" && pwd)
 prefix=$HOME/.local
@@ -34,8 +34,8 @@ if $uninstall; then
   exit 0
 fi
 
-# All is copied before what was installed goes: where the disk is full, that stays. With their times, by which Java knows
-# that its cache of classes fits.
+# Copy everything first, so that a full disk leaves the old installation intact. Preserve the modification times,
+# which Java uses to validate its class cache.
 mkdir -p "$prefix/lib" "$prefix/bin" "$(dirname "$bash")" "$(dirname "$zsh")" "$(dirname "$fish")"
 rm -rf "$home.new"
 cp -Rp "$here" "$home.new" || { rm -rf "$home.new" && exit 1; }

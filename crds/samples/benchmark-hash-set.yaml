@@ -1,4 +1,4 @@
-# The hash set of the publication's running example, and a plan for 9 pods.
+# The hash set of the paper's running example, and a plan for 9 pods.
 apiVersion: dedalus.dev/v1alpha1
 kind: DedalusProtocol
 metadata: {name: benchmark-hash-set}

@@ -1,4 +1,4 @@
-# Paxos in the shape that publications measure: a stable leader, nothing carried out.
+# Paxos as papers usually measure it: with a stable leader, and without a state machine.
 apiVersion: dedalus.dev/v1alpha1
 kind: DedalusProtocol
 metadata: {name: benchmark-paxos}

@@ -1,4 +1,4 @@
-# The critical path of PBFT in the shape that publications measure.
+# The critical path of PBFT, as papers usually measure it.
 apiVersion: dedalus.dev/v1alpha1
 kind: DedalusProtocol
 metadata: {name: benchmark-pbft}

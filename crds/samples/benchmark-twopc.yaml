@@ -1,4 +1,4 @@
-# Two-phase commit in the shape that publications measure, and a plan for up to 14 pods.
+# Two-phase commit as papers usually measure it, and a plan for up to 14 pods.
 apiVersion: dedalus.dev/v1alpha1
 kind: DedalusProtocol
 metadata: {name: benchmark-twopc}

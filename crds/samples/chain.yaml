@@ -1,4 +1,4 @@
-# A key-value store by chain replication, three replicas that have everything.
+# A key-value store with chain replication. Each of the three replicas stores all keys.
 apiVersion: dedalus.dev/v1alpha1
 kind: DedalusProtocol
 metadata: {name: chain}

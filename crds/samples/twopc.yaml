@@ -1,4 +1,4 @@
-# Transfers between accounts on three participants by two-phase commit: all of one happens, or nothing.
+# Atomic transfers between accounts on three participants, with two-phase commit.
 apiVersion: dedalus.dev/v1alpha1
 kind: DedalusProtocol
 metadata: {name: twopc}

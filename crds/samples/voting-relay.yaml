@@ -1,4 +1,4 @@
-# The shape of the original publication: 26 machines behind one relay, and the router.
+# The paper's topology: 26 nodes behind one relay, plus the router.
 apiVersion: dedalus.dev/v1alpha1
 kind: DedalusProtocol
 metadata: {name: voting-relay}

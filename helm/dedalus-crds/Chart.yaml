@@ -1,6 +1,6 @@
 apiVersion: v2
 name: dedalus-crds
-description: The custom resources of Dedalus Operator. They stay when the release is uninstalled.
+description: The CRDs of Dedalus Operator. Uninstalling the release keeps them.
 type: application
 version: 0.1.0
 appVersion: 0.1.0-SNAPSHOT

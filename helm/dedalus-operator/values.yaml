@@ -1,4 +1,4 @@
-# Where the operator's image is. A digest (sha256:..) wins over a tag; an empty tag is the chart's appVersion.
+# The operator's image. A digest (sha256:..) takes precedence over a tag. An empty tag means the chart's appVersion.
 image:
   repository: dedalus/dedalus-operator
   tag: ""
@@ -11,22 +11,23 @@ nodeImage:
   tag: ""
   digest: ""
 
-# Names of secrets in the release's namespace with which the operator's image is pulled.
+# The Secrets for pulling the operator's image, in the release's namespace.
 imagePullSecrets: []
 
-# The namespaces whose protocols the operator runs; empty: all of them. With a list it has rights in these
-# namespaces only.
+# The namespaces that the operator watches. An empty list means all namespaces. Otherwise the operator gets RBAC
+# permissions only in the listed namespaces.
 watchNamespaces: []
 
-# On OpenShift names are looked up at another port, and user ids come from the namespace's range. auto asks the
-# cluster; a tool that renders the chart without one, such as Argo CD, may need to be told.
+# OpenShift uses another DNS port, and assigns user IDs from the namespace's range. auto detects the platform from the
+# cluster. Set the platform explicitly if a tool, such as Argo CD, renders the chart without a cluster.
 platform: auto
 
-# The name of the objects in place of the chart's, behind the release's; and in place of both.
+# Object names consist of the release's name and the chart's name. nameOverride replaces the chart's name, and
+# fullnameOverride replaces both.
 nameOverride: ""
 fullnameOverride: ""
 
-# More than one is a standby: the leader works.
+# The number of operator pods. The elected leader reconciles, and the others are standbys.
 replicas: 1
 
 resources:

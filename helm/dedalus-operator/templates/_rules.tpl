@@ -21,7 +21,7 @@ where there is nothing yet.
 - apiGroups: [networking.k8s.io]
   resources: [networkpolicies]
   verbs: [get, list, watch, create, patch, delete]
-# What every plan has is never deleted but with its protocol, which is not the operator's work.
+# Objects that all plans share are deleted only with their protocol, by the garbage collector.
 - apiGroups: [""]
   resources: [services, serviceaccounts]
   verbs: [get, list, watch, create, patch]
@@ -33,11 +33,11 @@ where there is nothing yet.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]
   verbs: [list, watch, patch, delete]
-# Why pods do not start, and the news of a protocol.
+# The operator reads events to explain why pods do not start, and writes the events of a protocol.
 - apiGroups: [""]
   resources: [pods]
   verbs: [list]
-# What nodes keep goes from those of one plan to those of the next. API servers differ in which verb they want.
+# A live migration copies durable state through port forwarding. API servers differ in the verb that they require.
 - apiGroups: [""]
   resources: [pods/portforward]
   verbs: [get, create]

@@ -13,7 +13,7 @@ spec:
     metadata:
       labels:
         {{- include "dedalus.labels" . | nindent 8 }}
-        # By this network policies know who may ask the pods of protocols how they do.
+        # Network policies use this label to let the operator read the health of a protocol's pods.
         dedalus.dev/role: operator
       {{- with .Values.podAnnotations }}
       annotations: {{- toYaml . | nindent 8 }}
@@ -47,7 +47,7 @@ spec:
           value: {{ join "," .Values.watchNamespaces | default "JOSDK_ALL_NAMESPACES" }}
         - name: DEDALUS_OPENSHIFT
           value: {{ include "dedalus.openshift" . | default "false" | quote }}
-        # Pods of one release stand in for each other, those of two do not.
+        # Only pods of the same release can replace each other.
         - name: DEDALUS_LEASE_NAME
           value: {{ include "dedalus.name" . }}
         - name: POD_NAMESPACE

@@ -41,7 +41,7 @@ subjects:
 - {{ $subject }}
 ---
 {{- end }}
-# Which of the operator's pods is the leader.
+# Leader election among the operator's pods.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
