@@ -14,11 +14,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/**
- * Builds programs on a copy of {@code lib/paxos/machine.ded} whose limits a few commands exceed.
- */
+/** Builds programs on a copy of {@code lib/paxos} whose limits a short test exceeds. */
 final class LibraryVariant {
   private static final String MACHINE = "lib/paxos/machine.ded";
+  private static final String PROPOSER = "lib/paxos/proposer.ded";
 
   /** With these limits, a {@code retention} of 1 MiB is four commands. */
   private static final Map<String, String> SMALL_LIMITS =
@@ -40,11 +39,22 @@ final class LibraryVariant {
 
   /** Any program, with these parameters. */
   static Placement small(String text, Map<String, Integer> parameters) {
-    String machine = replace(ProgramLibrary.file(MACHINE).orElseThrow(), SMALL_LIMITS);
+    return check(text, parameters, MACHINE, SMALL_LIMITS);
+  }
+
+  /** A library program with these parameters, and with changes to {@code proposer.ded}. */
+  static Placement of(
+      String library, Map<String, Integer> parameters, Map<String, String> changes) {
+    return check(ProgramLibrary.text(library).orElseThrow(), parameters, PROPOSER, changes);
+  }
+
+  private static Placement check(
+      String text, Map<String, Integer> parameters, String file, Map<String, String> changes) {
+    String changed = replace(ProgramLibrary.file(file).orElseThrow(), changes);
     IncludedTexts files =
         (from, path) ->
-            path.equals(MACHINE)
-                ? new IncludedTexts.Present(new IncludedText(path, machine))
+            path.equals(file)
+                ? new IncludedTexts.Present(new IncludedText(path, changed))
                 : new LibraryFiles().find(from, path);
     Map<String, Value> values = new TreeMap<>();
     parameters.forEach((name, value) -> values.put(name, Value.of(value)));

@@ -1,5 +1,6 @@
 package dev.dedalus.library;
 
+import static java.util.function.Predicate.not;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,18 +10,24 @@ import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.Shard;
+import dev.dedalus.semantics.GeneratedNames;
+import dev.dedalus.semantics.Sharding;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
+import dev.dedalus.value.Value.TupleValue;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 
@@ -31,6 +38,9 @@ import java.util.function.BooleanSupplier;
  */
 final class ReplicaGroup {
   private static final int ROUNDS_MAX = 150;
+
+  /** The nodes of a child start with a higher incarnation than a parent with this many restarts. */
+  private static final int PARENT_RESTARTS_MAX = 1;
 
   private final Placement placement;
   private final SimulatedNetwork network;
@@ -44,10 +54,58 @@ final class ReplicaGroup {
     this(placement, SimulationSettings.of(seed).withTimerFirings(1));
   }
 
+  /** The same for one shard. */
+  ReplicaGroup(Placement placement, Shard shard, long seed) {
+    this(placement, settings(shard, seed));
+  }
+
   ReplicaGroup(Placement placement, SimulationSettings settings) {
     this.placement = placement;
     this.network = new SimulatedNetwork(placement, settings, new Observer());
     awaitReady();
+  }
+
+  private ReplicaGroup(ReplicaGroup parent, Shard child, long seed) {
+    this.placement = parent.placement;
+    this.network = new SimulatedNetwork(placement, settings(child, seed), new Observer());
+    List<NodeValue> nodes = placement.nodes().stream().map(PhysicalNode::logical).toList();
+    for (int restart = 0; restart < PARENT_RESTARTS_MAX; restart++) {
+      nodes.forEach(network::crash);
+      nodes.forEach(network::start);
+    }
+    nodes.forEach(network::crash);
+    for (PhysicalNode node : placement.nodes()) {
+      List<Fact> facts = new ArrayList<>(network.state(node).facts());
+      facts.removeIf(fact -> isDurable(node, fact));
+      facts.addAll(parent.inherited(node, child));
+      network.rollBack(node, facts);
+    }
+    nodes.forEach(network::start);
+  }
+
+  private static SimulationSettings settings(Shard shard, long seed) {
+    SimulationSettings base = SimulationSettings.of(seed);
+    return new SimulationSettings(seed, base.maxEvents(), 1, 1, base.steps().withShard(shard));
+  }
+
+  /** Starts one child of a split, from the durable state that each node has now. */
+  ReplicaGroup split(Shard child, long seed) {
+    return new ReplicaGroup(this, child, seed);
+  }
+
+  private List<Fact> inherited(PhysicalNode node, Shard child) {
+    Sharding sharding = placement.program().sharding();
+    return network.state(node).facts().stream()
+        .filter(fact -> isDurable(node, fact))
+        .filter(fact ->
+            sharding.tableKey(node.component(), fact.relation()).stream()
+                .allMatch(key -> child.owns(fact.row().get(key))))
+        .toList();
+  }
+
+  private boolean isDurable(PhysicalNode node, Fact fact) {
+    return GeneratedNames.isWritten(fact.relation())
+        && placement.program().component(node.component()).keeps(fact.relation());
   }
 
   static NodeValue replica(int ordinal) {
@@ -56,6 +114,52 @@ final class ReplicaGroup {
 
   static PhysicalNode process(int ordinal) {
     return new PhysicalNode("replica", "replica", ordinal, 0);
+  }
+
+  static NodeValue proposer(int ordinal) {
+    return new NodeValue("proposer", ordinal);
+  }
+
+  static NodeValue acceptor(int ordinal) {
+    return new NodeValue("acceptor", ordinal);
+  }
+
+  /** The highest ballot that an acceptor has promised. */
+  TupleValue ballot() {
+    return (TupleValue)
+        placement.program().component("acceptor").nodes().stream()
+            .flatMap(acceptor -> rows(acceptor, "paxos::promised").stream())
+            .max(Comparator.naturalOrder())
+            .orElseThrow()
+            .get(0);
+  }
+
+  /** Whether a proposer has won the highest ballot. */
+  boolean leads(int proposer) {
+    return rows(proposer(proposer), "paxos::won").contains(Row.of(ballot()));
+  }
+
+  /** Cuts or restores the links between a node and its peers, in both directions. */
+  void cut(NodeValue node, List<NodeValue> peers, boolean isCut) {
+    BiConsumer<NodeValue, NodeValue> change = isCut ? network::lose : network::heal;
+    for (NodeValue peer : peers) {
+      change.accept(node, peer);
+      change.accept(peer, node);
+    }
+  }
+
+  /** The same for all other nodes. */
+  void isolate(NodeValue node, boolean isCut) {
+    cut(
+        node,
+        placement.nodes().stream().map(PhysicalNode::logical).filter(not(node::equals)).toList(),
+        isCut);
+  }
+
+  List<Row> rows(NodeValue node, String relation) {
+    return network
+        .state(new PhysicalNode(node.component(), node.component(), node.ordinal(), 0))
+        .rows(relation);
   }
 
   SimulatedNetwork network() {
