@@ -150,6 +150,14 @@ public final class ManifestInputs {
     String inline = program.inline();
     if (library != null) {
       Optional<String> text = ProgramLibrary.text(library, revision);
+      if (text.isEmpty() && ProgramLibrary.names().contains(library)) {
+        add(
+            ManifestCode.UNKNOWN_PROGRAM,
+            "spec.program.library",
+            "library revision " + revision.number() + " has no program \"" + library + "\"",
+            "set spec.program.libraryRevision to " + LibraryRevision.LATEST.number());
+        return Optional.empty();
+      }
       if (text.isEmpty()) {
         add(
             ManifestCode.UNKNOWN_PROGRAM,

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -31,6 +32,7 @@ public final class ProgramLibrary {
           "lock",
           "log",
           "quorum-write",
+          "sharded-lock",
           "twopc");
 
   private static final List<String> FILES =
@@ -41,6 +43,9 @@ public final class ProgramLibrary {
           "lib/paxos/replica.ded",
           "lib/quorum.ded");
 
+  /** The revision that added each program that the first revision lacks. */
+  private static final Map<String, Integer> ADDED_IN = Map.of("sharded-lock", 3);
+
   private ProgramLibrary() {}
 
   /** All names, in order. */
@@ -48,14 +53,23 @@ public final class ProgramLibrary {
     return NAMES;
   }
 
+  /** The names of the programs that a revision has, in order. */
+  public static List<String> names(LibraryRevision revision) {
+    return NAMES.stream()
+        .filter(name -> ADDED_IN.getOrDefault(name, 0) <= revision.number())
+        .toList();
+  }
+
   /** Returns the latest text of a program, or empty if there is none of this name. */
   public static Optional<String> text(String name) {
     return text(name, LibraryRevision.LATEST);
   }
 
-  /** Returns a program's text in a revision, or empty if there is none of this name. */
+  /** Returns a program's text in a revision, or empty if that revision has no such program. */
   public static Optional<String> text(String name, LibraryRevision revision) {
-    return NAMES.contains(name) ? Optional.of(read(name + ".ded", revision)) : Optional.empty();
+    return names(revision).contains(name)
+        ? Optional.of(read(name + ".ded", revision))
+        : Optional.empty();
   }
 
   /** Names of the files that programs may include, in order: {@code lib/quorum.ded}. */

@@ -1,6 +1,7 @@
 package dev.dedalus.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.DurableSchema;
@@ -14,6 +15,7 @@ import dev.dedalus.value.Sha256;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -59,12 +61,28 @@ class LibraryRevisionsTest {
     assertEquals(hash, Sha256.hex(ProgramText.of(program), 8));
   }
 
+  /** The hashes are those of the programs that the next revision changed. */
+  @ParameterizedTest
+  @CsvSource({
+    "chain, 6d1e29de78a9b828",
+    "kv, 6dcfe458b0949a2c",
+    "lock, 3eedc5e420aca3d6",
+    "log, c6056b1b734a3fbd"
+  })
+  void theSecondRevisionIsFrozen(String name, String hash) {
+    LibraryRevision second = new LibraryRevision(2);
+    assertEquals(hash, Sha256.hex(ProgramText.of(program(name, second, second)), 8));
+  }
+
   /** A released program with the latest files is what a user's own program on lib/paxos is. */
   @ParameterizedTest
   @MethodSource("dev.dedalus.library.ProgramLibrary#names")
   void anUpdateNeverNeedsDiscard(String name) {
     for (int number = 1; number < LibraryRevision.LATEST.number(); number++) {
       LibraryRevision old = new LibraryRevision(number);
+      if (!ProgramLibrary.names(old).contains(name)) {
+        continue;
+      }
       DurableSchema before =
           DurableSchema.of(Placement.asWritten(program(name, old, old).logged()));
       for (LibraryRevision text : List.of(old, LibraryRevision.LATEST)) {
@@ -74,5 +92,14 @@ class LibraryRevisionsTest {
         assertEquals(Optional.empty(), SchemaChange.between(before, after).refusal(List.of()));
       }
     }
+  }
+
+  /** Replicas that had executed different prefixes of the log would grant different tokens. */
+  @Test
+  void theTwoLockServicesDoNotMigrateToEachOther() {
+    DurableSchema lock = DurableSchema.of(SimulatedService.asWritten("lock"));
+    DurableSchema sharded = DurableSchema.of(SimulatedService.asWritten("sharded-lock"));
+    assertTrue(SchemaChange.between(lock, sharded).refusal(List.of()).isPresent());
+    assertTrue(SchemaChange.between(sharded, lock).refusal(List.of()).isPresent());
   }
 }

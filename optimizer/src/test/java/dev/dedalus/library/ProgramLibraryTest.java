@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class ProgramLibraryTest {
   /** Of state machines on Paxos: messages go round only as long as ballots rise. */
-  private static final List<String> PAXOS = List.of("DED-0903 library:lib/paxos/proposer.ded 20");
+  private static final List<String> PAXOS = List.of("DED-0903 library:lib/paxos/proposer.ded 27");
 
   private static final Map<String, List<String>> KNOWN_WARNINGS =
       Map.ofEntries(
@@ -41,11 +41,12 @@ class ProgramLibraryTest {
           entry("kv", PAXOS),
           entry("lock", PAXOS),
           entry("log", PAXOS),
+          entry("sharded-lock", PAXOS),
           // Keys, and a row of each session; an update goes down the chain, which ends.
           entry(
               "chain",
               List.of(
-                  "DED-0904 the program 41", "DED-0904 the program 44", "DED-0903 the program 82")),
+                  "DED-0904 the program 42", "DED-0904 the program 45", "DED-0903 the program 83")),
           // A row of each session; a vote is for a request to prepare, which is sent once.
           entry("twopc", List.of("DED-0904 the program 35", "DED-0903 the program 105")));
 
@@ -89,6 +90,12 @@ class ProgramLibraryTest {
 
   private static String place(Span span) {
     return span.included().map(IncludedText::name).orElse("the program") + " " + span.line();
+  }
+
+  @Test
+  void anEarlierRevisionLacksALaterProgram() {
+    assertTrue(ProgramLibrary.text("sharded-lock", new LibraryRevision(2)).isEmpty());
+    assertTrue(ProgramLibrary.text("sharded-lock", new LibraryRevision(3)).isPresent());
   }
 
   @Test

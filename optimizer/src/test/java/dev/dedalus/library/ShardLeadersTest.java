@@ -16,6 +16,7 @@ import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -200,7 +201,9 @@ class ShardLeadersTest {
     ReplicaGroup shard = new ReplicaGroup(KV, SHARD, 0);
     shard.network().resetCounts();
     shard.rounds(6);
-    assertEquals(Map.of(), shard.network().cardinalities().nodes().get("proposer-0-0").sent());
+    var follower =
+        Objects.requireNonNull(shard.network().cardinalities().nodes().get("proposer-0-0"));
+    assertEquals(Map.of(), follower.sent());
   }
 
   /** Returns a shard that proposer 0 leads, and whose preferred proposer has just restarted. */
