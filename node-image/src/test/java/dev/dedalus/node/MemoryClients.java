@@ -1,4 +1,6 @@
 package dev.dedalus.node;
+import dev.dedalus.placement.Shard;
+import java.util.ArrayList;
 
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.RequestForm;
@@ -23,7 +25,7 @@ import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /**
  * Clients of a program's first kind of request, each of which sends the next as soon as one is
@@ -37,10 +39,11 @@ final class MemoryClients {
 
   private final MemoryNetwork network;
   private final ByteBuf replies;
-  private final Function<ByteBuf, List<ByteBuf>> readers;
+  private final BiFunction<Integer, ByteBuf, List<ByteBuf>> readers;
   private final int request;
   private final boolean hasLow;
   private final byte[][] fields = new byte[FORMS][];
+  private final int[] shards = new int[FORMS];
   private final long[] ids;
   private final ByteBuf message = Unpooled.buffer();
   private long lastNanos;
@@ -75,15 +78,25 @@ final class MemoryClients {
         placement.parts().stream()
             .filter(part -> part.reads(first.relation()))
             .anyMatch(part -> part.distribution() instanceof Distribution.ByKey);
-    List<ByteBuf> all =
-        keyed ? List.of() : boxes(routing.route(first.relation(), entry, Row.EMPTY));
-    this.readers = row -> keyed ? boxes(routing.route(first.relation(), entry, row(row))) : all;
+    int instances = program.component(first.component()).instances();
+    List<List<ByteBuf>> byShard = new ArrayList<>();
+    for (int index = 0; !keyed && index < placement.shards(); index++) {
+      NodeValue preferred = new NodeValue(first.component(), index % instances);
+      Shard shard = new Shard(index, placement.shards());
+      byShard.add(boxes(routing.route(first.relation(), preferred, Row.EMPTY, shard)));
+    }
+    this.readers = (shard, row) -> keyed ? boxes(routing.route(first.relation(), entry, row(row))) : byShard.get(shard);
     var types = form.fields().stream().map(field -> field.type()).toList();
     RowCodec codec = new RowCodec(types, catalogue.instances());
     RandomFields values = new RandomFields(new SplittableRandom(1), PAYLOAD_BYTES, 1L << 20);
     for (int i = 0; i < FORMS; i++) {
       ByteBuf row = Unpooled.buffer();
-      codec.write(row, values.of(form));
+      Row drawn = values.of(form);
+      codec.write(row, drawn);
+      if (placement.shards() > 1) {
+        int key = program.sharding().requestKey(first.relation()).orElseThrow();
+        shards[i] = Shard.ofKey(drawn.get(key - (hasLow ? 3 : 2)), placement.shards()).index();
+      }
       fields[i] = new byte[row.readableBytes()];
       row.readBytes(fields[i]);
     }
@@ -137,9 +150,10 @@ final class MemoryClients {
     if (hasLow) {
       message.writeLongLE(ids[client]);
     }
-    message.writeBytes(fields[(int) ((ids[client] * ids.length + client) % FORMS)]);
-    for (ByteBuf out : readers.apply(message)) {
-      out.writeShortLE(request);
+    int form = (int) ((ids[client] * ids.length + client) % FORMS);
+    message.writeBytes(fields[form]);
+    for (ByteBuf out : readers.apply(shards[form], message)) {
+      out.writeShortLE(network.relations().tag(request, shards[form]));
       out.writeBytes(message, 0, message.writerIndex());
     }
   }
@@ -148,7 +162,7 @@ final class MemoryClients {
   private void take() throws MalformedFrameException {
     WireInput in = new WireInput(replies.array(), replies.readerIndex(), replies.writerIndex());
     while (in.left() > 0) {
-      int relation = in.readUnsignedShortLe();
+      int relation = network.relations().relationOf(in.readUnsignedShortLe());
       in.skip(Long.BYTES);
       int client = (int) in.readLong();
       int row = in.position();
