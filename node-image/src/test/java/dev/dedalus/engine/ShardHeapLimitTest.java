@@ -3,6 +3,7 @@ package dev.dedalus.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.StepException.Limit;
@@ -35,7 +36,9 @@ class ShardHeapLimitTest {
 
   private final Placement placement =
       Placement.asWritten(
-              Checker.check(Parser.parse("heap.ded", PROGRAM).program().orElseThrow(), Map.of()).program().orElseThrow())
+              Checker.check(Parser.parse("heap.ded", PROGRAM).program().orElseThrow(), Map.of())
+                  .program()
+                  .orElseThrow())
           .withShards(8);
 
   @Test
@@ -47,20 +50,24 @@ class ShardHeapLimitTest {
     fill(shards.getFirst());
     assertTrue(shards.getFirst().stateBytes() > 0);
 
-    StepException failure = assertThrows(StepException.class, () -> shards.subList(1, 8).forEach(ShardHeapLimitTest::fill));
+    StepException failure =
+        assertThrows(
+            StepException.class, () -> shards.subList(1, 8).forEach(ShardHeapLimitTest::fill));
     assertEquals(Limit.MEMORY, failure.limit());
   }
 
   private List<CompiledNode> shards(long heapBytes) {
     StepLimits limits = new StepLimits(100, 2_000).withHeapBytes(heapBytes);
-    return CompiledNode.ofShards(placement, placement.nodes().getFirst(), StepSettings.STANDARD.withLimits(limits));
+    return CompiledNode.ofShards(
+        placement, placement.nodes().getFirst(), StepSettings.STANDARD.withLimits(limits));
   }
 
   private static void fill(CompiledNode shard) {
     var _ = shard.step(List.of(), StepBatch.EMPTY);
     List<Fact> requests =
         IntStream.range(0, 40)
-            .mapToObj(key -> new Fact("fill", Row.of(new ClientValue(1, 2), Value.of(key), Value.of(key))))
+            .mapToObj(key ->
+                new Fact("fill", Row.of(new ClientValue(1, 2), Value.of(key), Value.of(key))))
             .toList();
     var _ = shard.step(requests, StepBatch.EMPTY);
   }

@@ -1,6 +1,4 @@
 package dev.dedalus.node;
-import dev.dedalus.placement.Shard;
-import java.util.ArrayList;
 
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.RequestForm;
@@ -11,6 +9,7 @@ import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Routing;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.router.request.ProgramCatalogue;
 import dev.dedalus.router.request.RandomFields;
 import dev.dedalus.semantics.CheckedProgram;
@@ -22,6 +21,7 @@ import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
@@ -85,7 +85,9 @@ final class MemoryClients {
       Shard shard = new Shard(index, placement.shards());
       byShard.add(boxes(routing.route(first.relation(), preferred, Row.EMPTY, shard)));
     }
-    this.readers = (shard, row) -> keyed ? boxes(routing.route(first.relation(), entry, row(row))) : byShard.get(shard);
+    this.readers =
+        (shard, row) ->
+            keyed ? boxes(routing.route(first.relation(), entry, row(row))) : byShard.get(shard);
     var types = form.fields().stream().map(field -> field.type()).toList();
     RowCodec codec = new RowCodec(types, catalogue.instances());
     RandomFields values = new RandomFields(new SplittableRandom(1), PAYLOAD_BYTES, 1L << 20);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepCounts;
@@ -85,9 +86,17 @@ class ShardedStepLoopTest {
   private StepLoop started() {
     NodeSettings settings = settings(PLACEMENT, "front", 0);
     NetworkMessageSender sender =
-        new NetworkMessageSender(settings, new WireRelations(PLACEMENT), new Flushes(), (_, _) -> {}, counters);
+        new NetworkMessageSender(
+            settings, new WireRelations(PLACEMENT), new Flushes(), (_, _) -> {}, counters);
     StepLoop made =
-        StepLoop.of(settings, settings.epoch(), executors(), sender, () -> now, counters, DurabilityBarrier.NOTHING);
+        StepLoop.of(
+            settings,
+            settings.epoch(),
+            executors(),
+            sender,
+            () -> now,
+            counters,
+            DurabilityBarrier.NOTHING);
     assertFalse(made.pass());
     assertTrue(made.hasStarted());
     assertEquals(SHARDS, stepped.size());
@@ -209,7 +218,8 @@ class ShardedStepLoopTest {
 
   @Test
   void aNodeIsReadyWhenAllItsShardsAre() {
-    NodeReadiness readiness = new NodeReadiness(PLACEMENT, settings(PLACEMENT, "store", 0).node(), () -> now);
+    NodeReadiness readiness =
+        new NodeReadiness(PLACEMENT, settings(PLACEMENT, "store", 0).node(), () -> now);
     readiness.reachable();
     List<RuleExecutor> shards = readiness.startLife(executors());
     IntStream.range(1, SHARDS - 1).forEach(ready::add);

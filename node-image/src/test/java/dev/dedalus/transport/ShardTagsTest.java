@@ -3,6 +3,7 @@ package dev.dedalus.transport;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.frame.MalformedFrameException;
@@ -27,7 +28,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ShardTagsTest {
-  private static final ClientValue CLIENT = new ClientValue(0x0011223344556677L, 0x8899aabbccddeeffL);
+  private static final ClientValue CLIENT =
+      new ClientValue(0x0011223344556677L, 0x8899aabbccddeeffL);
   private static final String VECTOR = "frames/batch-sharded";
 
   private final Placement placement = placement(0).withShards(64);
@@ -35,16 +37,21 @@ class ShardTagsTest {
   private final List<WireMessage> messages =
       List.of(
           WireMessage.toNode(relations.relation(1), Row.of(CLIENT, Value.of(7), Value.of(-5))),
-          WireMessage.toNode(relations.relation(1), Row.of(CLIENT, Value.of(8), Value.of(2))).inShard(5),
+          WireMessage.toNode(relations.relation(1), Row.of(CLIENT, Value.of(8), Value.of(2)))
+              .inShard(5),
           WireMessage.toClient(relations.relation(0), CLIENT, Row.of(Value.of(9))).inShard(63));
 
   private static Placement placement(int channels) {
     String text =
         "program tags; request put(id: int, k: int) sharded by k -> done; reply done(id: int);"
-            + IntStream.range(0, channels).mapToObj("channel x%d();"::formatted).collect(Collectors.joining())
+            + IntStream.range(0, channels)
+                .mapToObj("channel x%d();"::formatted)
+                .collect(Collectors.joining())
             + "component store { done@c(id) :~ put(c, id, _). }";
     return Placement.asWritten(
-        Checker.check(Parser.parse("tags.ded", text).program().orElseThrow(), Map.of()).program().orElseThrow());
+        Checker.check(Parser.parse("tags.ded", text).program().orElseThrow(), Map.of())
+            .program()
+            .orElseThrow());
   }
 
   private static Batch vector() throws MalformedFrameException {
@@ -98,7 +105,8 @@ class ShardTagsTest {
   @Test
   void theNoticeOfAnOversizedReplyNamesItsShard() throws MalformedFrameException {
     int tag = relations.tag(0, 63);
-    OversizedReply notice = OversizedReply.of(relations, tag, CLIENT, Row.of(Value.of(9))).orElseThrow();
+    OversizedReply notice =
+        OversizedReply.of(relations, tag, CLIENT, Row.of(Value.of(9))).orElseThrow();
     assertEquals(Value.of(0xfc00), notice.row().get(1));
     assertEquals(new OversizedReply(tag, CLIENT, 9), OversizedReply.read(relations, notice.row()));
 
@@ -109,7 +117,8 @@ class ShardTagsTest {
     assertEquals(notice, OversizedReply.of(relations, tag, encoded).orElseThrow());
   }
 
-  private static void read(WireRelations receiver, List<String> calls) throws MalformedFrameException {
+  private static void read(WireRelations receiver, List<String> calls)
+      throws MalformedFrameException {
     RowSink sink =
         new RowSink() {
           @Override
@@ -118,7 +127,8 @@ class ShardTagsTest {
           }
 
           @Override
-          public void read(int shard, int relation, WireInput in, boolean isNew) throws MalformedFrameException {
+          public void read(int shard, int relation, WireInput in, boolean isNew)
+              throws MalformedFrameException {
             calls.add(shard + "/" + relation);
             in.skip(relation == 0 ? 2 * Long.BYTES : 0);
             receiver.rows(relation).pass(in);
