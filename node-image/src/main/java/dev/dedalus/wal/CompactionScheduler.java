@@ -332,7 +332,8 @@ final class CompactionScheduler {
     for (long old : WalFileNames.numbers(disk, WalFileNames.SNAPSHOT).headSet(number)) {
       disk.delete(WalFileNames.snapshot(old));
     }
-    for (long old : WalFileNames.numbers(disk, WalFileNames.LOG).headSet(number)) {
+    long needed = Math.min(number, retainedFrom);
+    for (long old : WalFileNames.numbers(disk, WalFileNames.LOG).headSet(needed)) {
       if (recycle) {
         preallocated.recycle(WalFileNames.log(old));
       } else {

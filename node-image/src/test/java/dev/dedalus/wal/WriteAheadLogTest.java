@@ -273,9 +273,18 @@ class WriteAheadLogTest {
     assertTrue(disk.names().size() <= 8, disk.names().toString());
   }
 
-  /** However many log files there were, and whoever else has the log made shorter meanwhile. */
   @Test
-  void aCopyAndWhatHasChangedSinceAreWhatStands() throws Exception {
+  void aCopyAndItsDeltasEqualTheState() throws Exception {
+    followCopy(false);
+  }
+
+  /** A node that is the source of a migration may also serve the repair of a peer. */
+  @Test
+  void snapshotsDuringACopyKeepTheSegmentsOfItsNextDelta() throws Exception {
+    followCopy(true);
+  }
+
+  private void followCopy(boolean withSnapshots) throws Exception {
     SimulatedDisk disk = new SimulatedDisk(512, 0);
     WriteAheadLog log = open(disk, OWNER);
     SplittableRandom random = new SplittableRandom(1);
@@ -288,6 +297,9 @@ class WriteAheadLogTest {
         rows = change(changes, rows, random);
         stands.take(DurableStateModel.copy(changes));
         log.write(changes, 1);
+        if (withSnapshots && i % 100 == 0) {
+          log.snapshot().join().close();
+        }
       }
       try (Disk.DiskFile copy = (pass == 0 ? log.copy() : log.changes()).join();
           Disk.DiskFile file = disk.open("copied-" + pass)) {
