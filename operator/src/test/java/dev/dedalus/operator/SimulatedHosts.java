@@ -192,7 +192,9 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
         pod.getSpec().getContainers().getFirst().getArgs().contains("--restore")
             && (!isRunning(move(pod)) || holds(Stage.RESUMING));
     boolean ready = !isLost && !waits;
-    if (runs ? isReady(pod) == ready : !mayStart) {
+    // The pod garbage collector marks a terminating pod without a host as Failed, and leaves it
+    // ready.
+    if ((runs || isReady(pod)) ? isReady(pod) == ready : !mayStart) {
       return;
     }
     Pod reported =
