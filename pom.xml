@@ -265,7 +265,8 @@
           <version>3.6.1</version>
           <configuration>
             <!-- These tests wait for processes, which need the cores more than Java's slower compiler does. -->
-            <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
+            <!-- The slow group "storage" runs replicas of a million rows in one JVM, with 2 GB of live data. -->
+            <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx5g</argLine>
             <groups>${it.tags}</groups>
             <systemPropertyVariables>
               <accept>${accept}</accept>
