@@ -29,11 +29,6 @@ final class AnyPartitioning implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "spreads a stateless part over any number of nodes";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       Part part = WholePart.of(placement, step);

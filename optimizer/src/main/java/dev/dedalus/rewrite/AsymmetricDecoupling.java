@@ -65,12 +65,6 @@ final class AsymmetricDecoupling implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "moves rules that the others depend on; their"
-        + " messages wait until the others have caught up";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       Split split = Split.of(placement, step);

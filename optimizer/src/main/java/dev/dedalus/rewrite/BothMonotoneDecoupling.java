@@ -45,11 +45,6 @@ final class BothMonotoneDecoupling implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "splits monotone rules that depend on each other";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       Split split = Split.of(placement, step);

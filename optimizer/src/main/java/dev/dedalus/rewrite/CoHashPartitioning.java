@@ -35,11 +35,6 @@ final class CoHashPartitioning implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "splits a part's data by a key on which all its rules agree";
-  }
-
-  @Override
   public Step complete(Placement placement, Step step) {
     try {
       return StepKeys.complete(placement, WholePart.before(placement, step), step);

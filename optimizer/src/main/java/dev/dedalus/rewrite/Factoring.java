@@ -36,11 +36,6 @@ final class Factoring implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "separates a join from its broadcast, so that the broadcast can move";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       Part part = WholePart.of(placement, step);

@@ -46,11 +46,6 @@ final class FunctionalDecoupling implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "moves rules that pass on one fact at a time, such as broadcasts";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       Split split = Split.of(placement, step);

@@ -39,11 +39,6 @@ final class Inlining implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "replaces reads of a relation with its definition, which exposes more columns";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       InlinableRelation found = found(placement, WholePart.of(placement, step), step);

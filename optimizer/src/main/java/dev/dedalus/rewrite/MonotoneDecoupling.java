@@ -54,11 +54,6 @@ final class MonotoneDecoupling implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "moves monotone rules, such as vote counts";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       Split split = Split.of(placement, step);

@@ -35,11 +35,6 @@ final class MutuallyIndependentDecoupling implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "moves rules that are independent of the others to their own nodes";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       Split split = Split.of(placement, step);

@@ -40,11 +40,6 @@ final class Naming implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "extracts a join that several rules share, so that the rest of those rules can move";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       CommonBody common = common(placement, WholePart.of(placement, step), step);

@@ -66,11 +66,6 @@ final class PartialPartitioning implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "splits a part's data by a key, and replicates data without that key to every partition";
-  }
-
-  @Override
   public Step complete(Placement placement, Step step) {
     try {
       return StepKeys.complete(placement, WholePart.behind(placement, step), step);

@@ -42,11 +42,6 @@ final class Projection implements Rewrite {
     return "projection";
   }
 
-  @Override
-  public String purpose() {
-    return "drops the columns of a channel that no reader needs, which saves messages";
-  }
-
   /** A channel with no columns to keep: keeps those that are needed, one at least. */
   @Override
   public Step complete(Placement placement, Step step) {

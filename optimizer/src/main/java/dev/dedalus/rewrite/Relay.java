@@ -37,11 +37,6 @@ final class Relay implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "lets a component forward its requests to its own parts";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       Part part = WholePart.of(placement, step);

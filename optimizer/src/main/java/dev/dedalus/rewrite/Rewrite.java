@@ -7,9 +7,6 @@ public interface Rewrite {
   /** Its name in plans, {@code co-hash-partitioning}. */
   String name();
 
-  /** What it is for, in one line. */
-  String purpose();
-
   /**
    * The step with what it leaves open filled in, as far as that follows from the placement; plans
    * list steps so.

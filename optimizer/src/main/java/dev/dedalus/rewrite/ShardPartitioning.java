@@ -30,11 +30,6 @@ public final class ShardPartitioning implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "distributes the shards of a component over several nodes";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       require(placement, step);

@@ -43,11 +43,6 @@ public final class ShardingRewrite implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "runs a program that declares `sharded by` as independent copies";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       requireWellFormed(step);

@@ -43,11 +43,6 @@ final class Sharing implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "lets rules that send one message to the same nodes share a broadcast, which can move";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       Part part = WholePart.of(placement, step);

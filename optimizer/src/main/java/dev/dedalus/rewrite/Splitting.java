@@ -39,11 +39,6 @@ final class Splitting implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "gives the messages of some rules a channel of their own";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       List<CheckedRule> own = own(placement, step);

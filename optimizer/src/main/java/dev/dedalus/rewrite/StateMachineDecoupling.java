@@ -55,11 +55,6 @@ final class StateMachineDecoupling implements Rewrite {
   }
 
   @Override
-  public String purpose() {
-    return "moves rules of any kind that follow the others step by step";
-  }
-
-  @Override
   public Verdict precondition(Placement placement, Step step) {
     try {
       Split split = Split.of(placement, step);
