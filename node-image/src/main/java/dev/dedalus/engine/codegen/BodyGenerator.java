@@ -26,7 +26,19 @@ import java.util.stream.IntStream;
 
 /**
  * Generates a rule's body as nested loops over the matching rows, with the head in the innermost
- * loop. A condition that fails jumps to the next row of the enclosing loop.
+ * loop. A condition that fails jumps to the next row of the enclosing loop. For a row of {@code
+ * ask} in {@code done@c(id) :~ ask(c, id, k), item(k, x), x > 0}, the bytecode corresponds to:
+ *
+ * <pre>{@code
+ * c, id, k = ask.cells[row];
+ * itemByKey.key = k;
+ * for (int match = itemByKey.first(); match >= 0; match = itemByKey.next(match)) {
+ *   x = item.cells[match];
+ *   if (x <= 0) continue;
+ *   done.key = c, id;
+ *   done.derive();
+ * }
+ * }</pre>
  */
 final class BodyGenerator {
   private final CodeBuilder code;
