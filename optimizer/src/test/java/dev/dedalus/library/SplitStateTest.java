@@ -73,6 +73,22 @@ class SplitStateTest {
         "the session expires");
   }
 
+  @Test
+  void aShardForgetsTheAnswersBelowTheLowThatItHasSeen() {
+    ReplicaGroup shard = new ReplicaGroup(SimulatedService.asWritten("kv"), CHILD, 0);
+    for (int request : List.of(1, 4, 9)) {
+      shard.submit(1, request, "put", "k", "v");
+      assertTrue(shard.network().run());
+    }
+    assertEquals(3, shard.rows(0, "paxos::answered").size());
+
+    shard.rounds(2);
+
+    assertEquals(
+        List.of(Value.of(9)),
+        shard.rows(0, "paxos::answered").stream().map(row -> row.get(1)).toList());
+  }
+
   /** The unsharded bound is 64 commands. The log also holds the commands of the last rounds. */
   @ParameterizedTest
   @CsvSource({"4, 16", "16, 4", "64, 4"})
