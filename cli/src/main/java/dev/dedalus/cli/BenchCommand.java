@@ -6,6 +6,7 @@ import dev.dedalus.cli.bench.BenchOptions;
 import dev.dedalus.cli.bench.BenchReport;
 import dev.dedalus.cli.bench.BenchTarget;
 import dev.dedalus.cli.bench.Comparison;
+import dev.dedalus.cli.bench.KeyDistribution;
 import dev.dedalus.cli.bench.RequestMix;
 import dev.dedalus.cli.local.CpuQuotas;
 import dev.dedalus.cli.running.BenchedProtocol;
@@ -144,6 +145,22 @@ final class BenchCommand implements Callable<Integer> {
   private Optional<Double> machine = Optional.empty();
 
   @Option(
+      names = "--keys",
+      paramLabel = "N",
+      description =
+          "Number of distinct keys, for a program with `sharded by` (default: "
+              + KeyDistribution.KEYS_DEFAULT
+              + ").")
+  private Optional<Integer> keys = Optional.empty();
+
+  @Option(
+      names = "--zipf",
+      paramLabel = "EXPONENT",
+      description =
+          "Draw the keys from a Zipfian distribution, such as 0.99, instead of uniformly.")
+  private Optional<Double> zipf = Optional.empty();
+
+  @Option(
       names = "--threads",
       description = "Run nodes and routers as threads of this command, which shortens the warm-up.")
   private boolean threads;
@@ -172,6 +189,10 @@ final class BenchCommand implements Callable<Integer> {
     Ranges.check("--warmup", Optional.of(warmup), 0, Duration.ofDays(1).toSeconds());
     Ranges.check("--requests", requests, 1, REQUESTS_MAX);
     Ranges.check("--rounds", Optional.of(rounds), 2, ROUNDS_MAX);
+    Ranges.check("--keys", keys, 1, KeyDistribution.KEYS_MAX);
+    if (zipf.filter(given -> !(given >= 0 && given <= KeyDistribution.EXPONENT_MAX)).isPresent()) {
+      throw CommandException.usage("--zipf must be from 0 to " + KeyDistribution.EXPONENT_MAX);
+    }
     if (compare && choice.base()) {
       throw CommandException.usage(
           "--compare already measures the unoptimized program; omit --base");
@@ -184,6 +205,11 @@ final class BenchCommand implements Callable<Integer> {
             .prepare(choice, inputs -> ephemeral ? inputs.ephemeral() : inputs);
     if (found.isEmpty()) {
       return ExitStatus.WRONG_INPUT;
+    }
+    if ((keys.isPresent() || zipf.isPresent())
+        && !found.get().inputs().program().sharding().isDeclared()) {
+      throw CommandException.usage(
+          "--keys and --zipf need a program whose requests are `sharded by` a key; leave them out");
     }
     signal.attend();
     try {
@@ -264,7 +290,10 @@ final class BenchCommand implements Callable<Integer> {
   /** Drives what runs, all at the same time. */
   private List<BenchReport> drive(ProgramLoader.Prepared prepared, List<BenchedProtocol> protocols)
       throws CommandException {
-    RequestMix mix = LoadRun.mix(prepared.inputs());
+    RequestMix mix =
+        LoadRun.mix(
+            prepared.inputs(),
+            new KeyDistribution(keys.orElse(KeyDistribution.KEYS_DEFAULT), zipf.orElse(0.0)));
     List<Bench.Load> loads = new ArrayList<>();
     for (BenchedProtocol protocol : protocols) {
       BenchTarget target =

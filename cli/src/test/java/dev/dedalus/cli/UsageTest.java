@@ -124,6 +124,9 @@ class UsageTest {
         "x");
     assertUsage("omit --base", "bench", "--base", "--compare", SAMPLE);
     assertUsage("--outstanding must be from 1", "bench", "--outstanding", "0", SAMPLE);
+    assertUsage("--keys must be from 1", "bench", "--keys", "0", SAMPLE);
+    assertUsage("--zipf must be from 0 to 4", "bench", "--zipf", "NaN", SAMPLE);
+    assertUsage("--keys and --zipf need a program", "bench", "--base", "--zipf", "1", SAMPLE);
     assertUsage("--rate must be from 1 to 1000000", "bench", "--rate", "0", SAMPLE);
     assertUsage("omit --requests", "bench", "--machine", "0.1", "--requests", "9", SAMPLE);
     assertUsage("--machine must be from 0.01 to ", "bench", "--machine", "2", SAMPLE);

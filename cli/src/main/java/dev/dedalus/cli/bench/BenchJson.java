@@ -73,6 +73,16 @@ public final class BenchJson {
         });
     report.offered().ifPresent(offered -> json.set("offered", tree(offered)));
     report.machineCores().ifPresent(cores -> put(json, "machineCores", cores));
+    report.sharding().ifPresent(sharding -> json.set("sharding", tree(sharding)));
+    return json;
+  }
+
+  private static ObjectNode tree(BenchReport.Sharding sharding) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("shards", sharding.shards()).put("keys", sharding.keys().keys());
+    put(json, "zipfExponent", sharding.keys().zipfExponent());
+    put(json, "busiestShardPercent", 100 * sharding.busiestShardShare());
+    put(json, "retriedPercent", 100 * sharding.retriedShare());
     return json;
   }
 

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param offered of an open loop
  * @param machineCores the share of a core that each process had in the measured time; empty: what
  *     there was
+ * @param sharding present if the program declares {@code sharded by}
  */
 public record BenchReport(
     String protocol,
@@ -35,7 +36,8 @@ public record BenchReport(
     List<Node> nodes,
     String broken,
     Optional<Offered> offered,
-    Optional<Double> machineCores) {
+    Optional<Double> machineCores,
+    Optional<Sharding> sharding) {
   public BenchReport {
     nodes = List.copyOf(nodes);
   }
@@ -54,8 +56,19 @@ public record BenchReport(
         nodes,
         broken,
         Optional.of(all),
-        machineCores);
+        machineCores,
+        sharding);
   }
+
+  /**
+   * The shards of a run, and their load in the measured time.
+   *
+   * @param shards 1 for the unoptimized program
+   * @param busiestShardShare the share of the replies, from 0 to 1, that the busiest shard sent
+   * @param retriedShare the routers' retries at another instance, for each request that they sent
+   */
+  public record Sharding(
+      int shards, KeyDistribution keys, double busiestShardShare, double retriedShare) {}
 
   /**
    * What became of the requests of an open loop that were due in the measured time: requests =

@@ -6,8 +6,12 @@ import dev.dedalus.client.ReplyForm;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One session: which of its requests are open, and what its replies say. Used by the loop's thread.
@@ -29,13 +33,15 @@ final class BenchSession implements Link.Listener {
     void closed(BenchSession session, String why);
   }
 
-  private record Sent(RequestForm form, Row fields, long dueNanos) {}
+  /** A request that has been sent. */
+  record Sent(RequestForm form, Row fields, long dueNanos) {}
 
   private final RunCounters counters;
   private final ReplyCheck check;
   private final Listener listener;
   private final Map<Long, Sent> open = new HashMap<>();
   private final Map<Long, Sent> timedOut = new HashMap<>();
+  private @Nullable Deque<Sent> rejected;
   private long lastId;
 
   /** All requests below have a reply, or a refusal for good. */
@@ -52,6 +58,16 @@ final class BenchSession implements Link.Listener {
     counters.sent.increment();
     open.put(++lastId, new Sent(form, fields, dueNanos));
     return lastId;
+  }
+
+  /** From now on, retains the requests that are rejected as busy until they are taken. */
+  void retainRejected() {
+    rejected = new ArrayDeque<>();
+  }
+
+  /** Removes and returns the oldest retained request. */
+  Optional<Sent> takeRejected() {
+    return Optional.ofNullable(rejected).map(Deque::pollFirst);
   }
 
   /** Requests that have neither a reply nor a refusal. */
@@ -118,6 +134,9 @@ final class BenchSession implements Link.Listener {
           FAILED,
           REPLY_TOO_LARGE ->
           counters.countFailure(reason.message(detail));
+    }
+    if (reason == RefusalReason.BUSY && rejected != null) {
+      rejected.addLast(sent);
     }
     listener.refused(this, reason, sent.dueNanos());
   }

@@ -28,15 +28,16 @@ final class ClosedLoopPattern implements LoadPattern {
   @Override
   public void start() {
     for (int i = 0; i < outstanding; i++) {
-      next(requests.session(i));
+      next(requests.session(i), false);
     }
   }
 
-  private void next(BenchSession session) {
+  private void next(BenchSession session, boolean afterRejection) {
     if (requestsMax.isPresent() && sent >= requestsMax.getAsLong()) {
       requests.stop();
     }
-    if (requests.send(session, System.nanoTime())) {
+    long now = System.nanoTime();
+    if (afterRejection ? requests.resend(session, now) : requests.send(session, now)) {
       sent++;
     }
   }
@@ -44,9 +45,9 @@ final class ClosedLoopPattern implements LoadPattern {
   @Override
   public void ended(BenchSession session, boolean busy) {
     if (busy) {
-      var _ = loop.schedule(() -> next(session), BUSY_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = loop.schedule(() -> next(session, true), BUSY_MILLIS, TimeUnit.MILLISECONDS);
     } else {
-      next(session);
+      next(session, false);
     }
   }
 }

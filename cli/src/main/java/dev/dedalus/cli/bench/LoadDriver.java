@@ -104,7 +104,8 @@ final class LoadDriver {
             nodes(),
             broken,
             Optional.empty(),
-            load.target().machines().map(machines -> machines.shares().cores()));
+            load.target().machines().map(machines -> machines.shares().cores()),
+            load.mix().keys().map(keys -> NodeSample.sharding(before, after, keys.distribution())));
     return options.ratePerSecond().isPresent()
         ? report.of(requests.offered().summary(options.ratePerSecond().getAsInt()))
         : report;

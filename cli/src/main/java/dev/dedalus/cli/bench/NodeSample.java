@@ -1,7 +1,10 @@
 package dev.dedalus.cli.bench;
 
 import dev.dedalus.admin.health.MetricsText;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -48,6 +51,32 @@ record NodeSample(BenchTarget.Member process, long replies, MetricsText page) {
         grown(before, "dedalus_log_bytes_total") / requests,
         grown(before, "process_allocated_bytes_total") / requests,
         Math.round(grown(before, "process_collections_total")));
+  }
+
+  /** Summarizes the shards from two samples of all processes, which are in the same order. */
+  static BenchReport.Sharding sharding(
+      List<NodeSample> before, List<NodeSample> after, KeyDistribution keys) {
+    String metric = "dedalus_router_shard_replies_total";
+    Map<String, Double> replies = new TreeMap<>();
+    double sent = 0;
+    double retried = 0;
+    for (int i = 0; i < after.size(); i++) {
+      NodeSample earlier = before.get(i);
+      NodeSample later = after.get(i);
+      Map<String, Double> old = earlier.page.sums(metric, "shard");
+      later
+          .page
+          .sums(metric, "shard")
+          .forEach((shard, count) ->
+              replies.merge(shard, count - old.getOrDefault(shard, 0.0), Double::sum));
+      sent += later.grown(earlier, "dedalus_router_requests_sent_total");
+      retried += later.grown(earlier, "dedalus_router_requests_repeated_total");
+    }
+    DoubleSummaryStatistics counts =
+        replies.values().stream().mapToDouble(count -> count).summaryStatistics();
+    double busiest = replies.isEmpty() ? 1 : counts.getMax() / Math.max(1, counts.getSum());
+    return new BenchReport.Sharding(
+        Math.max(1, replies.size()), keys, busiest, retried / Math.max(1, sent));
   }
 
   /** What to say of those that gave no metrics; empty if all gave them. */

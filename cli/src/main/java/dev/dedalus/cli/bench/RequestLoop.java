@@ -1,5 +1,6 @@
 package dev.dedalus.cli.bench;
 
+import dev.dedalus.client.Field;
 import dev.dedalus.client.Link;
 import dev.dedalus.client.Open;
 import dev.dedalus.client.RefusalReason;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.IntSupplier;
 
 /**
  * Sends requests over all sessions, when its {@link LoadPattern} says so, and measures what comes
@@ -33,6 +35,8 @@ final class RequestLoop implements BenchSession.Listener {
   private List<RequestForm> forms = List.of();
   private int[] numbers = {};
   private List<RandomFields> values = List.of();
+  private int[] keyFields = {};
+  private IntSupplier keyNumbers = () -> 0;
   private boolean sending;
   private boolean measuring;
   private boolean measured;
@@ -56,6 +60,10 @@ final class RequestLoop implements BenchSession.Listener {
   void open(BenchTarget target) {
     for (int i = 0; i < options.connections(target.routers().size()); i++) {
       BenchSession session = new BenchSession(counters, options.check(), this);
+      if (mix.keys().isPresent() && options.ratePerSecond().isEmpty()) {
+        // Replacing the rejected requests by new ones would shift load away from a hot shard.
+        session.retainRejected();
+      }
       var router = target.routers().get(i % target.routers().size());
       Open open = new Open(ClientValue.NOBODY, true, 0);
       Link link = Link.open(loop, router, open, session).join();
@@ -77,6 +85,14 @@ final class RequestLoop implements BenchSession.Listener {
     }
     forms = List.copyOf(found);
     values = List.copyOf(made);
+    keyFields = forms.stream().mapToInt(this::keyField).toArray();
+    mix.keys().ifPresent(keys -> keyNumbers = keys.distribution().sampler(random.split()));
+  }
+
+  /** Returns the position of a request's key among its fields, or -1 if it has no key. */
+  private int keyField(RequestForm form) {
+    List<String> names = form.fields().stream().map(Field::name).toList();
+    return mix.keys().map(keys -> keys.fields().get(form.name())).map(names::indexOf).orElse(-1);
   }
 
   /** Sends the first requests. */
@@ -151,6 +167,12 @@ final class RequestLoop implements BenchSession.Listener {
 
   /** Sends the next request; returns whether that was possible. */
   boolean send(BenchSession session, long dueNanos) {
+    int kind = mix.draw(random);
+    Row fields = values.get(kind).of(forms.get(kind), keyFields[kind], keyNumbers.getAsInt());
+    return send(session, kind, fields, dueNanos);
+  }
+
+  private boolean send(BenchSession session, int kind, Row fields, long dueNanos) {
     Link link = links.get(session);
     if (!sending || link == null) {
       return false;
@@ -158,11 +180,17 @@ final class RequestLoop implements BenchSession.Listener {
     if (isMeasured(dueNanos)) {
       offered.sent();
     }
-    int kind = mix.draw(random);
-    Row fields = values.get(kind).of(forms.get(kind));
     long id = session.begin(forms.get(kind), fields, dueNanos);
     link.send(numbers[kind], id, session.low(), fields);
     return true;
+  }
+
+  /** Sends a rejected request again if the session has retained one, or else the next request. */
+  boolean resend(BenchSession session, long dueNanos) {
+    return session
+        .takeRejected()
+        .map(old -> send(session, forms.indexOf(old.form()), old.fields(), old.dueNanos()))
+        .orElseGet(() -> send(session, dueNanos));
   }
 
   /** Counts a request that is not sent. */

@@ -3,6 +3,8 @@ package dev.dedalus.cli.bench;
 import dev.dedalus.plan.Workload;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Kinds of requests by their shares. */
@@ -16,7 +18,19 @@ public final class RequestMix {
    */
   public record Kind(String request, double share, int payloadBytes) {}
 
+  /**
+   * The keys of a program that declares {@code sharded by}.
+   *
+   * @param fields the name of the key field, by request
+   */
+  public record Keys(Map<String, String> fields, KeyDistribution distribution) {
+    public Keys {
+      fields = Map.copyOf(fields);
+    }
+  }
+
   private final List<Kind> kinds;
+  private final Optional<Keys> keys;
   private final int answering;
   private final double sum;
 
@@ -27,6 +41,11 @@ public final class RequestMix {
    * @throws IllegalArgumentException if it is empty, or a share is not above 0
    */
   public RequestMix(List<Kind> kinds, int answering) {
+    this(kinds, answering, Optional.empty());
+  }
+
+  private RequestMix(List<Kind> kinds, int answering, Optional<Keys> keys) {
+    this.keys = keys;
     this.kinds = List.copyOf(kinds);
     this.answering = answering;
     this.sum = kinds.stream().mapToDouble(Kind::share).sum();
@@ -46,6 +65,16 @@ public final class RequestMix {
             .map(load -> new Kind(load.name(), load.share(), load.payloadBytes()))
             .toList(),
         answering);
+  }
+
+  /** Returns this mix with keys that follow a distribution. */
+  public RequestMix with(Keys chosen) {
+    return new RequestMix(kinds, answering, Optional.of(chosen));
+  }
+
+  /** Returns the keys; empty if the program is not sharded. */
+  Optional<Keys> keys() {
+    return keys;
   }
 
   /** The kinds, in order. */

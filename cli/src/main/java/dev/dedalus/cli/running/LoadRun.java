@@ -3,6 +3,7 @@ package dev.dedalus.cli.running;
 import dev.dedalus.cli.bench.Bench;
 import dev.dedalus.cli.bench.BenchOptions;
 import dev.dedalus.cli.bench.BenchReport;
+import dev.dedalus.cli.bench.KeyDistribution;
 import dev.dedalus.cli.bench.RequestMix;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
@@ -13,9 +14,13 @@ import dev.dedalus.process.ExitStatus;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.RejectReply;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 
 /** Drives a running protocol with the requests of its workload. */
 public final class LoadRun {
@@ -85,6 +90,16 @@ public final class LoadRun {
    * @throws CommandException if one is never answered
    */
   public static RequestMix mix(Inputs inputs) throws CommandException {
+    return mix(inputs, KeyDistribution.DEFAULT);
+  }
+
+  /**
+   * Returns the requests of a workload.
+   *
+   * @param keys applies only to a program that declares {@code sharded by}
+   * @throws CommandException if a request is never answered
+   */
+  public static RequestMix mix(Inputs inputs, KeyDistribution keys) throws CommandException {
     for (Workload.RequestLoad load : inputs.workload().requests()) {
       boolean answered =
           inputs.program().requests().stream()
@@ -96,7 +111,17 @@ public final class LoadRun {
             load.name() + " is never answered: leave it out of the workload to drive the others");
       }
     }
-    return RequestMix.of(inputs.workload(), answering(inputs.program()));
+    CheckedProgram program = inputs.program();
+    RequestMix mix = RequestMix.of(inputs.workload(), answering(program));
+    Map<String, String> keyFields = new TreeMap<>();
+    program
+        .sharding()
+        .requests()
+        .forEach((request, column) -> {
+          Relation relation = Objects.requireNonNull(program.globals().get(request));
+          keyFields.put(request, relation.columns().get(column).name());
+        });
+    return keyFields.isEmpty() ? mix : mix.with(new RequestMix.Keys(keyFields, keys));
   }
 
   /** The exit status that a report deserves; says what was not as it should be. */

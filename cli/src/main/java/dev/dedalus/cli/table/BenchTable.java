@@ -39,7 +39,7 @@ public final class BenchTable {
         Numbers.whole(requests.repeated()));
     text.append(counts.text()).append('\n');
     text.append(rates(List.of(report))).append('\n');
-    text.append(offered(List.of(report)));
+    text.append(offered(List.of(report))).append(shards(List.of(report)));
     return text.append(nodes(report)).toString();
   }
 
@@ -50,7 +50,7 @@ public final class BenchTable {
     StringBuilder text = new StringBuilder(base.protocol()).append(": base against plan, ");
     text.append(loads(base, plan)).append("\n\n");
     text.append(rates(List.of(base, plan))).append('\n');
-    text.append(offered(List.of(base, plan)));
+    text.append(offered(List.of(base, plan))).append(shards(List.of(base, plan)));
     text.append("base\n").append(nodes(base));
     text.append("\nplan\n").append(nodes(plan));
     text.append("\nCPU per request of the busiest node: ")
@@ -114,6 +114,27 @@ public final class BenchTable {
           Numbers.whole(offered.refused()),
           Numbers.whole(offered.notSent()),
           Numbers.whole(offered.timedOut()));
+    }
+    return table.text() + "\n";
+  }
+
+  /** The shards and keys, and an empty line; nothing if the program is not sharded. */
+  private static String shards(List<BenchReport> reports) {
+    TextTable table =
+        new TextTable("", "#shards", "#keys", "distribution", "#busiest shard", "#retried");
+    for (BenchReport report : reports) {
+      if (report.sharding().isEmpty()) {
+        return "";
+      }
+      BenchReport.Sharding sharding = report.sharding().get();
+      double exponent = sharding.keys().zipfExponent();
+      table.row(
+          report.plan(),
+          Numbers.whole(sharding.shards()),
+          Numbers.whole(sharding.keys().keys()),
+          exponent == 0 ? "uniform" : "Zipf " + Numbers.decimal(exponent, 2),
+          Numbers.decimal(100 * sharding.busiestShardShare(), 1) + " %",
+          Numbers.decimal(100 * sharding.retriedShare(), 2) + " %");
     }
     return table.text() + "\n";
   }

@@ -14,6 +14,11 @@ class BenchJsonTest {
           + "\"rows\":0.0,\"forces\":0.0,\"logBytes\":0.0,\"allocatedBytes\":0.0,\"collections\":0}";
 
   private static BenchReport report(String plan, double cpuMicros) {
+    return report(plan, cpuMicros, Optional.empty());
+  }
+
+  private static BenchReport report(
+      String plan, double cpuMicros, Optional<BenchReport.Sharding> sharding) {
     return new BenchReport(
         "voting",
         plan,
@@ -29,7 +34,19 @@ class BenchJsonTest {
             new BenchReport.Node("router-0", "router", 1, 5, 0, 0, 50, ProcessWork.NONE)),
         "",
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        sharding);
+  }
+
+  @Test
+  void addsTheShardsOfAShardedProgram() {
+    BenchReport.Sharding sharding =
+        new BenchReport.Sharding(8, new KeyDistribution(500, 0.99), 0.25, 0.00123);
+    String json = BenchJson.write(report("plan", 20, Optional.of(sharding)));
+    assertEquals(
+        "\"sharding\":{\"shards\":8,\"keys\":500,\"zipfExponent\":0.99,"
+            + "\"busiestShardPercent\":25.0,\"retriedPercent\":0.123}}",
+        json.substring(json.indexOf("\"sharding")));
   }
 
   @Test

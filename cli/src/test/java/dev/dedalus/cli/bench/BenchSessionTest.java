@@ -10,6 +10,7 @@ import dev.dedalus.value.Row;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class BenchSessionTest implements BenchSession.Listener {
@@ -19,6 +20,18 @@ class BenchSessionTest implements BenchSession.Listener {
 
   private final RunCounters counters = new RunCounters();
   private final BenchSession session = new BenchSession(counters, ReplyCheck.SAME_FIELDS, this);
+
+  @Test
+  void rejectedRequestIsRetainedOnlyOnDemand() {
+    RequestForm form = new RequestForm("ask", List.of(), List.of("done"));
+    session.refused(session.begin(form, Row.of(), 1), RefusalReason.BUSY, "");
+    assertEquals(Optional.empty(), session.takeRejected());
+    session.retainRejected();
+    session.refused(session.begin(form, Row.of(), 2), RefusalReason.QUOTA, "");
+    session.refused(session.begin(form, Row.of(), 3), RefusalReason.BUSY, "");
+    assertEquals(Optional.of(new BenchSession.Sent(form, Row.of(), 3)), session.takeRejected());
+    assertEquals(Optional.empty(), session.takeRejected());
+  }
 
   @Test
   void lowIsTheLeastIdThatMayStillGetAReply() {

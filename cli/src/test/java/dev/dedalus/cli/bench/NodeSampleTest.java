@@ -17,6 +17,23 @@ class NodeSampleTest {
   }
 
   @Test
+  void shardsAndRetriesCountOnlyBetweenTheSamples() {
+    String page =
+        """
+        dedalus_router_requests_sent_total %d
+        dedalus_router_requests_repeated_total{cause="silence"} %d
+        dedalus_router_shard_replies_total{shard="0"} %d
+        dedalus_router_shard_replies_total{shard="1"} %d
+        """;
+    NodeSample before = sample(0, page.formatted(1_000, 500, 0, 1_000));
+    NodeSample after = sample(0, page.formatted(1_400, 502, 300, 1_100));
+    assertEquals(
+        new BenchReport.Sharding(2, KeyDistribution.DEFAULT, 0.75, 0.005),
+        NodeSample.sharding(
+            List.of(before, before), List.of(after, after), KeyDistribution.DEFAULT));
+  }
+
+  @Test
   void whatGrewIsDividedByTheRequestsAnsweredMeanwhile() {
     NodeSample before =
         sample(

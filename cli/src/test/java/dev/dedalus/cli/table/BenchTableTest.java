@@ -3,6 +3,7 @@ package dev.dedalus.cli.table;
 import dev.dedalus.cli.Golden;
 import dev.dedalus.cli.bench.BenchReport;
 import dev.dedalus.cli.bench.Comparison;
+import dev.dedalus.cli.bench.KeyDistribution;
 import dev.dedalus.cli.bench.ProcessWork;
 import java.io.IOException;
 import java.util.List;
@@ -11,6 +12,11 @@ import org.junit.jupiter.api.Test;
 
 class BenchTableTest {
   private static BenchReport report(String plan, double leader) {
+    return report(plan, leader, Optional.empty());
+  }
+
+  private static BenchReport report(
+      String plan, double leader, Optional<BenchReport.Sharding> sharding) {
     return new BenchReport(
         "voting",
         plan,
@@ -26,7 +32,8 @@ class BenchTableTest {
             new BenchReport.Node("router-0", "router", 3.5, 75, 0.5, 0.25, 99.9, ProcessWork.NONE)),
         "",
         Optional.empty(),
-        Optional.empty());
+        Optional.empty(),
+        sharding);
   }
 
   private static BenchReport open(String plan, BenchReport.Offered offered) {
@@ -50,7 +57,8 @@ class BenchTableTest {
         closed.nodes(),
         closed.broken(),
         offered,
-        machineCores);
+        machineCores,
+        closed.sharding());
   }
 
   @Test
@@ -77,6 +85,16 @@ class BenchTableTest {
     Golden.check(
         "table/comparison-machines.txt",
         BenchTable.of(Comparison.of(List.of(base, base), List.of(plan, plan)).predicted(3.456)));
+  }
+
+  @Test
+  void showsShardsAndRetries() throws IOException {
+    KeyDistribution keys = new KeyDistribution(100_000, 0.99);
+    BenchReport base = report("base", 12.3, Optional.of(new BenchReport.Sharding(1, keys, 1, 0)));
+    BenchReport plan =
+        report("plan", 4.1, Optional.of(new BenchReport.Sharding(16, keys, 0.131, 0.0012)));
+    Golden.check(
+        "table/comparison-shards.txt", BenchTable.of(Comparison.of(List.of(base), List.of(plan))));
   }
 
   @Test

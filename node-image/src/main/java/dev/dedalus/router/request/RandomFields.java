@@ -35,12 +35,36 @@ public final class RandomFields {
 
   /** Generates the fields of a request, in the order of its form. */
   public Row of(RequestForm form) {
+    return of(form, -1, 0);
+  }
+
+  /** Generates the fields of a request whose field at a position is the key with a given number. */
+  public Row of(RequestForm form, int keyField, int keyNumber) {
     List<Field> fields = form.fields();
     Value[] values = new Value[fields.size()];
     for (int i = 0; i < values.length; i++) {
-      values[i] = value(fields.get(i).type());
+      Type type = fields.get(i).type();
+      values[i] = i == keyField ? key(type, keyNumber) : value(type);
     }
     return Row.wrap(values);
+  }
+
+  /** Returns the key with a given number, which does not depend on the seed. */
+  public Value key(Type type, int number) {
+    return switch (type) {
+      case Type.Basic basic ->
+          switch (basic) {
+            case INT -> Value.of(number);
+            case BOOL -> Value.of(number % 2 == 1);
+            case STRING -> Value.of(text(number));
+            case BYTES -> bytes(new SplittableRandom(number));
+            case NODE -> Value.NodeValue.NOBODY;
+            case CLIENT -> new Value.ClientValue(1, number);
+          };
+      case Type.Tuple tuple ->
+          new Value.TupleValue(tuple.elements().stream().map(each -> key(each, number)).toList());
+      case Type.SetOf set -> new Value.SetValue(List.of(key(set.element(), number)));
+    };
   }
 
   private Value value(Type type) {
@@ -49,8 +73,8 @@ public final class RandomFields {
           switch (basic) {
             case INT -> Value.of(random.nextLong(intsBelow));
             case BOOL -> Value.of(random.nextBoolean());
-            case STRING -> Value.of(text());
-            case BYTES -> bytes();
+            case STRING -> Value.of(text(random.nextInt(STRINGS)));
+            case BYTES -> bytes(random);
             case NODE -> Value.NodeValue.NOBODY;
             case CLIENT -> Value.ClientValue.NOBODY;
           };
@@ -60,14 +84,14 @@ public final class RandomFields {
     };
   }
 
-  private Value bytes() {
+  private Value bytes(RandomGenerator source) {
     byte[] bytes = new byte[payloadBytes];
-    random.nextBytes(bytes);
+    source.nextBytes(bytes);
     return Value.BytesValue.wrap(bytes);
   }
 
-  private String text() {
-    RandomGenerator letters = new SplittableRandom(random.nextInt(STRINGS));
+  private String text(int number) {
+    RandomGenerator letters = new SplittableRandom(number);
     StringBuilder text = new StringBuilder(payloadBytes);
     for (int i = 0; i < payloadBytes; i++) {
       text.append(LETTERS.charAt(letters.nextInt(LETTERS.length())));
