@@ -1,8 +1,10 @@
 package dev.dedalus.cli.table;
 
 import dev.dedalus.admin.watch.PlanOutline;
+import dev.dedalus.admin.watch.ShardLoad;
 import dev.dedalus.admin.watch.StatusSnapshot;
 import dev.dedalus.admin.watch.StatusSnapshot.Member;
+import dev.dedalus.placement.ShardRange;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -39,9 +41,15 @@ public final class LiveStatusTable {
   }
 
   private static String state(StatusSnapshot snapshot) {
-    return snapshot.plan().isEmpty()
-        ? "starting"
-        : snapshot.move().isPresent() ? "migrating to another plan" : "";
+    if (snapshot.plan().isEmpty()) {
+      return "starting";
+    }
+    if (snapshot.move().isPresent()) {
+      return "migrating to another plan";
+    }
+    long stalled =
+        snapshot.shards().stream().filter(one -> one.state() == ShardLoad.State.STALLED).count();
+    return stalled == 0 ? "" : stalled + " of " + snapshot.shards().size() + " shards stalled";
   }
 
   /** One protocol, with a line for each part. */
@@ -64,6 +72,9 @@ public final class LiveStatusTable {
         .move()
         .ifPresent(move -> text.append("  migrating to another plan: ").append(move).append('\n'));
     text.append('\n').append(parts(snapshot));
+    if (!snapshot.shards().isEmpty()) {
+      text.append('\n').append(shards(plan, snapshot.shards()));
+    }
     String late = late(snapshot);
     return text.append(late.isEmpty() ? "" : "\n" + late).toString();
   }
@@ -95,6 +106,40 @@ public final class LiveStatusTable {
           Numbers.whole(part.processes().stream().mapToDouble(Member::messagesPerSecond).sum()));
     }
     return table.text();
+  }
+
+  /** The shards of each partition, and a line for each shard that is hot or stalled. */
+  private static String shards(PlanOutline plan, List<ShardLoad> shards) {
+    TextTable table = new TextTable("part", "shards of each partition");
+    for (PlanOutline.Part part : plan.parts()) {
+      table.row(
+          part.name(),
+          plan.shardsOf(part).stream()
+              .map(LiveStatusTable::range)
+              .collect(Collectors.joining(", ")));
+    }
+    double total = shards.stream().mapToDouble(ShardLoad::requestsPerSecond).sum();
+    String notes = shards.stream().map(shard -> note(shard, total)).collect(Collectors.joining());
+    return table.text() + (notes.isEmpty() ? "" : "\n" + notes);
+  }
+
+  private static String range(ShardRange range) {
+    return range.first() + (range.size() == 1 ? "" : "-" + (range.end() - 1));
+  }
+
+  private static String note(ShardLoad shard, double totalPerSecond) {
+    return switch (shard.state()) {
+      case NORMAL -> "";
+      case HOT ->
+          "shard %d is hot: %s requests/s, %s %% of all\n"
+              .formatted(
+                  shard.shard(),
+                  Numbers.whole(shard.requestsPerSecond()),
+                  Numbers.whole(100 * shard.requestsPerSecond() / totalPerSecond));
+      case STALLED ->
+          "shard %d is stalled: no replies, %s requests in flight\n"
+              .formatted(shard.shard(), Numbers.whole(shard.unanswered()));
+    };
   }
 
   private static String late(StatusSnapshot snapshot) {

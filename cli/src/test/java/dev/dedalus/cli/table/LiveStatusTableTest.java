@@ -1,6 +1,7 @@
 package dev.dedalus.cli.table;
 
 import dev.dedalus.admin.watch.PlanOutline;
+import dev.dedalus.admin.watch.ShardLoad;
 import dev.dedalus.admin.watch.StatusSnapshot;
 import dev.dedalus.admin.watch.StatusSnapshot.Member;
 import dev.dedalus.admin.watch.StatusSnapshot.Part;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class LiveStatusTableTest {
   private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
   private static final PlanOutline PLAN =
-      new PlanOutline("0123456789abcdef", false, List.of(), List.of(), 1, 280_832, "leader", 8);
+      new PlanOutline("0123456789abcdef", false, List.of(), List.of(), 1, 280_832, "leader", 8, 1);
 
   private static Member process(String name, double cores) {
     return new Member(name, true, true, Optional.empty(), cores, 1_234.5, 1e8, Optional.of(NOW));
@@ -28,6 +29,11 @@ class LiveStatusTableTest {
 
   private static StatusSnapshot picture(
       String name, Optional<PlanOutline> plan, Optional<String> move) {
+    return picture(name, plan, move, List.of());
+  }
+
+  private static StatusSnapshot picture(
+      String name, Optional<PlanOutline> plan, Optional<String> move, List<ShardLoad> shards) {
     List<Part> parts =
         List.of(
             new Part(
@@ -60,6 +66,7 @@ class LiveStatusTableTest {
         move,
         plan.isPresent() ? parts : List.of(),
         List.of(),
+        shards,
         traffic,
         List.of(),
         List.of());
@@ -72,6 +79,25 @@ class LiveStatusTableTest {
         LiveStatusTable.of(picture("voting", Optional.of(PLAN), Optional.of("requests wait")))
             + "\n"
             + LiveStatusTable.of(picture("kv", Optional.empty(), Optional.empty())));
+  }
+
+  @Test
+  void shardedPlanShowsItsPartitionsAndItsHotAndStalledShards() throws IOException {
+    List<PlanOutline.Part> parts =
+        List.of(
+            new PlanOutline.Part("leader", "leader", 1, 4),
+            new PlanOutline.Part("participant", "participant", 2, 1));
+    PlanOutline plan = new PlanOutline(PLAN.hash(), false, parts, List.of(), 1, 1, "leader", 7, 4);
+    List<ShardLoad> shards =
+        List.of(
+            new ShardLoad(0, ShardLoad.State.NORMAL, 1_000, 1_000, 2),
+            new ShardLoad(1, ShardLoad.State.HOT, 7_000, 7_000, 9),
+            new ShardLoad(2, ShardLoad.State.NORMAL, 1_000, 1_000, 2),
+            new ShardLoad(3, ShardLoad.State.STALLED, 1_000, 0, 4_096));
+    StatusSnapshot snapshot = picture("kv", Optional.of(plan), Optional.empty(), shards);
+    Golden.check(
+        "status/shards.txt",
+        LiveStatusTable.of(snapshot) + "\n" + LiveStatusTable.of(List.of(snapshot)));
   }
 
   @Test

@@ -25,7 +25,8 @@ class WatchTableTest {
           1,
           1_000,
           "leader",
-          3);
+          3,
+          1);
 
   private static String table(String status, Optional<String> move) {
     ProtocolResource protocol = new ProtocolResource();

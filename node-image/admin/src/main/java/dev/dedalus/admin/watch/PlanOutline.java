@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.evaluate.StepException;
+import dev.dedalus.placement.ShardRange;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.search.Planner;
@@ -12,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * The structure and the predictions of a plan, read from its JSON without checking the plan again.
@@ -21,6 +23,7 @@ import java.util.Optional;
  * @param throughputPerSecond at which the busiest node is fully busy
  * @param busiest the part of that node, or {@link #ROUTER}
  * @param pods nodes and routers
+ * @param shards 1 if the plan is not sharded
  */
 public record PlanOutline(
     String hash,
@@ -30,7 +33,8 @@ public record PlanOutline(
     int routers,
     double throughputPerSecond,
     String busiest,
-    int pods) {
+    int pods,
+    int shards) {
   /** Stands for routers, and for the clients behind them, among the parts. */
   public static final String ROUTER = "router";
 
@@ -39,6 +43,13 @@ public record PlanOutline(
   public PlanOutline {
     parts = List.copyOf(parts);
     routes = List.copyOf(routes);
+  }
+
+  /** Returns the shards of each partition of a part. The plan must be sharded. */
+  public List<ShardRange> shardsOf(Part part) {
+    return IntStream.range(0, part.partitions())
+        .mapToObj(partition -> ShardRange.ofPartition(partition, part.partitions(), shards))
+        .toList();
   }
 
   /** A part of a component. */
@@ -94,7 +105,8 @@ public record PlanOutline(
                   plan.path("routers").asInt(),
                   predicted.path("throughputPerSecond").asDouble(),
                   predicted.path("busiest").asText(),
-                  predicted.path("pods").asInt()))
+                  predicted.path("pods").asInt(),
+                  plan.path("sharding").path("shards").asInt(1)))
           : Optional.empty();
     } catch (JsonProcessingException e) {
       return Optional.empty();

@@ -66,6 +66,7 @@ public final class ProtocolMonitor {
         now.flatMap(MonitorTarget::move),
         now.map(target -> assembler.parts(target.plan())).orElse(List.of()),
         now.map(target -> ChannelRates.of(target.plan(), tracks)).orElse(List.of()),
+        now.map(target -> ShardLoad.of(target.plan().shards(), tracks.values())).orElse(List.of()),
         traffic,
         history.traffic(),
         history.marks());

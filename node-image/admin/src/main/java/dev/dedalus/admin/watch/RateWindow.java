@@ -2,6 +2,7 @@ package dev.dedalus.admin.watch;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -85,6 +86,16 @@ final class RateWindow {
   /** What it has said last of a number; 0 if it is silent. */
   double last(String metric) {
     return last().map(reading -> reading.page().sum(metric)).orElse(0.0);
+  }
+
+  /** Returns the newest values of a gauge, by label; empty if the process is silent. */
+  Map<String, Double> last(String metric, String label) {
+    return readings.isEmpty() ? Map.of() : readings.getLast().page().sums(metric, label);
+  }
+
+  /** Returns the oldest values of a gauge, by label; empty until it has been read twice. */
+  Map<String, Double> oldest(String metric, String label) {
+    return readings.size() < 2 ? Map.of() : readings.getFirst().page().sums(metric, label);
   }
 
   private double seconds() {

@@ -13,6 +13,7 @@ import java.util.OptionalLong;
  * @param move what a move to another plan is waiting for, as a sentence; empty if there is none
  * @param parts those of the plan, and last the routers as one more, {@link PlanOutline#ROUTER}
  * @param channels between parts, in their order; those within a part too
+ * @param shards by index; empty if the plan is not sharded
  * @param traffic now
  * @param history of the last hour, oldest first
  * @param marks of the last hour, oldest first
@@ -25,12 +26,14 @@ public record StatusSnapshot(
     Optional<String> move,
     List<Part> parts,
     List<Channel> channels,
+    List<ShardLoad> shards,
     Traffic traffic,
     List<Traffic> history,
     List<Mark> marks) {
   public StatusSnapshot {
     parts = List.copyOf(parts);
     channels = List.copyOf(channels);
+    shards = List.copyOf(shards);
     history = List.copyOf(history);
     marks = List.copyOf(marks);
   }

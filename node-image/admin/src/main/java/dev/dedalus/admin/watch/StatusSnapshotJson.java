@@ -3,6 +3,7 @@ package dev.dedalus.admin.watch;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.placement.ShardRange;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
@@ -35,6 +36,7 @@ public final class StatusSnapshotJson {
       put(one, "messagesPerSecond", channel.messagesPerSecond());
       channel.relations().forEach(one.putArray("relations")::add);
     }
+    snapshot.shards().forEach(shard -> json.withArrayProperty("shards").add(shard(shard)));
     json.set("plan", outline(snapshot.plan()));
     json.set("base", outline(snapshot.base()));
     json.set("history", history(snapshot));
@@ -76,6 +78,14 @@ public final class StatusSnapshotJson {
     return json;
   }
 
+  private static ObjectNode shard(ShardLoad shard) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("shard", shard.shard()).put("state", shard.state().name().toLowerCase(Locale.ROOT));
+    put(json, "requestsPerSecond", shard.requestsPerSecond());
+    put(json, "repliesPerSecond", shard.repliesPerSecond());
+    return json.put("unanswered", shard.unanswered());
+  }
+
   private static ObjectNode outline(Optional<PlanOutline> outline) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     if (outline.isEmpty()) {
@@ -85,14 +95,24 @@ public final class StatusSnapshotJson {
     json.put("hash", plan.hash()).put("asWritten", plan.asWritten());
     put(json, "predictedPerSecond", plan.throughputPerSecond());
     json.put("busiest", plan.busiest()).put("pods", plan.pods()).put("routers", plan.routers());
+    if (plan.shards() > 1) {
+      json.put("shards", plan.shards());
+    }
     ArrayNode parts = json.putArray("parts");
     for (PlanOutline.Part part : plan.parts()) {
-      parts
-          .addObject()
-          .put("name", part.name())
-          .put("component", part.component())
-          .put("instances", part.instances())
-          .put("partitions", part.partitions());
+      ObjectNode one =
+          parts
+              .addObject()
+              .put("name", part.name())
+              .put("component", part.component())
+              .put("instances", part.instances())
+              .put("partitions", part.partitions());
+      if (plan.shards() > 1) {
+        for (ShardRange range : plan.shardsOf(part)) {
+          ArrayNode indexes = one.withArrayProperty("shards").addArray();
+          range.shards().forEach(shard -> indexes.add(shard.index()));
+        }
+      }
     }
     return json;
   }

@@ -28,6 +28,15 @@ class PlanOutlineTest {
     assertTrue(outline.routes().contains(new PlanOutline.Route("command", "router", "leader")));
     assertTrue(outline.routes().contains(new PlanOutline.Route("committed", "leader", "router")));
     assertEquals(false, outline.asWritten());
+    assertEquals(1, outline.shards());
+  }
+
+  @Test
+  void shardsAreReadFromThePlan() {
+    Plan plan = SamplePlans.planned("chain", 12);
+    PlanOutline outline = PlanOutline.read(PlanJson.write(plan)).orElseThrow();
+    assertTrue(outline.shards() > 1);
+    assertEquals(plan.placement().shards(), outline.shards());
   }
 
   @Test

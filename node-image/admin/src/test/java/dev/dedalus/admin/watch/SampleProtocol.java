@@ -21,6 +21,33 @@ record SampleProtocol(String leader, int leaders) {
   private static final double STARTED = 1_000_000;
 
   PlanOutline outline(String hash) {
+    return outline(hash, 1);
+  }
+
+  /** The same plan with four shards. */
+  MonitorTarget sharded() {
+    return new MonitorTarget(outline("sharded", 4), new TreeMap<>(), Optional.empty());
+  }
+
+  /** The readings with two routers, at which shard 0 is idle, 1 is hot and 3 answers nothing. */
+  SortedMap<String, HealthReading> shardedAt(int seconds) {
+    int[] requests = {0, 300, 100, 100};
+    int[] replies = {0, 300, 100, 0};
+    int[] unanswered = {0, 5, 1, 100 * seconds};
+    List<String> lines = new ArrayList<>();
+    for (int shard = 0; shard < 4; shard++) {
+      String label = "{shard=\"" + shard + "\"} ";
+      lines.add("dedalus_router_shard_requests_total" + label + requests[shard] * seconds);
+      lines.add("dedalus_router_shard_replies_total" + label + replies[shard] * seconds);
+      lines.add("dedalus_router_shard_unanswered" + label + unanswered[shard]);
+    }
+    SortedMap<String, HealthReading> all = at(seconds);
+    all.put("router-0", says(seconds, STARTED, lines.toArray(String[]::new)));
+    all.put("router-1", says(seconds, STARTED, lines.toArray(String[]::new)));
+    return all;
+  }
+
+  private PlanOutline outline(String hash, int shards) {
     List<PlanOutline.Part> parts =
         List.of(
             new PlanOutline.Part(leader, leader, 1, leaders),
@@ -32,7 +59,7 @@ record SampleProtocol(String leader, int leaders) {
             new PlanOutline.Route("ask", leader, "participant"),
             new PlanOutline.Route("vote", "participant", leader));
     return new PlanOutline(
-        hash, leaders == 1, parts, routes, 1, 1_000 * leaders, leader, 4 + leaders);
+        hash, leaders == 1, parts, routes, 1, 1_000 * leaders, leader, 4 + leaders, shards);
   }
 
   MonitorTarget watched(String hash) {

@@ -68,6 +68,21 @@ class StatusPageIT {
     assertContains("<span>Unoptimized</span>", shown);
   }
 
+  @Test
+  void hotAndStalledShardsAreShown() throws Exception {
+    SampleProtocol protocol = new SampleProtocol("leader", 3);
+    ProtocolMonitor monitor = new ProtocolMonitor("voting", () -> START);
+    monitor.poll(Optional.of(protocol.sharded()), protocol.shardedAt(1));
+    String snapshot =
+        StatusSnapshotJson.of(monitor.poll(Optional.of(protocol.sharded()), protocol.shardedAt(2)))
+            .toString();
+    Browser.Shown shown = open(1600, Duration.ofSeconds(5), () -> snapshot);
+    assertEquals("", String.join("\n", shown.messages()));
+    assertContains(">Shard 1 is hot: 600 requests/s, 600 replies/s, 10 in flight<", shown);
+    assertContains(">Shard 3 is stalled: 200 requests/s, 0 replies/s, 400 in flight<", shown);
+    assertContains(">Shards of each leader partition: 0–1, 2, 3<", shown);
+  }
+
   /** A page that made markup of names would let programs run scripts in it. */
   @Test
   void namesAreText() throws Exception {
