@@ -24,4 +24,12 @@ public record ClientOptions(
   public ClientOptions withTimeout(Duration wait) {
     return new ClientOptions(session, firstId, wait, outstandingMax);
   }
+
+  /**
+   * Returns a copy with a different limit on unanswered requests. All shards of a protocol share
+   * this limit, so a client of a sharded protocol should leave the limiting to the router.
+   */
+  public ClientOptions withOutstandingMax(int requests) {
+    return new ClientOptions(session, firstId, timeout, requests);
+  }
 }
