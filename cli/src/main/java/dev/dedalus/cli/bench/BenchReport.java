@@ -163,6 +163,16 @@ public record BenchReport(
       double residentMiB,
       ProcessWork work) {}
 
+  /**
+   * Returns whether every request got its right reply and no unexplained duplicate. With several
+   * shards, any duplicate is allowed: leaders move to their preferred instances even in a run
+   * without failures, and a new leader may execute the requests in flight again as duplicates.
+   */
+  public boolean isSound() {
+    boolean isSharded = sharding.filter(run -> run.shards() > 1).isPresent();
+    return isSharded ? requests.lost() == 0 && requests.wrong() == 0 : requests.isSound();
+  }
+
   /** The node that spent most CPU per request; empty if there are no nodes. */
   public Optional<Node> busiest() {
     return nodes.stream()

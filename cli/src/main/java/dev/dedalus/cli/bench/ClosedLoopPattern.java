@@ -11,13 +11,18 @@ import java.util.concurrent.TimeUnit;
 final class ClosedLoopPattern implements LoadPattern {
   private static final int BUSY_MILLIS = 50;
 
+  /** A hot shard's window stays full, and frequent rejections would slow the routers for all. */
+  private static final int BUSY_MILLIS_SHARDED = 500;
+
   private final EventLoop loop;
   private final RequestLoop requests;
   private final int outstanding;
   private final OptionalLong requestsMax;
+  private final int busyMillis;
   private long sent;
 
-  ClosedLoopPattern(EventLoop loop, RequestLoop requests, BenchOptions options) {
+  ClosedLoopPattern(EventLoop loop, RequestLoop requests, BenchOptions options, RequestMix mix) {
+    this.busyMillis = mix.keys().isPresent() ? BUSY_MILLIS_SHARDED : BUSY_MILLIS;
     this.loop = loop;
     this.requests = requests;
     this.outstanding = options.outstanding();
@@ -45,7 +50,7 @@ final class ClosedLoopPattern implements LoadPattern {
   @Override
   public void ended(BenchSession session, boolean busy) {
     if (busy) {
-      var _ = loop.schedule(() -> next(session, true), BUSY_MILLIS, TimeUnit.MILLISECONDS);
+      var _ = loop.schedule(() -> next(session, true), busyMillis, TimeUnit.MILLISECONDS);
     } else {
       next(session, false);
     }

@@ -36,7 +36,7 @@ import java.util.concurrent.locks.LockSupport;
  * compiles their common code once, so they are warm within seconds.
  */
 public final class InProcessCluster implements AutoCloseable {
-  private static final long READY_NANOS_MAX = TimeUnit.SECONDS.toNanos(20);
+  private static final long READY_NANOS_MAX = TimeUnit.SECONDS.toNanos(180);
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
   private final Map<String, Address> addresses = new ConcurrentHashMap<>();
@@ -124,11 +124,22 @@ public final class InProcessCluster implements AutoCloseable {
 
   private void awaitReady() throws IOException {
     long until = System.nanoTime() + READY_NANOS_MAX;
-    while (!members.stream().allMatch(member -> Readiness.ask(member.health()).ready())) {
-      if (System.nanoTime() - until > 0 || Thread.currentThread().isInterrupted()) {
-        throw new IOException("the nodes did not become ready");
+    for (BenchTarget.Member member : members) {
+      for (Readiness state = Readiness.ask(member.health());
+          !state.ready();
+          state = Readiness.ask(member.health())) {
+        if (System.nanoTime() - until > 0
+            || Thread.currentThread().isInterrupted()
+            || !failed().isEmpty()) {
+          throw new IOException(
+              failed().isEmpty()
+                  ? member.name()
+                      + " did not become ready: it "
+                      + state.waitsFor().orElse("does not respond")
+                  : "nodes failed: " + String.join(", ", failed()));
+        }
+        LockSupport.parkNanos(POLL_NANOS);
       }
-      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 

@@ -53,7 +53,7 @@ final class RequestLoop implements BenchSession.Listener {
     this.pattern =
         options.ratePerSecond().isPresent()
             ? new OpenLoopPattern(loop, this, options, options.ratePerSecond().getAsInt())
-            : new ClosedLoopPattern(loop, this, options);
+            : new ClosedLoopPattern(loop, this, options, mix);
   }
 
   /** Opens all sessions. Not for the loop's thread. */

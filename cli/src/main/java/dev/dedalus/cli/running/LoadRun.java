@@ -138,7 +138,7 @@ public final class LoadRun {
               "%s: %d requests failed, the first with: %s"
                   .formatted(report.plan(), requests.failed(), requests.firstFailure()));
     }
-    if (requests.isSound()) {
+    if (report.isSound()) {
       return ExitStatus.DONE;
     }
     terminal

@@ -26,11 +26,11 @@ public record RouterLimits(
     long timeoutMillisMax) {
 
   /** All shards together may have this many windows of unanswered requests at a part. */
-  private static final int WINDOWS_MAX = 4;
+  private static final int WINDOWS_MAX = 16;
 
   /**
-   * Returns the maximum of unanswered requests per entry part and shard. Up to four shards have a
-   * whole window each. More shards divide four windows evenly, which bounds the router's memory.
+   * Returns the maximum of unanswered requests per entry part and shard. Up to 16 shards have a
+   * whole window each. More shards divide 16 windows evenly, which bounds the router's memory.
    */
   int windowPerShard(int shards) {
     return Math.clamp((long) WINDOWS_MAX * window / shards, 1, window);

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** A shard that answers nothing uses up none of the router's limits for the other shards. */
 class ShardIsolationTest {
   private static final Placement PLACEMENT = ShardedSample.placement("int", 8, 4);
-  private static final RouterLimits SMALL = RouterLimits.standard().withWindow(6);
+  private static final RouterLimits SMALL = RouterLimits.standard().withWindow(3);
   private static final int LARGE = 100_000;
 
   /** A little more than the cost of one large request. */
@@ -35,11 +35,11 @@ class ShardIsolationTest {
   }
 
   @Test
-  void allShardsTogetherHaveAtMostFourWindows() {
+  void allShardsTogetherHaveAtMostSixteenWindows() {
     RouterLimits limits = RouterLimits.standard();
     assertEquals(
-        List.of(4096, 4096, 4096, 2048, 256),
-        Stream.of(1, 2, 4, 8, 64).map(limits::windowPerShard).toList());
+        List.of(4096, 4096, 4096, 2048, 1024),
+        Stream.of(1, 2, 16, 32, 64).map(limits::windowPerShard).toList());
     assertEquals(1, limits.withWindow(1).windowPerShard(64));
   }
 
