@@ -26,6 +26,9 @@ public final class SnapshotServer implements AutoCloseable {
   /** How long the server waits for the node to pause, and then for the command to resume. */
   static final int STAND_MILLIS_MAX = 5_000;
 
+  /** How long a new client may be silent. It connects to all nodes before it asks any of them. */
+  private static final int FIRST_MILLIS_MAX = 60_000;
+
   /** How long a client that has a copy may take to request the next delta. */
   private static final int NEXT_MILLIS_MAX = 30 * 60_000;
 
@@ -88,8 +91,9 @@ public final class SnapshotServer implements AutoCloseable {
   }
 
   private static void serveConnection(ByteStream stream, PausableNode node) {
-    try (TransferConnection connection = new TransferConnection(stream, STAND_MILLIS_MAX)) {
+    try (TransferConnection connection = new TransferConnection(stream, FIRST_MILLIS_MAX)) {
       String asked = connection.readLine();
+      connection.setReadTimeout(STAND_MILLIS_MAX);
       if (asked.equals(TransferProtocol.COPY)) {
         copies(connection, node);
       } else if (asked.startsWith(TransferProtocol.RESTORE)) {
