@@ -117,8 +117,9 @@ final class MemoryWal implements DurabilityBarrier, PausableNode {
     SortedSet<String> rows = new TreeSet<>();
     try {
       stands.handOut((number, comes, row) -> {
-        LoggedRelation relation = kept.relations().get(number);
-        rows.add(new Fact(relation.relation().name(), relation.rows().read(row)).toString());
+        LoggedRelation relation = kept.relations().get(kept.relationOf(number));
+        String shard = kept.shards().count() == 1 ? "" : kept.shardOf(number).index() + ":";
+        rows.add(shard + new Fact(relation.relation().name(), relation.rows().read(row)));
       });
     } catch (MalformedFrameException wrong) {
       throw new AssertionError(wrong);

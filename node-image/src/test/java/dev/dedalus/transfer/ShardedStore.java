@@ -1,0 +1,57 @@
+package dev.dedalus.transfer;
+
+import dev.dedalus.placement.Distribution;
+import dev.dedalus.placement.Part;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.syntax.Parser;
+import java.util.List;
+import java.util.Map;
+
+/** A sharded program with a divided table and a copied table, and its placements. */
+final class ShardedStore {
+  /** The key of {@code data} is not its first column, and {@code slot} has a row from the start. */
+  static final String TEXT =
+      """
+      program store;
+      request put(id: int, key: int, value: int) sharded by key to any replica -> stored;
+      reply stored(id: int);
+      component replica[2] {
+        table data(value: int, key: int) sharded by key;
+        table slot(value: int, key: int) init (7, 7);
+        data(v, k) :+ put(_, _, k, v).
+        slot(v, k) :+ put(_, _, k, v).
+        stored@c(id) :~ put(c, id, _, _).
+      }
+      """;
+
+  /** The program before it declared its keys. */
+  static final String UNDECLARED = TEXT.replace(" sharded by key", "");
+
+  private ShardedStore() {}
+
+  static CheckedProgram program(String text) {
+    var parsed = Parser.parse("store.ded", text);
+    var checked =
+        Checker.check(
+            parsed.program().orElseThrow(() -> new AssertionError(parsed.diagnostics())), Map.of());
+    return checked.program().orElseThrow(() -> new AssertionError(checked.diagnostics())).logged();
+  }
+
+  /**
+   * Returns a placement. With one shard, several partitions stand for the parts of a rewritten
+   * plan, which can hold the same row.
+   */
+  static Placement placement(String text, int shards, int partitions) {
+    Placement written = Placement.asWritten(program(text));
+    if (shards > 1) {
+      return written.withShards(shards).withShardPartitions("replica", partitions);
+    }
+    Part part = written.part("replica");
+    Distribution any = partitions == 1 ? part.distribution() : new Distribution.Any();
+    return written.with(
+        written.generated(),
+        List.of(new Part(part.name(), part.component(), part.rules(), partitions, any)));
+  }
+}
