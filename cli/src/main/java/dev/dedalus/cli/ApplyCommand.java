@@ -6,10 +6,12 @@ import dev.dedalus.cli.running.DataDirectory;
 import dev.dedalus.cli.running.NextPlan;
 import dev.dedalus.cli.running.RunningProtocol;
 import dev.dedalus.cli.running.RunningProtocols;
+import dev.dedalus.cli.running.StoredShards;
 import dev.dedalus.cli.table.PlanTable;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
 import java.io.IOException;
@@ -74,7 +76,7 @@ final class ApplyCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     Optional<ProgramLoader.Prepared> prepared =
-        new ProgramLoader(terminal, source, output).prepare(choice, inputs -> inputs.logged());
+        new ProgramLoader(terminal, source, output).prepare(choice, this::forRunningData);
     if (prepared.isEmpty()) {
       return ExitStatus.WRONG_INPUT;
     }
@@ -83,30 +85,43 @@ final class ApplyCommand implements Callable<Integer> {
     RunningProtocol.Reach reach = running.require(name, terminal).reach();
     if (!reach.moves() || reach.plan().isEmpty()) {
       throw CommandException.input(
-          name + " keeps nothing beyond its end: run it with --data FOLDER, then plans can change");
+          name + " cannot migrate, because it has no data directory; run it with --data FOLDER");
     }
     try {
       Plan now = PlanFile.read(reach.plan().get());
       if (now.hash().equals(next.hash())) {
-        print(name, next, 0, name + " runs with this plan already\n");
+        print(name, next, 0, name + " already runs this plan\n");
         return ExitStatus.DONE;
       }
       List<String> discard = prepared.get().discarding(others);
       Optional<String> refusal = DataDirectory.change(now, next).refusal(discard);
       if (refusal.isPresent()) {
         throw CommandException.input(
-            name + " runs another version of the program: " + refusal.get());
+            "cannot migrate " + name + " to the new plan: " + refusal.get());
       }
       if (output == OutputFormat.text) {
         terminal.print(PlanTable.of(name, next) + "\n");
       }
       new NextPlan(next, discard).ask(reach.plan().get());
       long millis = await(name, reach.plan().get(), next);
-      print(name, next, millis, "%s runs with it; clients waited %d ms%n".formatted(name, millis));
+      print(
+          name,
+          next,
+          millis,
+          "%s runs the new plan; clients waited %d ms%n".formatted(name, millis));
       return ExitStatus.DONE;
     } catch (IOException ended) {
-      throw CommandException.failed(name + " has ended: " + ended.getMessage());
+      throw CommandException.failed(name + " has stopped: " + ended.getMessage());
     }
+  }
+
+  /** Adapts the inputs to the data of the running protocol of the same name. */
+  private Inputs forRunningData(Inputs inputs) {
+    return running
+        .find(inputs.name())
+        .flatMap(protocol -> protocol.reach().plan())
+        .map(plan -> StoredShards.afterPlan(inputs.logged(), plan))
+        .orElseGet(inputs::logged);
   }
 
   private void print(String name, Plan plan, long millis, String text) {
@@ -129,14 +144,18 @@ final class ApplyCommand implements Callable<Integer> {
       boolean isTaken = !NextPlan.isAsked(before);
       Optional<RunningProtocol> found = running.find(name);
       if (found.isEmpty()) {
-        throw CommandException.failed(name + " has ended; its output says why");
+        throw CommandException.failed(
+            name + " has stopped; see the output of 'dedalus run' for the reason");
       }
       RunningProtocol.Reach reach = found.get().reach();
       if (isTaken && reach.next().isEmpty() && reach.plan().isPresent()) {
         if (PlanFile.read(reach.plan().get()).hash().equals(next.hash())) {
           return reach.waitedMillis();
         }
-        throw CommandException.failed(name + " goes on as it was; its output says why");
+        throw CommandException.failed(
+            "the migration failed, and "
+                + name
+                + " still runs the old plan; see the output of 'dedalus run' for the reason");
       }
       LockSupport.parkNanos(LOOK_NANOS);
     }

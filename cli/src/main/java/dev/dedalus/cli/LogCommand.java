@@ -8,16 +8,21 @@ import dev.dedalus.cli.running.DataDirectory;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.placement.ShardRange;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.storage.StoredNode;
 import dev.dedalus.transfer.BackupFile;
+import dev.dedalus.value.Row;
 import dev.dedalus.wal.UnreadableWalException;
 import dev.dedalus.wal.WalSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.NavigableSet;
+import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -171,32 +176,68 @@ final class LogCommand implements Callable<Integer> {
   }
 
   private String text(WalSummary log) {
-    StringBuilder text = new StringBuilder(log.owner().node()).append(": whole");
-    log.rows()
-        .forEach(
-            (relation, rows) -> text.append(", ").append(relation).append(' ').append(rows.size()));
+    ShardRange range = log.owner().shards();
+    StringBuilder text = new StringBuilder(log.owner().node());
+    if (range.count() > 1) {
+      text.append(" (%s of %d)".formatted(describe(range), range.count()));
+    }
+    text.append(": intact");
+    counts(log).forEach((relation, rows) -> text.append(", " + relation + " " + rows));
     text.append('\n');
     if (action == Action.INSPECT) {
-      log.rows()
-          .forEach((relation, rows) ->
-              rows.forEach(row -> text.append(relation).append(row).append(".\n")));
+      log.shards()
+          .forEach((shard, relations) -> {
+            if (range.count() > 1) {
+              text.append("shard ").append(shard).append(":\n");
+            }
+            relations.forEach((relation, rows) ->
+                rows.forEach(row -> text.append(relation).append(row).append(".\n")));
+          });
     }
     return text.toString();
+  }
+
+  private static String describe(ShardRange range) {
+    return range.size() == 1
+        ? "shard " + range.first()
+        : "shards " + range.first() + " to " + (range.end() - 1);
+  }
+
+  /** Returns the number of rows of each relation, summed over the node's shards. */
+  private static SequencedMap<String, Integer> counts(WalSummary log) {
+    SequencedMap<String, Integer> counts = new LinkedHashMap<>();
+    for (SequencedMap<String, NavigableSet<Row>> shard : log.shards().values()) {
+      shard.forEach((relation, rows) -> counts.merge(relation, rows.size(), Integer::sum));
+    }
+    return counts;
   }
 
   private ObjectNode json(WalSummary log) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("node", log.owner().node()).put("plan", log.owner().plan());
-    ObjectNode counts = json.putObject("counts");
-    log.rows().forEach((relation, rows) -> counts.put(relation, rows.size()));
-    if (action == Action.INSPECT) {
-      ObjectNode relations = json.putObject("rows");
-      log.rows()
-          .forEach((relation, rows) -> {
-            ArrayNode list = relations.putArray(relation);
-            rows.forEach(row -> list.add(row.toString()));
-          });
+    counts(log).forEach(json.putObject("counts")::put);
+    if (!log.owner().sharding().isSharded()) {
+      addRows(json, log.rows());
+      return json;
     }
+    ArrayNode shards = json.put("shardCount", log.owner().shards().count()).putArray("shards");
+    log.shards()
+        .forEach((index, relations) -> {
+          ObjectNode shard = shards.addObject().put("shard", index);
+          ObjectNode counts = shard.putObject("counts");
+          relations.forEach((relation, rows) -> counts.put(relation, rows.size()));
+          addRows(shard, relations);
+        });
     return json;
+  }
+
+  private void addRows(ObjectNode json, SequencedMap<String, NavigableSet<Row>> relations) {
+    if (action == Action.INSPECT) {
+      ObjectNode all = json.putObject("rows");
+      relations.forEach((relation, rows) -> {
+        ArrayNode list = all.putArray(relation);
+        rows.forEach(row -> list.add(row.toString()));
+      });
+    }
   }
 }

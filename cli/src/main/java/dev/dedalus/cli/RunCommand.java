@@ -8,12 +8,15 @@ import dev.dedalus.cli.running.LoadRun;
 import dev.dedalus.cli.running.LocalProtocol;
 import dev.dedalus.cli.running.MigratableProtocol;
 import dev.dedalus.cli.running.RunningProtocols;
+import dev.dedalus.cli.running.ScalingHint;
+import dev.dedalus.cli.running.StoredShards;
 import dev.dedalus.cli.table.BenchTable;
 import dev.dedalus.cli.table.PlanTable;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.StopSignal;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
 import java.nio.file.Path;
@@ -130,9 +133,18 @@ final class RunCommand implements Callable<Integer> {
     Ranges.check("--port", port, 1, Ranges.PORT_MAX);
     page.check();
     Optional<ProgramLoader.Prepared> prepared =
-        new ProgramLoader(terminal, source, output)
-            .prepare(choice, inputs -> data.isPresent() ? inputs.logged() : inputs);
+        new ProgramLoader(terminal, source, output).prepare(choice, this::forData);
     return prepared.isEmpty() ? ExitStatus.WRONG_INPUT : run(prepared.get());
+  }
+
+  /** Adapts the inputs to the data that the protocol starts with. */
+  private Inputs forData(Inputs inputs) {
+    if (data.isEmpty()) {
+      return inputs;
+    }
+    return restore.isPresent()
+        ? StoredShards.afterBackup(inputs.logged(), restore.get())
+        : StoredShards.afterPlan(inputs.logged(), new DataDirectory(data.get()).planFile());
   }
 
   private int run(ProgramLoader.Prepared prepared) throws CommandException {
@@ -149,6 +161,7 @@ final class RunCommand implements Callable<Integer> {
     if (output == OutputFormat.text) {
       terminal.print(PlanTable.of(name, prepared.plan()) + "\n");
     }
+    ScalingHint.of(prepared.plan()).ifPresent(terminal.errors()::println);
     OptionalInt first = port.map(OptionalInt::of).orElse(OptionalInt.empty());
     try (RunningProtocols.Claim claim = running.claim(name);
         PageOption.ServedPage served = page.open(name, prepared.plan(), running);

@@ -13,7 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** The file that a backup is written to, and what people are told about it. */
+/** The file that a backup is written to, and the report about it. */
 public final class BackupTarget {
   @Option(
       names = {"-o", "--to"},
@@ -42,7 +42,7 @@ public final class BackupTarget {
     try {
       taken = Backup.take(name, plan, endpoints, file);
     } catch (IOException e) {
-      throw CommandException.failed("no backup of " + name + ": " + e.getMessage());
+      throw CommandException.failed("cannot back up " + name + ": " + e.getMessage());
     }
     switch (output) {
       case text -> terminal.print(text(name, taken));
@@ -52,11 +52,13 @@ public final class BackupTarget {
   }
 
   private String text(String name, Backup.Taken taken) {
-    return "%s: backup %s of %d nodes in %s, %,d bytes; they stood still for %d ms%n"
+    int shards = taken.contents().sharding().count();
+    return "%s: backup %s of %d nodes%s in %s, %,d bytes; the nodes paused for %d ms%n"
         .formatted(
             name,
             taken.contents().id(),
             taken.contents().nodes().size(),
+            shards == 1 ? "" : " with " + shards + " shards",
             file,
             taken.bytes(),
             taken.stoodMillis());
@@ -69,6 +71,7 @@ public final class BackupTarget {
         .put("id", taken.contents().id())
         .put("taken", taken.contents().taken().toString())
         .put("nodes", taken.contents().nodes().size())
+        .put("shards", taken.contents().sharding().count())
         .put("bytes", taken.bytes())
         .put("stoodMillis", taken.stoodMillis())
         .toString();

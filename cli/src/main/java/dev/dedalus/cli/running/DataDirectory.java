@@ -58,6 +58,11 @@ public final class DataDirectory {
     }
   }
 
+  /** The file with the plan that wrote the WALs. A new directory does not have it yet. */
+  public Path planFile() {
+    return folder.resolve(PLAN);
+  }
+
   /** Derives the WAL directory from the plan file's content, so that both change atomically. */
   private Path moved(String plan) {
     return folder.resolve(NODES + "-" + Sha256.hex(plan, PLACE_BYTES));
@@ -69,7 +74,7 @@ public final class DataDirectory {
    */
   public List<Path> logs() throws CommandException {
     if (!Files.isDirectory(folder)) {
-      throw CommandException.usage("there is no folder " + folder);
+      throw CommandException.usage("the directory " + folder + " does not exist");
     }
     Path nodes = nodes();
     if (!Files.isDirectory(nodes) && !new StartRecords(nodes).exist()) {
@@ -150,7 +155,7 @@ public final class DataDirectory {
       Optional<String> refusal = change.refusal(discard);
       if (refusal.isPresent()) {
         throw CommandException.input(
-            folder + " has what another version of the program has kept: " + refusal.get());
+            "cannot migrate the data in " + folder + " to the new plan: " + refusal.get());
       }
       requireNoLoss(stored);
       migrate(stored, wanted, change.losses().keySet());
@@ -161,7 +166,7 @@ public final class DataDirectory {
               : ", because the program or its library revision has changed";
       terminal.errors().println("migrated the data in " + folder + " to the new plan" + cause);
     } catch (PlanFormatException e) {
-      throw CommandException.input(file + " is no plan that can be used: " + e.getMessage());
+      throw CommandException.input(file + " is not a valid plan: " + e.getMessage());
     } catch (IOException e) {
       throw CommandException.failed("cannot use " + folder + ": " + e.getMessage());
     }
@@ -296,9 +301,9 @@ public final class DataDirectory {
       throw CommandException.input(
           folder
               + (disk.names().contains(PLAN)
-                  ? " has what a protocol has kept already"
-                  : " has files, but no plan of a protocol")
-              + "; take a new folder, or an empty one");
+                  ? " already contains a protocol's data"
+                  : " is not empty, and contains no plan")
+              + "; use a new or empty directory");
     }
   }
 

@@ -43,24 +43,24 @@ class DataFolderIT {
       assertEquals(List.of(), lost(running));
       CliProcess applied = CliProcess.run(temporary, "apply", SAMPLE);
       assertEquals(0, applied.status(), applied.toString());
-      assertTrue(applied.out().contains("quorum-write runs with it"), applied.out());
+      assertTrue(applied.out().contains("quorum-write runs the new plan"), applied.out());
       assertEquals(List.of(), lost(running));
       Outcome same = InProcess.run(temporary, "apply", SAMPLE);
-      assertTrue(same.out().contains("runs with this plan already"), same.toString());
+      assertTrue(same.out().contains("already runs this plan"), same.toString());
     }
     try (Running running = Running.start(temporary, "--data", folder, "--base", SAMPLE)) {
       assertEquals(List.of(), lost(running));
     }
     Outcome whole = InProcess.run(temporary, "log", "verify", file);
     assertEquals(0, whole.status(), whole.toString());
-    assertTrue(whole.out().contains("replica-0-0: whole"), whole.out());
+    assertTrue(whole.out().contains("replica-0-0: intact"), whole.out());
     String copy = kept.resolve("copy").toString();
     try (Running running = Running.start(temporary, "--data", copy, "--restore", file, SAMPLE)) {
       assertEquals(List.of(), lost(running));
     }
     CliProcess again = CliProcess.run(temporary, "run", "--data", copy, "--restore", file, SAMPLE);
     assertEquals(1, again.status(), again.toString());
-    assertTrue(again.errors().contains("has what a protocol has kept already"), again.errors());
+    assertTrue(again.errors().contains("already contains a protocol's data"), again.errors());
   }
 
   private static final String SHOP =

@@ -176,7 +176,7 @@ class LostDiskIT {
       running.command().awaitError(NODE + ": the node has lost its durable state (rolled-back)");
       await(running, NODE, State.INTACT);
       String verified = log("verify", data()).out();
-      assertTrue(verified.contains(NODE + ": whole, copied 1, item 1"), verified);
+      assertTrue(verified.contains(NODE + ": intact, copied 1, item 1"), verified);
     }
     try (Running running = start(older, program)) {
       assertEquals("stored", ask(running, "put", "jam"));
