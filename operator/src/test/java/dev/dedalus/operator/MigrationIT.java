@@ -242,7 +242,7 @@ class MigrationIT {
     fixture.apply("shop", shop.formatted("", "request"));
     fixture.await("shop", ConditionType.Stalled, Reason.StateWouldBeLost);
     String message = fixture.protocol("shop").getStatus().conditions().toString();
-    assertTrue(message.contains("spec.plan.discard: [store.seen] allows that"), message);
+    assertTrue(message.contains("spec.plan.discard: [store.seen] allows the loss"), message);
     assertEquals(before, active("shop"));
     fixture.apply("shop", shop.formatted("store.seen", "request"));
     String after = fixture.makeReady("shop").getStatus().activePlan();

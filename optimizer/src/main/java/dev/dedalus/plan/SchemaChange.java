@@ -61,13 +61,12 @@ public record SchemaChange(List<String> obstacles, SortedMap<String, String> los
                 .findFirst()
                 .ifPresent(kept ->
                     obstacles.add(
-                        "there would be no "
-                            + component
-                            + ", whose address may stand in "
-                            + kept.getKey()));
+                        "the component %s cannot be removed, because %s may contain its addresses"
+                            .formatted(component, kept.getKey())));
           } else if (!now.equals(count)) {
             obstacles.add(
-                "there are %d nodes of %s, and would be %d".formatted(count, component, now));
+                "the number of logical nodes of %s cannot change from %d to %d"
+                    .formatted(component, count, now));
           }
         });
     List<String> retained = new ArrayList<>(before.relations().keySet());
@@ -85,7 +84,7 @@ public record SchemaChange(List<String> obstacles, SortedMap<String, String> los
    */
   public Optional<String> refusal(Collection<String> discard) {
     if (!obstacles.isEmpty()) {
-      return Optional.of(String.join("; ", obstacles) + ": nodes cannot go on with that");
+      return Optional.of(String.join("; ", obstacles));
     }
     SortedMap<String, String> lost = new TreeMap<>(losses);
     lost.keySet().removeAll(discard);
@@ -96,6 +95,6 @@ public record SchemaChange(List<String> obstacles, SortedMap<String, String> los
                 + String.join("; ", lost.values())
                 + " would be lost; spec.plan.discard: ["
                 + String.join(", ", lost.keySet())
-                + "] allows that");
+                + "] allows the loss");
   }
 }

@@ -61,8 +61,7 @@ class SchemaChangeTest {
   void aTableThatIsGoneIsLost() {
     assertEquals(
         Optional.of(
-            "the rows of store.open(key: int) would be lost; spec.plan.discard: [store.open] allows"
-                + " that"),
+            "the rows of store.open(key: int) would be lost; spec.plan.discard: [store.open] allows the loss"),
         refusal("table open(key: int) until rows(key, _);", ""));
     assertEquals(
         Optional.empty(), refusal("table open(key: int) until rows(key, _);", "", "store.open"));
@@ -89,7 +88,7 @@ class SchemaChangeTest {
   @Test
   void nodesCannotBecomeMore() {
     assertEquals(
-        Optional.of("there are 3 nodes of store, and would be 5: nodes cannot go on with that"),
+        Optional.of("the number of logical nodes of store cannot change from 3 to 5"),
         refusal("store[3]", "store[5]"));
   }
 
@@ -98,8 +97,7 @@ class SchemaChangeTest {
     String without = BEFORE.substring(0, BEFORE.indexOf("component helper"));
     assertEquals(
         Optional.of(
-            "there would be no helper, whose address may stand in store.rows: nodes cannot go on"
-                + " with that"),
+            "the component helper cannot be removed, because store.rows may contain its addresses"),
         to(without).refusal(List.of("helper.notes")));
     String simple = BEFORE.replace("by: node", "node: int");
     assertEquals(

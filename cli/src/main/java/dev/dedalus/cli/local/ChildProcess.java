@@ -137,7 +137,7 @@ final class ChildProcess {
         }
       }
     } catch (IOException e) {
-      log.add("(the output broke off: " + e.getMessage() + ")");
+      log.add("(cannot read further output: " + e.getMessage() + ")");
     }
   }
 

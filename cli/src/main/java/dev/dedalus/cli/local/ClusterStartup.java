@@ -126,7 +126,7 @@ final class ClusterStartup {
     Set<String> waiting = migration.nodes();
     List<String> routers = options.routers();
     start(waiting::contains);
-    awaitAll("wait for its rows", child -> child.waiting().isDone());
+    awaitAll("open its state transfer port", child -> child.waiting().isDone());
     SortedMap<String, InetSocketAddress> ports = new TreeMap<>();
     for (ChildProcess child : children.values()) {
       ports.put(

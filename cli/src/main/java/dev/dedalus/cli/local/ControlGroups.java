@@ -46,7 +46,7 @@ record ControlGroups(int version, Path own, Path parent) {
    */
   static ControlGroups find(Path process) throws LocalClusterException {
     if (!Files.isReadable(process.resolve("mountinfo"))) {
-      throw new LocalClusterException("small machines need the control groups of Linux");
+      throw new LocalClusterException("CPU quotas need Linux control groups");
     }
     try {
       List<String> mounts = Files.readAllLines(process.resolve("mountinfo"));
@@ -69,7 +69,7 @@ record ControlGroups(int version, Path own, Path parent) {
       throw new LocalClusterException("control groups cannot be read: " + e.getMessage(), e);
     }
     throw new LocalClusterException(
-        "small machines need a control group with the processor, and none is mounted");
+        "CPU quotas need the cpu controller of control groups, which is not mounted");
   }
 
   /** The group of this process in the tree of a resource; version 2 has no name there. */

@@ -67,7 +67,7 @@ public final class CpuQuotas implements AutoCloseable {
     } catch (IOException e) {
       quotas.remove();
       throw new LocalClusterException(
-          "small machines need root, and control groups that can be changed: "
+          "CPU quotas need root and writable control groups: "
               + e.getClass().getSimpleName()
               + " "
               + e.getMessage(),
@@ -109,7 +109,7 @@ public final class CpuQuotas implements AutoCloseable {
 
   private void give(double share, Collection<? extends QuotaTarget> tenants) throws IOException {
     if (removed) {
-      throw new IOException("the bench ends");
+      throw new IOException("the benchmark is stopping");
     }
     long periodMicros =
         Math.max(

@@ -174,7 +174,7 @@ public final class LocalCluster implements AutoCloseable {
   synchronized ChildProcess startAgain(ProcessSpec spec, PortAnnouncement before)
       throws IOException {
     if (closing) {
-      throw new IOException("the cluster ends");
+      throw new IOException("the cluster is stopping");
     }
     ChildProcess child = command.again(spec, before);
     children.put(spec.name(), child);

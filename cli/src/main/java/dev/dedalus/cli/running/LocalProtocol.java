@@ -129,8 +129,12 @@ public final class LocalProtocol implements BenchedProtocol {
 
       @Override
       public void failed(NodeFailure failure) {
-        String again = options.restartsMax() == 0 ? "" : " and is not started again";
-        say(failure.sentence() + again + "; the others go on. " + lastOutput(failure));
+        String again = options.restartsMax() == 0 ? "" : " and will not be restarted";
+        say(
+            failure.sentence()
+                + again
+                + "; the other processes keep running. "
+                + lastOutput(failure));
       }
 
       @Override

@@ -96,7 +96,7 @@ public final class MigratableProtocol implements AutoCloseable {
     try {
       return folder.isPresent() ? NextPlan.asked(current.planFile()) : Optional.empty();
     } catch (IOException wrong) {
-      terminal.errors().println("goes on as it is: " + wrong.getMessage());
+      terminal.errors().println("ignoring an invalid migration request: " + wrong.getMessage());
       forget();
       return Optional.empty();
     }
@@ -123,7 +123,10 @@ public final class MigratableProtocol implements AutoCloseable {
     try {
       move = new LocalMigration(before, next.plan(), data, next.discard());
     } catch (IOException refused) {
-      terminal.errors().println("goes on as it was: " + refused.getMessage());
+      terminal
+          .errors()
+          .println(
+              "the migration was refused, and the old plan continues: " + refused.getMessage());
       return;
     }
     try {
@@ -132,8 +135,11 @@ public final class MigratableProtocol implements AutoCloseable {
       waited = Duration.ofNanos(System.nanoTime() - move.beganNanos());
       before.close();
     } catch (CommandException failed) {
-      String goesOn = move.isDone() ? "begins again with the next plan: " : "goes on as it was: ";
-      terminal.errors().println(goesOn + failed.getMessage());
+      String outcome =
+          move.isDone()
+              ? "the migration has committed, but the new plan must restart: "
+              : "the migration failed, and the old plan continues: ";
+      terminal.errors().println(outcome + failed.getMessage());
       if (move.waits()) {
         before.close();
         current = start(move.isDone() ? next.plan() : before.plan(), ports);
@@ -142,7 +148,7 @@ public final class MigratableProtocol implements AutoCloseable {
       close(move);
       delete(data, move.isDone() ? logs : move.wals());
     }
-    terminal.errors().println("runs with plan " + current.plan().hash());
+    terminal.errors().println("running plan " + current.plan().hash());
   }
 
   private static void close(LocalMigration move) {

@@ -60,7 +60,8 @@ public final class RequestArguments {
       }
     }
     if (!plain.isEmpty()) {
-      throw CommandException.usage("\"" + plain.getFirst() + "\" is too much; " + describe());
+      throw CommandException.usage(
+          "unexpected argument \"" + plain.getFirst() + "\"; " + describe());
     }
     return inOrder(values);
   }

@@ -117,7 +117,7 @@ public final class RunningProtocols {
             name
                 + " already runs here, in process "
                 + other.get().process()
-                + "; end it first, or give this one another name");
+                + "; stop it first, or give this one another name");
       } finally {
         Files.deleteIfExists(half);
       }

@@ -44,7 +44,7 @@ public final class WatchedProtocol implements Supplier<Optional<MonitorTarget>> 
         .forEach((process, port) ->
             processes.put(process, new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
     Optional<String> move =
-        reach.next().map(next -> "its processes start with plan " + next + ", and requests wait");
+        reach.next().map(next -> "starting plan " + next + "; requests wait during the cutover");
     return plan.map(known -> new MonitorTarget(known, processes, move));
   }
 

@@ -136,7 +136,9 @@ class CrashIT {
   void aNodeThatCannotBeKeptRunningIsNamedAndTheOthersGoOn() throws Exception {
     try (Running running = Running.start(temporary, "--base", "crds/samples/voting-small.yaml")) {
       String name = "participant-1-0";
-      String end = name + " was killed (signal 9) and is not started again; the others go on.";
+      String end =
+          name
+              + " was killed (signal 9) and will not be restarted; the other processes keep running.";
       running.kill(name);
       int killed = 1;
       while (running.awaitAgain(name, killed, end).isPresent()) {

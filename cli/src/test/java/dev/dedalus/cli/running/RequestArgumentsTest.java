@@ -40,7 +40,7 @@ class RequestArgumentsTest {
   @Test
   void saysWhichFieldIsWrong() {
     assertWrong("content is missing; " + FIELDS, "a", "1");
-    assertWrong("\"z\" is too much; " + FIELDS, "a", "1", "x", "z");
+    assertWrong("unexpected argument \"z\"; " + FIELDS, "a", "1", "x", "z");
     assertWrong("put has no field contents; " + FIELDS, "a", "1", "contents=x");
     assertWrong("id is set by the router and must be omitted; " + FIELDS, "a", "1", "x", "id=1");
     assertWrong("item is given twice", "item=a", "item=b");
