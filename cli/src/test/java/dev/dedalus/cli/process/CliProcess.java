@@ -70,6 +70,13 @@ final class CliProcess implements AutoCloseable {
     return start(cachedJava(classPath), ROOT, temporary, arguments);
   }
 
+  /** Starts the launcher of another build, with its arguments. */
+  static CliProcess startOtherBuild(Path temporary, List<String> command) throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(command).directory(ROOT.toFile());
+    builder.environment().put("XDG_RUNTIME_DIR", temporary.toString());
+    return new CliProcess(command, builder.start());
+  }
+
   private static List<String> cachedJava(String classPath) {
     List<String> java = new ArrayList<>(java());
     java.addAll(ClassCaches.made().options());

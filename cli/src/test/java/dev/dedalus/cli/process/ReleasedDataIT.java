@@ -21,6 +21,7 @@ import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,15 +115,46 @@ class ReleasedDataIT {
     }
   }
 
+  /** The second start is an offline migration, whose plan must keep the stored shards. */
+  @Test
+  void aBackupRestoresIntoShards() throws Exception {
+    String backup = FILES.resolve("kv.backup").toString();
+    String data = work.resolve("data").toString();
+    String steps =
+        Files.writeString(
+                work.resolve("steps.json"),
+                """
+                [{"rewrite": "sharding", "shards": 4},
+                 {"rewrite": "shard-partitioning", "component": "replica", "partitions": 2}]
+                """)
+            .toString();
+    String sample = Store.KV.sample();
+    try (Running running =
+        Running.start(temporary, "--data", data, "--restore", backup, "--steps", steps, sample)) {
+      requireEveryKey(running, Store.KV);
+    }
+    try (Running running = Running.start(temporary, "--data", data, "--base", sample)) {
+      requireEveryKey(running, Store.KV);
+    }
+
+    String verified = InProcess.run(temporary, "log", "verify", data).out();
+    assertTrue(verified.contains("replica-1-0 (shards 0 to 3 of 4): intact"), verified);
+  }
+
   private String unpack(Store store) throws IOException {
     Path data = work.resolve("data");
-    try (FileSystem zip = FileSystems.newFileSystem(FILES.resolve(store.program() + "-data.zip"));
+    unpack(store.program(), data);
+    return data.toString();
+  }
+
+  /** Creates the released data directory of a library program. */
+  static void unpack(String program, Path data) throws IOException {
+    try (FileSystem zip = FileSystems.newFileSystem(FILES.resolve(program + "-data.zip"));
         Stream<Path> entries = Files.walk(zip.getPath(""))) {
       for (Path entry : entries.toList()) {
         Files.copy(entry, data.resolve(entry.toString()));
       }
     }
-    return data.toString();
   }
 
   private static void requireEveryKey(Running running, Store store) throws Exception {

@@ -1,0 +1,211 @@
+package dev.dedalus.cli.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.cli.Outcome;
+import dev.dedalus.cli.process.KnownKeys.Kind;
+import dev.dedalus.plan.Plan;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A {@code kv} store of the released version adopts the latest library revision, and then changes
+ * its number of pods under load, with only {@code maxPods} changed. Every key is read back after
+ * each migration and from a restored backup. A second set of clients records a history, which must
+ * be linearizable.
+ *
+ * <p>The properties are {@code -Dgrowth.keys=1000000}, {@code -Dgrowth.pods=8,24,48,8} and {@code
+ * -Dgrowth.outstanding=60}. With {@code -Dgrowth.released=FILE}, that {@code dedalus} launcher of
+ * commit c7210f8 writes the keys. Otherwise this build writes them, into a data directory of that
+ * commit and with its plan.
+ */
+@Tag("slow-kills")
+@Timeout(value = 4, unit = TimeUnit.HOURS)
+class ShardGrowthIT {
+  private static final int KEYS = Integer.getInteger("growth.keys", 2_000);
+  private static final int OUTSTANDING = Integer.getInteger("growth.outstanding", 60);
+  private static final String RELEASED = System.getProperty("growth.released", "");
+  private static final List<Integer> PODS =
+      Arrays.stream(System.getProperty("growth.pods", "8,16,8").split(",", -1))
+          .map(Integer::valueOf)
+          .toList();
+
+  /** The number of requests in flight while all keys are written or read. */
+  private static final int BULK_OUTSTANDING = 2_000;
+
+  private static final Duration MIGRATION_MAX = Duration.ofMinutes(30);
+  private static final String HINT =
+      "kv would scale with more pods after adopting library revision";
+
+  @TempDir private Path temporary = Path.of("");
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path work = Path.of("");
+
+  private int port;
+
+  @Test
+  void aReleasedStoreGainsShardsAndLosesNothing() throws Exception {
+    port = freePorts();
+    Path data = work.resolve("data");
+    String backup = work.resolve("kv.backup").toString();
+    int shards;
+    try (KeyClients clients =
+        new KeyClients(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), KEYS)) {
+      try (Running running = startReleasedStore(data, clients)) {
+        assertTrue(running.command().errors().contains(HINT), running.command().errors());
+        assertTrue(InProcess.run(temporary, "status", "kv").out().contains(HINT));
+        shards = migrateUnderLoad(running, data, clients);
+        Outcome taken = InProcess.run(temporary, "backup", "kv", "-o", backup);
+        assertTrue(taken.out().contains(" with " + shards + " shards"), taken.toString());
+        stop(running.command());
+      }
+      Outcome verified = InProcess.run(temporary, "log", "verify", data.toString());
+      assertTrue(verified.out().contains(" of " + shards + "): intact"), verified.toString());
+
+      Path copy = work.resolve("copy");
+      String manifest = manifest(PODS.getFirst());
+      try (Running _ = start(copy, "--base", "--restore", backup, manifest)) {
+        assertEquals(shards, plan(copy).placement().shards());
+        readBack(clients);
+      }
+    }
+  }
+
+  /** Returns the first port of a block for the routers, which stays the same across restarts. */
+  private static int freePorts() throws IOException {
+    for (int first = 21_000; ; first += 100) {
+      try (ServerSocket probe = new ServerSocket(first, 1, InetAddress.getLoopbackAddress())) {
+        return probe.getLocalPort();
+      } catch (BindException inUse) {
+        // Try the next block. All blocks are below the ports that the system assigns.
+      }
+    }
+  }
+
+  /** Writes all keys with the released plan, and returns this build running that plan. */
+  private Running startReleasedStore(Path data, KeyClients clients) throws Exception {
+    if (RELEASED.isEmpty()) {
+      ReleasedDataIT.unpack("kv", data);
+    } else {
+      List<String> run =
+          List.of(
+              RELEASED,
+              "run",
+              "--output",
+              "json",
+              "--port",
+              "" + port,
+              "--data",
+              data.toString(),
+              manifest(PODS.getFirst()));
+      try (CliProcess released = CliProcess.startOtherBuild(temporary, run)) {
+        var _ = released.awaitLine("{\"protocol\"");
+        clients.each(Kind.PUT, BULK_OUTSTANDING);
+        stop(released);
+      }
+    }
+    Path plan = Files.copy(data.resolve("plan.json"), work.resolve("released.json"));
+    Running running = start(data, plan.toString());
+    try {
+      if (RELEASED.isEmpty()) {
+        clients.each(Kind.PUT, BULK_OUTSTANDING);
+      }
+      return running;
+    } catch (Exception | AssertionError failed) {
+      running.close();
+      throw failed;
+    }
+  }
+
+  private Running start(Path data, String... arguments) throws IOException {
+    return Running.start(
+        temporary,
+        Stream.concat(
+                Stream.of("--port", "" + port, "--data", data.toString()), Arrays.stream(arguments))
+            .toArray(String[]::new));
+  }
+
+  private static void stop(CliProcess command) throws InterruptedException {
+    command.stop();
+    assertEquals(0, command.status(), command.toString());
+  }
+
+  /**
+   * Performs all migrations, of which the first adopts the revision. Returns the last shard count.
+   */
+  private int migrateUnderLoad(Running running, Path data, KeyClients clients) throws Exception {
+    int shards = 1;
+    try (PatientClient http = new PatientClient(List.of(port))) {
+      StoreLoad history = new StoreLoad(http);
+      for (int pods : PODS) {
+        String before = describe(plan(data));
+        try (AskingClients _ = new AskingClients(history, pods)) {
+          clients.begin(OUTSTANDING);
+          String waits = migrate(running, clients, pods);
+          System.out.printf("%,d keys, %s to %s: %s%n", KEYS, before, describe(plan(data)), waits);
+        }
+        assertTrue(plan(data).placement().shards() >= shards);
+        shards = plan(data).placement().shards();
+        readBack(clients);
+      }
+      System.out.println(history.judge(work));
+    }
+    assertTrue(shards > 1, "no plan had several shards");
+    return shards;
+  }
+
+  private String migrate(Running running, KeyClients clients, int pods) throws Exception {
+    var _ = clients.served(true);
+    long start = System.nanoTime();
+    try (CliProcess apply =
+        CliProcess.start(temporary, "apply", "--output", "json", manifest(pods))) {
+      assertEquals(0, apply.status(MIGRATION_MAX), apply + running.command().errors());
+      long cutover = new ObjectMapper().readTree(apply.out()).path("waitedMillis").asLong();
+      long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
+      // A request that has waited since the cutover counts only once it is answered.
+      clients.end();
+      KeyClients.Service service = clients.served(true);
+      return "took %d s, cutover %,d ms, longest client wait %,d ms, %,d answers meanwhile"
+          .formatted(seconds, cutover, service.longestWaitMillis(), service.answers());
+    }
+  }
+
+  private static void readBack(KeyClients clients) throws Exception {
+    clients.each(Kind.GET, BULK_OUTSTANDING);
+    assertEquals("lost 0, doubled 0, wrong 0", clients.judgement());
+  }
+
+  private String manifest(int pods) throws IOException {
+    String text =
+        Files.readString(StoreSteps.sample()).replaceFirst("maxPods: \\d+", "maxPods: " + pods);
+    return Files.writeString(work.resolve("kv-" + pods + ".yaml"), text).toString();
+  }
+
+  private static Plan plan(Path data) throws IOException {
+    return PlanFile.read(data.resolve("plan.json"));
+  }
+
+  private static String describe(Plan plan) {
+    return "%d pods with %d shards"
+        .formatted(plan.placement().nodes().size() + plan.routers(), plan.placement().shards());
+  }
+}
