@@ -51,7 +51,8 @@ public record SegmentHeader(
     relations = List.copyOf(relations);
     if ((long) shards.size() * relations.size() > NUMBERS_MAX) {
       throw new IllegalArgumentException(
-          "%s has %d shards with %d durable relations each, but a WAL holds at most %d in total; give its component more partitions"
+          ("%s has %d shards with %d durable relations each, but a WAL holds at most %d in total;"
+                  + " give its component more partitions")
               .formatted(node, shards.size(), relations.size(), NUMBERS_MAX));
     }
   }

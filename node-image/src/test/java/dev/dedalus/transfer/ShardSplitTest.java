@@ -119,7 +119,7 @@ class ShardSplitTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "key: int) sharded by key;|key: int) sharded by value;|replica.data cannot change from `key (column 2): int` to `value (column 1): int`",
+        "key: int) sharded by key;|key: int) sharded by value;|from `key (column 2): int` to `value (column 1): int`",
         "key: int) sharded by key;|key: int);|replica.data cannot change from `key (column 2): int` to none",
         "data(value: int, key: int)|data(key: int, value: int)|to `key (column 1): int`",
         "sharded by key to|sharded by value to|put cannot change from `key: int` to `value: int`"

@@ -55,7 +55,8 @@ class ShardSchemeTest {
     assertEquals("", refusal(schema(STORE, 8), schema(STORE, 8)));
     assertEquals("", refusal(schema(STORE, 8), schema(STORE, 64)));
     assertEquals(
-        "the data has 8 shards, but the new plan has 4; shards cannot be merged, so keep `sharded by` and plan for at least 8",
+        "the data has 8 shards, but the new plan has 4; shards cannot be merged, so"
+            + " keep `sharded by` and plan for at least 8",
         refusal(schema(STORE, 8), schema(STORE, 4)));
     assertTrue(refusal(schema(STORE, 8), schema(UNDECLARED, 1)).contains("new plan has 1;"));
   }
