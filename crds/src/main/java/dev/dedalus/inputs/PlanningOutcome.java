@@ -43,10 +43,11 @@ public record PlanningOutcome(
   /**
    * Plans the unoptimized program with the routers of the best plan for the goals, whether or not
    * that plan meets them. If the simulated workload makes a node fail, the plan has the fewest
-   * routers and no cost estimate. The plan keeps the shards of the stored data.
+   * routers and no cost estimate. The plan has no spare router, and keeps the shards of the stored
+   * data.
    */
   public static PlanningOutcome base(ReadResult reading, Inputs inputs) {
-    PlanningOutcome best = search(reading, inputs);
+    PlanningOutcome best = searchWithoutSpare(reading, inputs, CancellationToken.NONE);
     if (best.findings().stream()
         .anyMatch(finding -> finding.code().equals(PlanningCode.TOO_FEW_SHARDS.code()))) {
       return best;
@@ -65,11 +66,30 @@ public record PlanningOutcome(
   }
 
   /**
-   * Searches for a plan until the search finishes or is cancelled.
+   * Searches for a plan until the search finishes or is cancelled. A spare pod may become a second
+   * router ({@link Planner#withSpareRouter}).
    *
    * @throws dev.dedalus.plan.search.PlanningStoppedException if the search was cancelled
    */
   public static PlanningOutcome search(
+      ReadResult reading, Inputs inputs, CancellationToken cancellation) {
+    return searchWithoutSpare(reading, inputs, cancellation).withSpareRouter(inputs.profile());
+  }
+
+  /** Returns this outcome with a second router, if its plan meets the goals and has a spare pod. */
+  public PlanningOutcome withSpareRouter(MachineProfile profile) {
+    return findings.isEmpty()
+        ? new PlanningOutcome(
+            plan.map(found -> Planner.withSpareRouter(found, profile)), findings, advice)
+        : this;
+  }
+
+  /**
+   * Searches for a plan that has only the pods that its throughput needs.
+   *
+   * @throws dev.dedalus.plan.search.PlanningStoppedException if the search was cancelled
+   */
+  public static PlanningOutcome searchWithoutSpare(
       ReadResult reading, Inputs inputs, CancellationToken cancellation) {
     return of(
         reading,

@@ -1,5 +1,6 @@
 package dev.dedalus.inputs;
 
+import dev.dedalus.crds.DedalusProtocol;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.syntax.Declaration;
@@ -13,8 +14,17 @@ import java.util.Optional;
 public final class ShardedRevision {
   private ShardedRevision() {}
 
-  /** Returns the hint for a manifest's library program, unless the program is already sharded. */
-  public static Optional<String> hint(ReadResult reading) {
+  /** Returns the hint for a manifest that names a library program and an earlier revision. */
+  public static Optional<String> hint(DedalusProtocol protocol) {
+    String library = protocol.spec().program().library();
+    Integer revision = protocol.spec().program().libraryRevision();
+    return library == null || revision == null
+        ? Optional.empty()
+        : hint(library, new LibraryRevision(revision));
+  }
+
+  /** Returns the hint for the library program that was read, in whichever revision that was. */
+  static Optional<String> hint(ReadResult reading) {
     return reading
         .inputs()
         .filter(inputs -> !inputs.program().sharding().isDeclared())

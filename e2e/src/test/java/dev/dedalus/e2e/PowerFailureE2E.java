@@ -57,7 +57,7 @@ class PowerFailureE2E {
     String id = new ObjectMapper().readTree(taken).path("id").asText();
     store.kubectl("delete", "ded/kv");
     store.apply(
-        "copy", "program: {library: kv}\n  goals: {maxPods: 12}\n  restore: {backup: " + id + "}");
+        "copy", "program: {library: kv}\n  goals: {maxPods: 9}\n  restore: {backup: " + id + "}");
     store.kubectl("wait", "--for=jsonpath={.status.activePlan}", "ded/copy", "--timeout=120s");
     plugin.run("restore", "copy", file.toString());
     store.kubectl("wait", "--for=condition=Ready", "ded/copy", "--timeout=240s");

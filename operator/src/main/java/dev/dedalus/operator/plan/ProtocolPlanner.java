@@ -2,6 +2,7 @@ package dev.dedalus.operator.plan;
 
 import dev.dedalus.certificate.Certificate;
 import dev.dedalus.certificate.CertificateChecker;
+import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.crds.Goals.Autoscale;
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.crds.status.Reason;
@@ -51,14 +52,17 @@ public final class ProtocolPlanner {
    */
   private static PlanningOutcome search(Validated.Valid valid, CancellationToken cancellation) {
     Goals goals = valid.inputs().goals();
-    PlanningOutcome found = PlanningOutcome.search(valid.reading(), valid.inputs(), cancellation);
+    MachineProfile profile = valid.inputs().profile();
+    PlanningOutcome found =
+        PlanningOutcome.searchWithoutSpare(valid.reading(), valid.inputs(), cancellation);
     Autoscale range = valid.spec().goals().autoscale();
     if (range == null || goals.throughputPerSecond().isEmpty() || found.plan().isEmpty()) {
-      return found;
+      return found.withSpareRouter(profile);
     }
     int pods = found.findings().isEmpty() ? found.plan().get().predicted().pods() : range.maxPods();
     if (found.findings().isEmpty() && pods >= range.minPods()) {
-      return found;
+      // A spare router would keep the protocol from returning to its minimum size.
+      return pods == range.minPods() ? found : found.withSpareRouter(profile);
     }
     Goals most = goals.within(OptionalDouble.empty(), Math.max(pods, range.minPods()));
     return PlanningOutcome.search(valid.reading(), valid.withGoals(most).inputs(), cancellation);

@@ -4,6 +4,7 @@ import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Prediction;
+import dev.dedalus.plan.Route;
 import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.plan.search.GoalBounds;
 import dev.dedalus.plan.search.PlanningProblem;
@@ -50,6 +51,12 @@ public record ExplainedPlan(
             plan.program(), plan.workload(), plan.goals(), profile, CancellationToken.NONE);
     CostedPlacement before =
         CostedPlacement.of(task, Placement.asWritten(plan.program()), task.goals().routersMin());
+    if (plan.steps().isEmpty()
+        && !before.isBusiest(Route.CLIENT)
+        && plan.routers() != before.routers()) {
+      // A spare router gains nothing, so there is nothing to compare.
+      before = CostedPlacement.of(task, plan.placement(), plan.routers());
+    }
     boolean asWritten = plan.steps().isEmpty() && plan.routers() == before.routers();
     Optional<CostedPlacement> after =
         asWritten

@@ -70,6 +70,29 @@ public final class Planner {
     return ShardSearch.isAllowed(task) ? new ShardSearch(task).orUnsharded(unsharded) : unsharded;
   }
 
+  /**
+   * Gives a plan a second router if its pod budget has room for one, so that a protocol whose
+   * components all survive a failure also survives the loss of a router. Returns the same plan if
+   * it would no longer meet its goals.
+   */
+  public static Plan withSpareRouter(Plan plan, MachineProfile profile) {
+    Goals goals = plan.goals();
+    if (plan.routers() > 1
+        || goals.routersMax() == 1
+        || plan.predicted().pods() >= goals.maxPods().orElse(0)
+        || plan.program().components().stream().anyMatch(component -> component.survives() == 0)) {
+      return plan;
+    }
+    PlanningProblem task =
+        new PlanningProblem(
+            plan.program(), plan.workload(), goals, profile, CancellationToken.NONE);
+    Prediction predicted = task.predict(plan.placement(), 2);
+    return GoalBounds.UTILISATION * predicted.throughputPerSecond()
+            < goals.throughputPerSecond().orElse(0)
+        ? plan
+        : task.plan(new Replay(plan.steps(), plan.placement()), plan.refusals(), 2, predicted);
+  }
+
   private static PlanResult tooFewShards(Goals goals, String why) {
     String message =
         "the stored data has %d shards, and shards cannot merge, but %s"

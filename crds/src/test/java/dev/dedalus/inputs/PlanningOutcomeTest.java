@@ -1,0 +1,116 @@
+package dev.dedalus.inputs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.ShardBounds;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+class PlanningOutcomeTest {
+  /** Five nodes, of which one of each component may fail. */
+  private static final String QUORUM = "program: {library: quorum-write}, ";
+
+  private static final String CHAIN = "program: {library: chain}";
+  private static final String OLD_CHAIN = "program: {library: chain, libraryRevision: 2}";
+
+  @Test
+  void aSparePodBecomesASecondRouter() {
+    Plan full = plan(QUORUM + "goals: {maxPods: 6}");
+    Plan spare = plan(QUORUM + "goals: {maxPods: 7}");
+    assertEquals(1, full.routers());
+    assertEquals(2, spare.routers());
+    assertEquals(7, spare.predicted().pods());
+    assertEquals(full.nodesHash(), spare.nodesHash());
+    assertEquals(2, plan(QUORUM + "goals: {maxPods: 20, throughput: 10}").routers());
+  }
+
+  @Test
+  void thereIsNoSpareRouterWithoutABudgetOrFaultTolerance() {
+    assertEquals(1, plan(QUORUM + "goals: {throughput: 10}").routers());
+    assertEquals(1, plan(QUORUM + "goals: {maxPods: 7}, access: {routers: {max: 1}}").routers());
+    assertEquals(
+        1,
+        plan("program: {library: benchmark/voting}, goals: {maxPods: 9, throughput: 10}")
+            .routers());
+    ReadResult reading = read(QUORUM + "goals: {maxPods: 7}");
+    assertEquals(1, PlanningOutcome.base(reading, inputs(reading)).plan().orElseThrow().routers());
+  }
+
+  @Test
+  void theBasePlanKeepsTheStoredShards() {
+    ReadResult reading = read(CHAIN);
+    Plan base = PlanningOutcome.base(reading, fourShards(reading)).plan().orElseThrow();
+    assertEquals(4, base.placement().shards());
+    assertEquals(4, base.predicted().pods());
+  }
+
+  @Test
+  void plansWithFewerShardsThanStoredAreRefused() {
+    ReadResult old = read(OLD_CHAIN);
+    ReadResult latest = read(CHAIN);
+    SourceText steps = new SourceText("steps.json", "[{\"rewrite\": \"sharding\", \"shards\": 2}]");
+    for (PlanningOutcome outcome :
+        List.of(
+            PlanningOutcome.search(old, fourShards(old)),
+            PlanningOutcome.base(old, fourShards(old)),
+            PlanningOutcome.follow(latest, fourShards(latest), steps))) {
+      assertEquals(Optional.empty(), outcome.plan());
+      assertEquals("DED-0706", outcome.findings().getFirst().code());
+    }
+  }
+
+  @Test
+  void onlyAnUnshardedRevisionOfAShardedProgramGetsTheHint() {
+    LibraryRevision second = new LibraryRevision(2);
+    assertTrue(ShardedRevision.hint("chain", second).isPresent());
+    assertEquals(ShardedRevision.hint("chain", second), ShardedRevision.hint(read(OLD_CHAIN)));
+    assertEquals(Optional.empty(), ShardedRevision.hint("chain", LibraryRevision.LATEST));
+    assertEquals(Optional.empty(), ShardedRevision.hint(read(CHAIN)));
+    assertEquals(Optional.empty(), ShardedRevision.hint("lock", second));
+  }
+
+  @Test
+  @Tag("slow-rewrites")
+  void anUnreachableGoalProposesTheRevisionAndNoEditOfTheLibrary() {
+    ReadResult reading = read(OLD_CHAIN + ", goals: {throughput: 200000}");
+    String help =
+        PlanningOutcome.search(reading, inputs(reading)).findings().getFirst().help().orElseThrow();
+    assertTrue(help.startsWith("set the throughput to "), help);
+    assertTrue(help.contains("would scale with more pods after adopting library revision"), help);
+    assertFalse(help.contains("change"), help);
+  }
+
+  private static Plan plan(String spec) {
+    ReadResult reading = read(spec);
+    PlanningOutcome outcome = PlanningOutcome.search(reading, inputs(reading));
+    assertEquals(List.of(), outcome.findings());
+    return outcome.plan().orElseThrow();
+  }
+
+  private static Inputs fourShards(ReadResult reading) {
+    return inputs(reading).withShards(ShardBounds.atLeast(4));
+  }
+
+  private static Inputs inputs(ReadResult reading) {
+    return reading.inputs().orElseThrow(() -> new AssertionError(reading.findings()));
+  }
+
+  private static ReadResult read(String spec) {
+    return ManifestInputs.read(
+        new SourceText(
+            "test.yaml",
+            """
+            apiVersion: dedalus.dev/v1alpha1
+            kind: DedalusProtocol
+            metadata: {name: test}
+            spec: {%s}
+            """
+                .formatted(spec)));
+  }
+}
