@@ -23,7 +23,6 @@ final class PlanTree {
   static final String SHARDING = "sharding";
 
   private static final String LOG = "Log";
-  private static final String SHARD_HASH = "xxh3-64/4096";
 
   private PlanTree() {}
 
@@ -56,7 +55,7 @@ final class PlanTree {
   /** Adds the number of shards and the function that assigns keys to them, if there are several. */
   static void sharding(ObjectNode json, Placement placement) {
     if (placement.shards() > 1) {
-      json.putObject(SHARDING).put("shards", placement.shards()).put("hash", SHARD_HASH);
+      json.putObject(SHARDING).put("shards", placement.shards()).put("hash", ShardScheme.HASH);
     }
   }
 

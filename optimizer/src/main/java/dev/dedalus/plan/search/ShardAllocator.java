@@ -5,6 +5,7 @@ import static dev.dedalus.plan.search.ShardCoefficients.PODS_TOLERANCE;
 
 import dev.dedalus.plan.Goals;
 import dev.dedalus.rewrite.ShardPartitioning;
+import dev.dedalus.rewrite.ShardingRewrite;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -48,7 +49,7 @@ final class ShardAllocator {
   /** Returns the smallest sizing that meets all goals; empty without a throughput goal. */
   Optional<ShardSizing> reaching() {
     List<ShardSizing> candidates =
-        goals.shards().shardedCounts().stream()
+        shardCounts()
             .filter(shards -> bounds.hasThroughput())
             .flatMap(shards -> growth(shards).filter(sizing -> sizing.meets(bounds)).limit(1))
             .toList();
@@ -58,11 +59,18 @@ final class ShardAllocator {
   private Optional<ShardSizing> fastest() {
     ToDoubleFunction<ShardSizing> micros = sizing -> sizing.micros(bounds);
     List<ShardSizing> candidates =
-        goals.shards().shardedCounts().stream()
+        shardCounts()
             .flatMap(
                 shards -> firstNearLeast(growth(shards).toList(), micros, HARDLY_MORE).stream())
             .toList();
     return firstNearLeast(candidates, micros, LOAD_TOLERANCE);
+  }
+
+  /** If sharding is disabled, the plan keeps the number of shards of the stored data. */
+  private Stream<Integer> shardCounts() {
+    boolean mayGrow = !goals.disabled().contains(ShardingRewrite.NAME);
+    return goals.shards().shardedCounts().stream()
+        .filter(shards -> mayGrow || shards == goals.shards().min());
   }
 
   private static Optional<ShardSizing> firstNearLeast(

@@ -8,6 +8,8 @@ import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.ShardBounds;
+import dev.dedalus.rewrite.ShardPartitioning;
+import dev.dedalus.rewrite.ShardingRewrite;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -73,6 +75,15 @@ final class ShardGoalDiagnosis {
 
   private PlanResult.Unreachable beyondAnyPlan(Goals unlimited, Plan best) {
     ShardSizing fastest = new ShardAllocator(model, unlimited).best().orElseThrow();
+    if (goals.disabled().contains(ShardingRewrite.NAME)
+        || goals.disabled().contains(ShardPartitioning.NAME)) {
+      return UnmetGoalDiagnosis.unreachable(
+          goals,
+          "throughputPerSecond",
+          "the rewrites that add or distribute shards are disabled",
+          "allow sharding and shard-partitioning, or set the throughput to " + reachable(best),
+          best);
+    }
     int group = fastest.busiestGroup();
     String node = group == 0 ? "a router" : "a node of " + model.parts().get(group - 1).name();
     return UnmetGoalDiagnosis.unreachable(

@@ -1,0 +1,90 @@
+package dev.dedalus.plan.search;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.plan.Aims;
+import dev.dedalus.plan.Goals;
+import dev.dedalus.plan.Programs;
+import dev.dedalus.plan.ShardBounds;
+import dev.dedalus.plan.Workload;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Sizes the library's {@code kv}. The groups are routers, proposers, acceptors and replicas. */
+class ShardAllocatorTest {
+  private static final int PROPOSERS = 1;
+  private static final int REPLICAS = 3;
+
+  private static final ShardCostModel KV =
+      ShardCostModel.measure(
+          new PlanningProblem(
+              Programs.library("kv"),
+              new Workload(
+                  List.of(
+                      new Workload.RequestLoad("put", 1, 16),
+                      new Workload.RequestLoad("get", 1, 16))),
+              Goals.NONE,
+              CancellationToken.NONE));
+
+  @ParameterizedTest
+  @ValueSource(ints = {10, 12, 16, 20, 24, 32, 48})
+  void isCloseToTheBestOfAllAllocations(int pods) {
+    double best = Double.POSITIVE_INFINITY;
+    for (int shards : ShardBounds.ANY.shardedCounts()) {
+      best = Math.min(best, exhaustive(shards, pods));
+    }
+    ShardSizing chosen = new ShardAllocator(KV, Aims.pods(pods)).best().orElseThrow();
+    assertTrue(chosen.pods() <= pods, chosen::toString);
+    assertTrue(chosen.busiestMicros() <= 1.08 * best, chosen + " against " + best);
+  }
+
+  @Test
+  void takesNoMoreShardsThanAnEvenDivisionNeeds() {
+    ShardSizing chosen = new ShardAllocator(KV, Aims.pods(10)).best().orElseThrow();
+    assertEquals(List.of(1, 1, 1, 2), chosen.counts());
+    assertEquals(2, chosen.shards());
+  }
+
+  @Test
+  void leadersAreSpreadOnlyOverSeveralShardsOfAPartition() {
+    double leader = KV.work(PROPOSERS, 1, 1);
+    assertEquals(leader / 4, KV.work(PROPOSERS, 4, 4), 0.01 * leader);
+    assertEquals(leader / 8, KV.work(PROPOSERS, 8, 4), 0.01 * leader);
+    assertEquals(KV.work(REPLICAS, 4, 4), KV.work(REPLICAS, 8, 4), 0.01 * leader);
+  }
+
+  @Test
+  void theBusiestPartitionHasTheRoundedUpShareOfTheShards() {
+    assertEquals(KV.work(REPLICAS, 4, 4), KV.work(REPLICAS, 16, 5), 0.01);
+  }
+
+  @Test
+  void furtherShardsInAProcessAndFurtherPeersCostTime() {
+    assertTrue(replica(64, 1, 4, 4) > replica(8, 1, 4, 4));
+    assertTrue(replica(64, 4, 4, 4) > replica(64, 1, 4, 4));
+    assertTrue(replica(64, 1, 16, 4) > replica(64, 1, 4, 4));
+  }
+
+  private static double replica(int shards, int routers, int proposers, int replicas) {
+    return KV.size(shards, List.of(routers, proposers, 1, replicas)).nodeMicros().get(REPLICAS);
+  }
+
+  private static double exhaustive(int shards, int pods) {
+    double best = Double.POSITIVE_INFINITY;
+    for (int routers = 1; routers <= 4; routers++) {
+      for (int proposers = 1; proposers <= shards; proposers++) {
+        for (int acceptors = 1; acceptors <= shards; acceptors++) {
+          int left = (pods - routers - 2 * proposers - 3 * acceptors) / 2;
+          for (int replicas = 1; replicas <= Math.min(left, shards); replicas++) {
+            List<Integer> counts = List.of(routers, proposers, acceptors, replicas);
+            best = Math.min(best, KV.size(shards, counts).busiestMicros());
+          }
+        }
+      }
+    }
+    return best;
+  }
+}
