@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PlanCommandTest {
@@ -45,6 +46,26 @@ class PlanCommandTest {
     assertEquals(plan, done("plan", SMALL), "a plan is the same every time");
     assertTrue(done("explain", SMALL).length() > 0);
     assertEquals(plan, done("explain", "--output", "json", SMALL));
+  }
+
+  @Test
+  void showsShardsAndWhatTheyRestOn() throws IOException {
+    String file = FOLDER.resolve("sharded.yaml").toString();
+    Golden.check("plan/sharded.txt", done("plan", "--output", "text", file));
+    for (String format : List.of("html", "svg")) {
+      String drawn = done("explain", "--output", format, file);
+      for (String words : List.of(" shards", "which the planner cannot prove", "never falls")) {
+        assertTrue(drawn.contains(words), format + " lacks " + words);
+      }
+    }
+  }
+
+  @Test
+  void saysThatALaterRevisionWouldScale() {
+    Outcome planned = Outcome.of("plan", FOLDER.resolve("earlier-revision.yaml").toString());
+    assertEquals(0, planned.status());
+    assertTrue(
+        planned.errors().contains("note: chain would scale with more pods"), planned.errors());
   }
 
   /** The documentation shows this picture. */

@@ -1,0 +1,5 @@
+apiVersion: dedalus.dev/v1alpha1
+kind: DedalusProtocol
+metadata: {name: chain}
+spec:
+  program: {library: chain, libraryRevision: 2}

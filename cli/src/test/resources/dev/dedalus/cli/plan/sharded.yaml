@@ -1,0 +1,6 @@
+apiVersion: dedalus.dev/v1alpha1
+kind: DedalusProtocol
+metadata: {name: chain}
+spec:
+  program: {library: chain}
+  goals: {maxPods: 10}
