@@ -65,11 +65,9 @@ class SamplesE2E {
             List.of(new Call("begin", "{\"payload\":\"aGk=\"}", "\"committed\""))),
         new Sample("chain", store()),
         new Sample("kv", store()),
-        new Sample(
-            "lock",
-            List.of(
-                new Call("acquire", "{\"lock\":\"l\",\"seconds\":600}", "\"acquired\""),
-                new Call("acquire", "{\"lock\":\"l\",\"seconds\":600}", "\"busy\""))),
+        new Sample("kv-sharded", store()),
+        new Sample("lock", lock()),
+        new Sample("sharded-lock", lock()),
         new Sample(
             "log",
             List.of(
@@ -84,6 +82,12 @@ class SamplesE2E {
         new Sample(
             "voting-relay",
             List.of(new Call("command", "{\"payload\":\"aGk=\"}", "\"committed\""))));
+  }
+
+  private static List<Call> lock() {
+    return List.of(
+        new Call("acquire", "{\"lock\":\"l\",\"seconds\":600}", "\"acquired\""),
+        new Call("acquire", "{\"lock\":\"l\",\"seconds\":600}", "\"busy\""));
   }
 
   private static List<Call> store() {
