@@ -130,6 +130,7 @@ class DataFolderIT {
 
   @Test
   @Tag("slow-storage")
+  @Timeout(900)
   void fencingTokensRiseAcrossEveryRestoreOfABackup() throws Exception {
     String lock = "crds/samples/lock.yaml";
     String backup = kept.resolve("lock.backup").toString();
