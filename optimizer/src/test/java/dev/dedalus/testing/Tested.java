@@ -10,10 +10,11 @@ import dev.dedalus.syntax.Parser;
 import java.util.Map;
 
 /** Programs with tests. */
-final class Tested {
+public final class Tested {
   private Tested() {}
 
-  static CheckedProgram program(String text) {
+  /** Checks a program, which must have no errors. */
+  public static CheckedProgram program(String text) {
     ParseResult parsed = Parser.parse("test.ded", text);
     CheckResult checked =
         Checker.check(

@@ -15,6 +15,16 @@ final class Outages {
   private final Set<NodeValue> frozen = new HashSet<>();
   private final Set<Link> lossy = new HashSet<>();
 
+  /** Copies the nodes that are down and the lossy links. A restart ends a freeze. */
+  void inherit(Outages ancestor) {
+    down.addAll(ancestor.down);
+    lossy.addAll(ancestor.lossy);
+  }
+
+  boolean isEmpty() {
+    return down.isEmpty() && frozen.isEmpty() && lossy.isEmpty();
+  }
+
   void crash(NodeValue node) {
     down.add(node);
   }

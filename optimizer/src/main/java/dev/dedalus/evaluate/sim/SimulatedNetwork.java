@@ -19,13 +19,17 @@ import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 public final class SimulatedNetwork {
   private static final int IDLE_ONE_IN = 8;
 
+  private final StepFunctionCache functions;
   private final Placement placement;
   private final Routing routing;
   private final SplittableRandom random;
@@ -66,21 +71,54 @@ public final class SimulatedNetwork {
    */
   public SimulatedNetwork(
       Placement placement, SimulationSettings settings, NetworkListener listener) {
-    this.placement = placement;
+    this(new StepFunctionCache(placement), settings, listener);
+  }
+
+  /** The same with step functions that other simulations share. */
+  SimulatedNetwork(
+      StepFunctionCache functions, SimulationSettings settings, NetworkListener listener) {
+    this(functions, settings, listener, node -> settings.steps());
+    nodes.forEach((node, simulated) -> route(simulated.start(), node.logical()));
+  }
+
+  /**
+   * Creates a shard that results from a split. All its nodes are down.
+   *
+   * @param ancestor a network after {@link #powerOff}
+   * @param inherits selects the ancestor's durable rows that this shard gets, by component
+   */
+  SimulatedNetwork(
+      SimulatedNetwork ancestor,
+      SimulationSettings settings,
+      NetworkListener listener,
+      BiPredicate<String, Fact> inherits) {
+    this(ancestor.functions, settings, listener, node -> ancestor.nextStart(node, settings));
+    outages.inherit(ancestor.outages);
+    wiped.addAll(ancestor.wiped);
+    nodes.forEach((node, simulated) ->
+        simulated.inherit(ancestor.simulated(node), fact -> inherits.test(node.component(), fact)));
+  }
+
+  private SimulatedNetwork(
+      StepFunctionCache functions,
+      SimulationSettings settings,
+      NetworkListener listener,
+      Function<PhysicalNode, StepSettings> firstStart) {
+    this.functions = functions;
+    this.placement = functions.placement();
     this.routing = new Routing(placement);
     this.random = new SplittableRandom(settings.seed());
     this.settings = settings;
     this.listener = listener;
     Map<PhysicalNode, SimulatedGate> gates = SimulatedGate.of(placement);
     for (PhysicalNode node : placement.nodes()) {
-      StepFunction function = StepFunction.of(placement, node, settings.steps());
+      StepFunction function = functions.get(node, firstStart.apply(node));
       List<String> timers = placement.unkeyedTimers(placement.part(node.part()));
       nodes.put(
           node,
           new SimulatedNode(node, function, timers, settings, random, listener, gates.get(node)));
     }
     this.order = List.copyOf(nodes.values());
-    nodes.forEach((node, simulated) -> route(simulated.start(), node.logical()));
   }
 
   /**
@@ -188,16 +226,63 @@ public final class SimulatedNetwork {
    */
   public void start(NodeValue node) {
     outages.start(node);
-    boolean recovering =
-        wiped.remove(node)
-            || order.stream().anyMatch(each -> each.logical().equals(node) && each.isRecovering());
+    // The first step of one part can end the recovery, so all settings are determined before it.
+    Map<SimulatedNode, StepFunction> parts = new LinkedHashMap<>();
     nodes.forEach((physical, each) -> {
       if (each.logical().equals(node)) {
-        StepSettings steps =
-            settings.steps().withIncarnation(each.nextStart()).withRecovering(recovering);
-        route(each.restart(StepFunction.of(placement, physical, steps)), node);
+        parts.put(each, functions.get(physical, nextStart(physical, settings)));
       }
     });
+    wiped.remove(node);
+    parts.forEach((each, function) -> route(each.restart(function), node));
+  }
+
+  private StepSettings nextStart(PhysicalNode physical, SimulationSettings base) {
+    NodeValue node = physical.logical();
+    boolean recovering =
+        wiped.contains(node)
+            || order.stream().anyMatch(each -> each.logical().equals(node) && each.isRecovering());
+    return base.steps()
+        .withIncarnation(simulated(physical).starts() + 1)
+        .withRecovering(recovering);
+  }
+
+  /** Crashes all nodes that are not down, and returns them. */
+  List<NodeValue> powerOff() {
+    List<NodeValue> running =
+        order.stream()
+            .map(SimulatedNode::logical)
+            .distinct()
+            .filter(node -> !isDown(node))
+            .toList();
+    running.forEach(this::crash);
+    return running;
+  }
+
+  /** Starts nodes that are down, without losing the messages of their first steps to each other. */
+  void startTogether(List<NodeValue> starting) {
+    starting.forEach(outages::start);
+    starting.forEach(this::start);
+  }
+
+  /** Whether a logical node runs and its component's {@code ready} relation, if any, holds. */
+  public boolean isReady(NodeValue node) {
+    Optional<String> ready = placement.program().component(node.component()).ready();
+    return !isDown(node)
+        && (ready.isEmpty()
+            || order.stream()
+                .filter(each -> each.logical().equals(node) && each.state().isStarted())
+                .anyMatch(each -> !each.state().rows(ready.get()).isEmpty()));
+  }
+
+  /** Whether all logical nodes are {@linkplain #isReady ready}. */
+  public boolean isReady() {
+    return order.stream().map(SimulatedNode::logical).allMatch(this::isReady);
+  }
+
+  /** Whether no node is down or frozen, and no link loses messages. */
+  public boolean isHealthy() {
+    return outages.isEmpty();
   }
 
   /** Whether a logical node has crashed, and not started again. */
@@ -282,7 +367,8 @@ public final class SimulatedNetwork {
     return isQuiet();
   }
 
-  private boolean isQuiet() {
+  /** Whether no running node has a message or an armed timer waiting. */
+  boolean isQuiet() {
     return order.stream().noneMatch(outages::isBusy);
   }
 
@@ -329,11 +415,15 @@ public final class SimulatedNetwork {
    * @throws IllegalArgumentException if there is no such node
    */
   public NodeState state(PhysicalNode node) {
+    return simulated(node).state();
+  }
+
+  private SimulatedNode simulated(PhysicalNode node) {
     SimulatedNode found = nodes.get(node);
     if (found == null) {
       throw new IllegalArgumentException("no node " + node.name());
     }
-    return found.state();
+    return found;
   }
 
   /** Lets each timer without key fire so many times more. */

@@ -29,6 +29,7 @@ final class SimulatedNode {
   private final @Nullable SimulatedGate gate;
   private final int timerFirings;
   private final int rowFirings;
+  private final boolean tracksRows;
   private final List<String> unkeyed;
   private final SplittableRandom random;
   private final List<Timer> timers = new ArrayList<>();
@@ -66,6 +67,7 @@ final class SimulatedNode {
     this.listener = listener;
     this.timerFirings = settings.timerFirings();
     this.rowFirings = settings.rowFirings();
+    this.tracksRows = settings.tracksRows();
     this.unkeyed = List.copyOf(timers);
     this.state = function.start();
     arm(timerFirings);
@@ -142,15 +144,24 @@ final class SimulatedNode {
   /** Starts again with what it keeps: the first step; behind a gate it waits for a batch. */
   List<Message> restart(StepFunction again) {
     List<Fact> kept = state.facts();
+    starts++;
     function = again;
     state = function.start(kept, all -> true);
     arm(timerFirings);
     return start();
   }
 
-  /** How often it has started, once it starts again. */
-  long nextStart() {
-    return ++starts;
+  /** The number of its starts, including those of its ancestors. */
+  long starts() {
+    return starts;
+  }
+
+  /** Becomes a copy of a node that is down, with only the selected rows. */
+  void inherit(SimulatedNode ancestor, Predicate<Fact> selected) {
+    timers.clear();
+    starts = ancestor.starts;
+    awaited = ancestor.awaited;
+    rollBack(ancestor.state.facts().stream().filter(selected).toList());
   }
 
   /** The logical node that it is a piece of. */
@@ -278,10 +289,12 @@ final class SimulatedNode {
     if (gone != null) {
       timers.remove(gone);
     }
-    if (change.stands() && rowFirings > 0) {
+    if (change.stands() && tracksRows) {
       Timer timer = new Timer(new Fact(change.timer(), change.key()), rowFirings);
       standing.put(row, timer);
-      timers.add(timer);
+      if (rowFirings > 0) {
+        timers.add(timer);
+      }
     }
   }
 

@@ -1,0 +1,43 @@
+package dev.dedalus.evaluate.sim;
+
+import dev.dedalus.evaluate.StepFunction;
+import dev.dedalus.evaluate.StepSettings;
+import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+
+/**
+ * The compiled step functions of one placement, shared by simulations in one thread. Compiling a
+ * node's rules costs more than a short run, and runs differ only in their states.
+ */
+public final class StepFunctionCache {
+  /** The number of functions that the cache retains. It evicts the least recently used one. */
+  static final int FUNCTIONS_MAX = 256;
+
+  private final Placement placement;
+  private final SequencedMap<Key, StepFunction> functions = new LinkedHashMap<>();
+
+  private record Key(PhysicalNode node, StepSettings settings) {}
+
+  /** Creates an empty cache. */
+  public StepFunctionCache(Placement placement) {
+    this.placement = placement;
+  }
+
+  /** Returns the placement whose functions are cached. */
+  public Placement placement() {
+    return placement;
+  }
+
+  StepFunction get(PhysicalNode node, StepSettings settings) {
+    Key key = new Key(node, settings);
+    StepFunction cached = functions.get(key);
+    StepFunction function = cached != null ? cached : StepFunction.of(placement, node, settings);
+    functions.putLast(key, function);
+    if (functions.size() > FUNCTIONS_MAX) {
+      functions.pollFirstEntry();
+    }
+    return function;
+  }
+}
