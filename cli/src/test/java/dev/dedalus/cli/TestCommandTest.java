@@ -26,6 +26,14 @@ class TestCommandTest {
   }
 
   @Test
+  void reportsTheShardsOfAShardedProgram() throws IOException {
+    String sets = Golden.FOLDER.resolve("test/sets.ded").toString();
+    Golden.check("test/sets.txt", Outcome.of("test", "--seeds", "12", sets).out());
+    Golden.check(
+        "test/sets.json", Outcome.of("test", "--seeds", "12", "--output", "json", sets).out());
+  }
+
+  @Test
   void runsTheTestsThatAreNamed() {
     Outcome outcome = Outcome.of("test", "--seeds", "7", SHOP, "answers");
     assertEquals("answers: ok, 7 runs\n", outcome.out());

@@ -3,8 +3,9 @@ package dev.dedalus.testing;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.NodeState;
 import dev.dedalus.evaluate.StepFunction;
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
+import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.ObservedRelations;
@@ -15,10 +16,12 @@ import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Evaluates the rules of a test over what there is at the end of a run. */
+/** Evaluates the rules of a test over the requests, replies and rows at the end of a run. */
 final class Observer {
   private final Placement placement;
   private final Component rules;
@@ -33,13 +36,14 @@ final class Observer {
   }
 
   /**
-   * What the rules say.
+   * Evaluates the rules.
    *
-   * @param network at its end
-   * @param asked the requests of clients, clients first
-   * @param crashed the nodes that have
+   * @param asked the requests of the script, each with its client as the first column
+   * @param crashed the nodes that have crashed in any shard
+   * @param down the nodes that are down in any shard, whose rows the rules do not see
    */
-  Observation observe(SimulatedNetwork network, List<Fact> asked, Set<NodeValue> crashed) {
+  Observation observe(
+      ShardedNetwork network, List<Fact> asked, Set<NodeValue> crashed, Set<NodeValue> down) {
     List<Fact> told = new ArrayList<>(asked);
     told.add(new Fact(ScriptedTest.ASKED, Row.of()));
     for (Message reply : network.replies()) {
@@ -55,7 +59,7 @@ final class Observer {
       for (NodeValue node : component.nodes()) {
         told.add(new Fact(component.name(), Row.of(node)));
         told.add(new Fact(ObservedRelations.ORDINAL, Row.of(node, Value.of(node.ordinal()))));
-        if (!network.isDown(node)) {
+        if (!down.contains(node)) {
           tell(network, component, node, told);
         }
       }
@@ -65,17 +69,15 @@ final class Observer {
     return new Observation(rows(said, ScriptedTest.HELD), rows(said, ScriptedTest.LACKING));
   }
 
-  private void tell(
-      SimulatedNetwork network, Component component, NodeValue node, List<Fact> told) {
-    List<NodeState> states =
-        placement.nodes().stream()
-            .filter(part -> part.logical().equals(node))
-            .map(network::state)
-            .toList();
+  private void tell(ShardedNetwork network, Component component, NodeValue node, List<Fact> told) {
     for (Relation relation : ObservedRelations.of(component)) {
       String name = ObservedRelations.name(component.name(), relation.name());
       if (rules.rules().stream().anyMatch(rule -> rule.reads(name))) {
-        for (Row row : rows(component, relation, states)) {
+        Collection<Row> rows =
+            relation.kind() == Relation.Kind.FACT
+                ? component.facts().getOrDefault(relation.name(), List.of())
+                : rows(network, node, relation);
+        for (Row row : rows) {
           List<Value> values = new ArrayList<>(List.of(node));
           values.addAll(row.values());
           told.add(new Fact(name, Row.of(values)));
@@ -84,13 +86,20 @@ final class Observer {
     }
   }
 
-  private static List<Row> rows(Component component, Relation relation, List<NodeState> states) {
-    return relation.kind() == Relation.Kind.FACT
-        ? component.facts().getOrDefault(relation.name(), List.of())
-        : states.stream()
-            .flatMap(state -> state.rows(ObservedRelations.read(relation)).stream())
-            .distinct()
-            .toList();
+  /** Returns the rows of all parts and all shards of a logical node, except foreign rows. */
+  private Set<Row> rows(ShardedNetwork network, NodeValue node, Relation relation) {
+    Set<Row> rows = new LinkedHashSet<>();
+    for (Shard shard : network.shards()) {
+      placement.nodes().stream()
+          .filter(part -> part.logical().equals(node))
+          .map(network.network(shard)::state)
+          .flatMap(state -> state.rows(ObservedRelations.read(relation)).stream())
+          .filter(row ->
+              !ShardedNetwork.isForeign(
+                  placement.program(), shard, node.component(), new Fact(relation.name(), row)))
+          .forEach(rows::add);
+    }
+    return rows;
   }
 
   private static List<Row> rows(List<Message> said, String relation) {

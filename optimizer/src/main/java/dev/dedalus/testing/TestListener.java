@@ -1,27 +1,32 @@
 package dev.dedalus.testing;
 
-import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.sim.NetworkListener;
-import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.syntax.ScriptEvent;
-import dev.dedalus.value.Fact;
 import java.util.List;
+import java.util.Optional;
 
-/** Hears what happens in a run of a test. */
-interface TestListener extends NetworkListener {
-  /** Hears nothing. */
-  TestListener NONE =
-      new TestListener() {
-        @Override
-        public void happens(ScriptEvent event) {}
+/** Receives the events of one run of a test. By default it ignores them. */
+interface TestListener {
+  /** Ignores all events. */
+  TestListener NONE = new TestListener() {};
 
-        @Override
-        public void stepped(PhysicalNode node, List<Fact> arrivals, List<Message> sends) {}
+  /** Returns the listener for the steps and lost messages of one shard. */
+  default NetworkListener inShard(Shard shard) {
+    return NetworkListener.NONE;
+  }
 
-        @Override
-        public void lost(Message message) {}
-      };
+  /**
+   * A statement of the script is about to take effect.
+   *
+   * @param only the shard, if there are several and the statement concerns only one
+   */
+  default void happens(ScriptEvent event, Optional<Shard> only) {}
 
-  /** The script goes on: this happens now. */
-  void happens(ScriptEvent event);
+  /**
+   * All shards are about to split.
+   *
+   * @param next the statements that follow; empty at the end of the script
+   */
+  default void splits(int count, List<ScriptEvent> next) {}
 }

@@ -1,35 +1,76 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.evaluate.sim.ShardedNetwork;
+import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.ObservedRelations;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.ScriptPhase;
 import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.syntax.ScriptEvent;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 
-/** Runs a test once for each of several seeds, and stops at the first failure. */
+/**
+ * Runs a test once for each of several seeds, and stops at the first failure.
+ *
+ * <p>For a sharded program, the seed also chooses a {@link ShardSchedule}. Splits and crashes of
+ * single shards are faults that the script does not name, and a correct test may not hold under
+ * them: it may read volatile state after a split, or expect the effect of a crash in every shard.
+ * So when such a run fails, the runner injects the corresponding faults into the unsharded program.
+ * If they fail the test there too, sharding is not the cause, and the seed is repeated without
+ * them.
+ */
 public final class TestRunner {
-  private static final int MOST_ROWS = 20;
+  /** The number of unsharded runs with which a failed sharded run is compared, for each control. */
+  public static final int CONTROL_RUNS = 20;
 
-  private final Placement placement;
+  private static final int ROWS_MAX = 20;
+
+  private final StepFunctionCache functions;
   private final ScriptedTest test;
   private final Observer observer;
   private final ScriptClients clients;
+  private final boolean sharded;
+  private final List<Value> keys;
+  private final Map<ShardSchedule, Boolean> controlResults = new HashMap<>();
+  private TestResult.ShardCoverage coverage = TestResult.ShardCoverage.NONE;
   private boolean held;
 
-  private TestRunner(Placement placement, ScriptedTest test) {
-    this.placement =
-        new Placement(
-            placement.program().logged(),
-            placement.generated(),
-            placement.parts(),
-            placement.gates());
+  private TestRunner(Placement given, ScriptedTest test) {
+    CheckedProgram program = given.program().logged();
+    // Each shard of a sharded plan runs the unoptimized program.
+    Placement placement =
+        given.shards() > 1
+            ? Placement.asWritten(program)
+            : new Placement(program, given.generated(), given.parts(), given.gates());
+    this.functions = new StepFunctionCache(placement);
     this.test = test;
-    this.observer = new Observer(this.placement, test);
+    this.observer = new Observer(placement, test);
     this.clients = new ScriptClients(test);
+    this.sharded = ShardedNetwork.isShardable(placement);
+    this.keys = keys(program, test);
+  }
+
+  private static List<Value> keys(CheckedProgram program, ScriptedTest test) {
+    Set<Value> keys = new LinkedHashSet<>();
+    for (ScriptEvent event : test.script()) {
+      if (event.action() instanceof ScriptEvent.Ask ask) {
+        ShardedNetwork.key(program, ask.request(), TestRun.columns(ask)).ifPresent(keys::add);
+      }
+    }
+    return List.copyOf(keys);
   }
 
   /**
@@ -51,10 +92,15 @@ public final class TestRunner {
       beforeRun.accept(first + run);
       Optional<TestResult.Failure> failure = trial.failure(first + run);
       if (failure.isPresent()) {
-        return new TestResult(test.name(), run + 1, failure);
+        return trial.result(run + 1, failure);
       }
     }
-    return new TestResult(test.name(), seeds, trial.nothing());
+    return trial.result(seeds, trial.vacuity());
+  }
+
+  private TestResult result(long runs, Optional<TestResult.Failure> failure) {
+    return new TestResult(
+        test.name(), runs, failure, sharded ? Optional.of(coverage) : Optional.empty());
   }
 
   /**
@@ -87,47 +133,81 @@ public final class TestRunner {
   }
 
   private Optional<TestResult.Failure> failure(long seed) {
-    return switch (run(seed, TestListener.NONE)) {
-      case RunOutcome.Stopped(String reason) -> failed(seed, reason, List.of());
-      case RunOutcome.Quiet(Observer.Observation observation) -> {
-        held |= !observation.held().isEmpty();
-        if (observation.lacking().isEmpty()) {
-          yield Optional.empty();
-        }
+    ShardSchedule schedule =
+        sharded
+            ? ShardSchedule.of(seed, ScriptPhase.of(test.script()), keys)
+            : ShardSchedule.UNSHARDED;
+    RunOutcome outcome = run(schedule, seed, TestListener.NONE);
+    boolean simplified = !outcome.passes() && failsForUnscriptedFaults(schedule);
+    if (simplified) {
+      schedule = schedule.withScriptedFaultsOnly();
+      outcome = run(schedule, seed, TestListener.NONE);
+    }
+    coverage = coverage.plus(finalCount(schedule, outcome), outcome.splits(), simplified);
+    held |= outcome instanceof RunOutcome.Quiet quiet && !quiet.observation().held().isEmpty();
+    return outcome.passes() ? Optional.empty() : Optional.of(describe(schedule, seed, outcome));
+  }
+
+  private static int finalCount(ShardSchedule schedule, RunOutcome outcome) {
+    return schedule.initialCount() << outcome.splits();
+  }
+
+  /** A test that also fails without any unscripted fault is never excused. */
+  private boolean failsForUnscriptedFaults(ShardSchedule schedule) {
+    return !schedule.controls().stream().allMatch(this::passes) && passes(ShardSchedule.UNSHARDED);
+  }
+
+  /** The seeds are fixed, so that the verdict on a seed does not depend on the other seeds. */
+  private boolean passes(ShardSchedule control) {
+    return controlResults.computeIfAbsent(
+        control,
+        schedule ->
+            LongStream.rangeClosed(1, CONTROL_RUNS)
+                .allMatch(seed -> run(schedule, seed, TestListener.NONE).passes()));
+  }
+
+  /** Repeats the failed run to record a trace. */
+  private TestResult.Failure describe(ShardSchedule schedule, long seed, RunOutcome outcome) {
+    Trace trace = new Trace(clients, keys);
+    var _ = run(schedule, seed, trace);
+    Optional<TestResult.ShardedFailure> shards =
+        finalCount(schedule, outcome) == 1
+            ? Optional.empty()
+            : Optional.of(
+                new TestResult.ShardedFailure(
+                    trace.summary(schedule), passes(ShardSchedule.UNSHARDED)));
+    return switch (outcome) {
+      case RunOutcome.Stopped stopped ->
+          new TestResult.Failure(
+              Optional.of(seed), stopped.reason(), List.of(), trace.lines(), shards);
+      case RunOutcome.Quiet quiet -> {
+        List<Row> lacking = quiet.observation().lacking();
         List<String> rows =
-            observation.lacking().stream()
-                .limit(MOST_ROWS)
-                .map(row -> "pre" + clients.show(row))
-                .toList();
-        int more = observation.lacking().size() - rows.size();
-        yield failed(
-            seed,
-            (test.forbidding()
-                    ? "there must be no row of `pre`"
-                    : "rows of `pre` without their row of `post`")
-                + (more > 0 ? ", " + more + " more than these" : ""),
-            rows);
+            lacking.stream().limit(ROWS_MAX).map(row -> "pre" + clients.show(row)).toList();
+        yield new TestResult.Failure(
+            Optional.of(seed), reason(lacking.size() - rows.size()), rows, trace.lines(), shards);
       }
     };
   }
 
-  /** Repeats the failed run to record a trace. */
-  private Optional<TestResult.Failure> failed(long seed, String reason, List<String> lacking) {
-    Trace trace = new Trace(clients);
-    var _ = run(seed, trace);
-    return Optional.of(new TestResult.Failure(Optional.of(seed), reason, lacking, trace.lines()));
+  private String reason(int omittedRows) {
+    return (test.forbidding()
+            ? "there must be no row of `pre`"
+            : "rows of `pre` without their row of `post`")
+        + (omittedRows > 0 ? ", " + omittedRows + " more than these" : "");
   }
 
-  private RunOutcome run(long seed, TestListener listener) {
-    return TestRun.run(placement, test, observer, seed, listener);
+  private RunOutcome run(ShardSchedule schedule, long seed, TestListener listener) {
+    return TestRun.run(functions, test, observer, schedule, seed, listener);
   }
 
   /** Fails a vacuous test, whose {@code pre} had no row in any run. */
-  private Optional<TestResult.Failure> nothing() {
+  private Optional<TestResult.Failure> vacuity() {
+    String reason = "`pre` had no row in any run";
     return held || test.forbidding()
         ? Optional.empty()
         : Optional.of(
             new TestResult.Failure(
-                Optional.empty(), "`pre` had no row in any run", List.of(), List.of()));
+                Optional.empty(), reason, List.of(), List.of(), Optional.empty()));
   }
 }

@@ -7,7 +7,7 @@ import dev.dedalus.testing.TestResult;
 import java.util.List;
 import java.util.Optional;
 
-/** What became of tests, for programs: the document of docs/command-line.md. */
+/** The results of tests as the JSON document that docs/command-line.md describes. */
 public final class TestJson {
   private TestJson() {}
 
@@ -35,7 +35,21 @@ public final class TestJson {
             failure.lacking().forEach(lacking::add);
             failure.trace().forEach(trace::add);
           });
+      result.shards().ifPresent(coverage -> shards(result, coverage, test.putObject("shards")));
     }
     return document;
+  }
+
+  private static void shards(
+      TestResult result, TestResult.ShardCoverage coverage, ObjectNode shards) {
+    shards.put("max", coverage.countMax());
+    shards.put("shardedRuns", coverage.shardedRuns());
+    shards.put("splitRuns", coverage.splitRuns());
+    shards.put("simplifiedRuns", coverage.simplifiedRuns());
+    Optional<TestResult.ShardedFailure> failed =
+        result.failure().flatMap(TestResult.Failure::sharded);
+    shards.put("failedRun", failed.map(TestResult.ShardedFailure::schedule).orElse(null));
+    shards.put(
+        "passesUnsharded", failed.map(TestResult.ShardedFailure::passesUnsharded).orElse(null));
   }
 }

@@ -1,9 +1,10 @@
 package dev.dedalus.cli.table;
 
 import dev.dedalus.testing.TestResult;
+import dev.dedalus.testing.TestRunner;
 import java.util.List;
 
-/** What became of a test, for people: one line, and why where it failed. */
+/** The result of a test as text: one line, followed by the details of a failure. */
 public final class TestText {
   private TestText() {}
 
@@ -16,13 +17,18 @@ public final class TestText {
   public static String of(TestResult result, String command, String program) {
     String runs = result.runs() == 1 ? "1 run" : result.runs() + " runs";
     if (result.failure().isEmpty()) {
-      return result.name() + ": ok, " + runs + "\n";
+      return result.name()
+          + ": ok, "
+          + runs
+          + result.shards().map(TestText::coverage).orElse("")
+          + "\n";
     }
     TestResult.Failure failure = result.failure().get();
     StringBuilder text = new StringBuilder(result.name()).append(": failed");
     failure.seed().ifPresent(seed -> text.append(", seed ").append(seed));
     text.append(": ").append(failure.reason()).append('\n');
     lines(failure.lacking(), text);
+    failure.sharded().ifPresent(sharded -> shards(sharded, text));
     failure
         .seed()
         .ifPresent(seed -> {
@@ -32,6 +38,31 @@ public final class TestText {
           text.append(' ').append(program).append(' ').append(result.name()).append('\n');
         });
     return text.toString();
+  }
+
+  private static String coverage(TestResult.ShardCoverage shards) {
+    if (shards.shardedRuns() == 0) {
+      return ", none with several shards";
+    }
+    String text =
+        ", %d with up to %d shards, %d with splits"
+            .formatted(shards.shardedRuns(), shards.countMax(), shards.splitRuns());
+    return shards.simplifiedRuns() == 0
+        ? text
+        : text
+            + "\n  note: "
+            + shards.simplifiedRuns()
+            + " of them ran without splits and crashes of single shards. Even without shards, the"
+            + " test fails if all nodes restart or its crashes are omitted.";
+  }
+
+  private static void shards(TestResult.ShardedFailure sharded, StringBuilder text) {
+    text.append("  shards: ").append(sharded.schedule()).append('\n');
+    if (sharded.passesUnsharded()) {
+      text.append("  The test passes in ").append(TestRunner.CONTROL_RUNS);
+      text.append(" runs without shards. Either the keys are not independent, or the test");
+      text.append(" asserts something across keys.\n");
+    }
   }
 
   private static void lines(List<String> lines, StringBuilder text) {
