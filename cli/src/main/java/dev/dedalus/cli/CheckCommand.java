@@ -11,11 +11,13 @@ import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.inputs.Finding;
 import dev.dedalus.inputs.ReadResult;
+import dev.dedalus.inputs.ShardingFindings;
 import dev.dedalus.process.ExitStatus;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -61,9 +63,11 @@ final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
-    List<ReadResult> readings = new ArrayList<>();
+    List<CheckedFile> readings = new ArrayList<>();
     for (Path file : files) {
-      readings.add(InputReader.read(file, parameters));
+      ReadResult read = InputReader.read(file, parameters);
+      ShardingFindings tested = ShardingFindings.of(read);
+      readings.add(new CheckedFile(read, tested.findings(), tested.inconclusive()));
     }
     switch (output) {
       case text -> readings.forEach(reading -> terminal.print(text(reading)));
@@ -74,18 +78,27 @@ final class CheckCommand implements Callable<Integer> {
     return wrong ? ExitStatus.WRONG_INPUT : ExitStatus.DONE;
   }
 
-  private static String text(ReadResult reading) {
+  /** A file with all its findings, and the reason why its shards could not be tested, if any. */
+  private record CheckedFile(
+      ReadResult read, List<Finding> findings, Optional<String> inconclusive) {}
+
+  private static String text(CheckedFile reading) {
     List<Finding> findings = reading.findings();
-    String name = reading.source().name();
+    String name = reading.read().source().name();
     return FindingText.of(findings)
         + name
         + ": "
         + FindingText.count(findings)
         + "\n"
-        + advice(reading);
+        + reading
+            .inconclusive()
+            .map(reason ->
+                name + ": the test of `sharded by` had no result, because " + reason + "\n")
+            .orElse("")
+        + advice(reading.read());
   }
 
-  /** That there is advice; to say which takes plans. */
+  /** Says only that there is advice, because finding it requires planning. */
   private static String advice(ReadResult reading) {
     List<String> components =
         reading.inputs().map(inputs -> Adviser.improvable(inputs.program())).orElse(List.of());
@@ -98,10 +111,10 @@ final class CheckCommand implements Callable<Integer> {
   }
 
   /** The document of a single file, or a list of one for each. */
-  private static String json(List<ReadResult> readings) {
+  private static String json(List<CheckedFile> readings) {
     ArrayNode documents = JsonNodeFactory.instance.arrayNode();
-    for (ReadResult reading : readings) {
-      documents.add(FindingJson.of(reading.source().name(), reading.findings()));
+    for (CheckedFile reading : readings) {
+      documents.add(FindingJson.of(reading.read().source().name(), reading.findings()));
     }
     return (documents.size() == 1 ? documents.get(0) : documents).toString();
   }

@@ -11,6 +11,7 @@ import dev.dedalus.convert.ForeignText;
 import dev.dedalus.crds.manifest.ManifestCode;
 import dev.dedalus.inputs.Finding;
 import dev.dedalus.inputs.PlanningCode;
+import dev.dedalus.inputs.ShardingFindings;
 import dev.dedalus.syntax.DiagnosticCode;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -111,7 +112,9 @@ class ErrorPagesTest {
 
   private static List<String> codes(Path file) {
     try {
-      return InputReader.read(file, Map.of()).findings().stream().map(Finding::code).toList();
+      return ShardingFindings.of(InputReader.read(file, Map.of())).findings().stream()
+          .map(Finding::code)
+          .toList();
     } catch (Exception e) {
       throw new AssertionError(e);
     }

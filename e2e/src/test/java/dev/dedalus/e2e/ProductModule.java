@@ -19,7 +19,7 @@ enum ProductModule {
       "semantics.check placement convert evaluate.ir",
       "evaluate analysis certificate",
       "evaluate.sim rewrite",
-      "cost testing",
+      "cost testing testing.sharding",
       "plan",
       "plan.search",
       "plan.explain",

@@ -69,7 +69,8 @@ public enum DiagnosticCode {
   MESSAGE_CYCLE("DED-0903", Severity.WARNING, "possible infinite message loop"),
   GROWING_RELATION("DED-0904", Severity.WARNING, "relation grows without bound"),
   COUNT_EQUALITY("DED-0905", Severity.WARNING, "count compared with =="),
-  CONSTANT_AS_VARIABLE("DED-0906", Severity.WARNING, "parameter or constant used as a variable");
+  CONSTANT_AS_VARIABLE("DED-0906", Severity.WARNING, "parameter or constant used as a variable"),
+  KEYS_INTERACT("DED-0907", Severity.WARNING, "keys of a sharded program interact");
 
   private final String code;
   private final Severity severity;
