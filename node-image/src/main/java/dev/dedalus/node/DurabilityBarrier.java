@@ -1,8 +1,7 @@
 package dev.dedalus.node;
 
-import dev.dedalus.engine.io.LoggedRelation;
+import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.wal.ChangeBuffer;
-import java.util.List;
 import java.util.Optional;
 
 /** Holds outgoing messages until the WAL has fsynced the state changes they depend on. */
@@ -21,9 +20,9 @@ interface DurabilityBarrier {
     return false;
   }
 
-  /** Returns the durable relations, indexed by their numbers. */
-  default List<LoggedRelation> relations() {
-    return List.of();
+  /** Returns the durable relations and their numbers; empty if there is no WAL. */
+  default Optional<WalSchema> schema() {
+    return Optional.empty();
   }
 
   /** Returns the buffer in which steps record durable changes; empty if there is no WAL. */

@@ -1,6 +1,5 @@
 package dev.dedalus.node;
 
-import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
@@ -19,7 +18,6 @@ import dev.dedalus.wal.WalSettings;
 import dev.dedalus.wal.WriteAheadLog;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -293,8 +291,8 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
   }
 
   @Override
-  public List<LoggedRelation> relations() {
-    return kept.relations();
+  public Optional<WalSchema> schema() {
+    return Optional.of(kept);
   }
 
   @Override

@@ -1,7 +1,9 @@
 package dev.dedalus.node;
 
 import dev.dedalus.engine.CompiledNode;
+import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.engine.io.NetworkContext;
+import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.engine.plan.DeclaredTimers;
 import dev.dedalus.engine.plan.NotCompiledException;
 import dev.dedalus.evaluate.StepFunction;
@@ -17,7 +19,6 @@ import dev.dedalus.wal.DurableRowSink;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -69,12 +70,10 @@ final class RuleExecutorFactory {
       return interpreted(life, kept);
     }
     counters.interpreted.set(0);
-    Optional<ChangeBuffer> changes = barrier.changes();
-    if (changes.isPresent()) {
+    if (barrier.schema().isPresent()) {
       load(
           kept,
-          perShard(
-              at -> compiled.get(at).keep(barrier.relations(), firstNumber(at), changes.get())));
+          (at, relations, first, changes) -> compiled.get(at).keep(relations, first, changes));
     }
     int[] requests =
         settings.placement().program().requests().stream()
@@ -109,12 +108,13 @@ final class RuleExecutorFactory {
     Placement placement = settings.placement();
     Map<String, Long> periods =
         DeclaredTimers.keyedMillis(placement, placement.part(settings.node().part()));
-    ChangeBuffer changes = barrier.changes().orElseGet(ChangeBuffer::new);
     List<InterpretedDurableState> states =
-        perShard(at -> new InterpretedDurableState(barrier.relations(), firstNumber(at), changes));
-    if (barrier.changes().isPresent()) {
-      load(kept, states);
-    }
+        barrier.schema().isPresent()
+            ? load(
+                kept,
+                (_, relations, first, changes) ->
+                    new InterpretedDurableState(relations, first, changes))
+            : perShard(_ -> new InterpretedDurableState(List.of(), 0, new ChangeBuffer()));
     return perShard(at ->
         new InterpretedExecutor(
             StepFunction.of(placement, settings.node(), steps(life).withShard(shards.get(at))),
@@ -122,19 +122,22 @@ final class RuleExecutorFactory {
             states.get(at)));
   }
 
-  /** Passes each recovered row to the sink of its shard. */
-  private void load(DurableRowSource kept, List<? extends DurableRowSink> sinks)
-      throws IOException {
-    int relationsPerShard = barrier.relations().size();
-    kept.handOut(
-        (number, comes, row) -> sinks.get(number / relationsPerShard).row(number, comes, row));
+  /** Connects the shard at a position in the hosted range to the WAL. */
+  private interface WalAttachment<S extends DurableRowSink> {
+    S attach(int position, List<LoggedRelation> relations, int firstNumber, ChangeBuffer changes);
   }
 
-  /**
-   * Returns the WAL number of the first relation of the shard at a position in the hosted range.
-   */
-  private int firstNumber(int position) {
-    return position * barrier.relations().size();
+  /** Connects all shards to the WAL, and passes each recovered row to the sink of its shard. */
+  private <S extends DurableRowSink> List<S> load(
+      DurableRowSource kept, WalAttachment<S> attachment) throws IOException {
+    WalSchema schema = barrier.schema().orElseThrow();
+    ChangeBuffer changes = barrier.changes().orElseThrow();
+    List<S> sinks =
+        perShard(at ->
+            attachment.attach(at, schema.relations(), schema.firstNumber(shards.get(at)), changes));
+    kept.handOut(
+        (number, comes, row) -> sinks.get(schema.shardOffsetOf(number)).row(number, comes, row));
+    return sinks;
   }
 
   private <T> List<T> perShard(IntFunction<T> atPosition) {

@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.semantics.TableMerge;
@@ -69,14 +70,16 @@ final class TableRepair implements AutoCloseable {
    */
   static Optional<TableRepair> of(
       NodeSettings settings, NodeWal wal, BooleanSupplier lossAccepted, Consumer<String> log) {
+    // Only unsharded programs merge, so a relation's index is its number in the WAL.
+    List<LoggedRelation> relations = wal.schema().orElseThrow().relations();
     return settings
         .placement()
         .program()
         .component(settings.node().component())
         .merge()
         .flatMap(merge ->
-            IntStream.range(0, wal.relations().size())
-                .filter(i -> wal.relations().get(i).relation().name().equals(merge.table()))
+            IntStream.range(0, relations.size())
+                .filter(i -> relations.get(i).relation().name().equals(merge.table()))
                 .mapToObj(i -> new TableRepair(settings, merge, wal, i, lossAccepted, log))
                 .findFirst());
   }

@@ -18,7 +18,6 @@ import dev.dedalus.wal.SimulatedDisk;
 import dev.dedalus.wal.WalSettings;
 import dev.dedalus.wal.WriteAheadLog;
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -175,8 +174,8 @@ final class MemoryWal implements DurabilityBarrier, PausableNode {
   }
 
   @Override
-  public List<LoggedRelation> relations() {
-    return kept.relations();
+  public Optional<WalSchema> schema() {
+    return Optional.of(kept);
   }
 
   @Override

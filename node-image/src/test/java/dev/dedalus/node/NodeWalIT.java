@@ -47,10 +47,17 @@ class NodeWalIT {
       log.begin(0);
       List<String> rows = new ArrayList<>();
       log.restore((relation, comes, row) ->
-          rows.add((comes ? "+" : "-") + log.relations().get(relation).rows().row(row)));
+          rows.add(
+              (comes ? "+" : "-")
+                  + log.schema().orElseThrow().relations().get(relation).rows().row(row)));
       if (takes) {
         ChangeBuffer changes = log.changes().orElseThrow();
-        log.relations().getFirst().rows().write(changes.begin(0, false), Row.of(Value.of(7)));
+        log.schema()
+            .orElseThrow()
+            .relations()
+            .getFirst()
+            .rows()
+            .write(changes.begin(0, false), Row.of(Value.of(7)));
         changes.end();
         log.begin(0);
       }

@@ -111,7 +111,7 @@ public final class NetworkBridge {
 
   /** Returns the number of messages that are queued at a gate. */
   public int unsent() {
-    return unsent.map(GateOutbox::size).orElse(0);
+    return unsent.isPresent() ? unsent.get().size() : 0;
   }
 
   /** Feeds the oldest incoming messages to the next tick. */
