@@ -152,7 +152,13 @@ public record PlanSpec(
               "The result of the independent check of every rewrite in the plan. It is unrelated"
                   + " to TLS certificates.")
           @Size(max = 256)
-          String certificate) {
+          String certificate,
+      @JsonPropertyDescription(
+              "Whether a pod name that is too long loses the end of the protocol's name instead of"
+                  + " the part's name. The field is absent in plans with library revision 1 or 2,"
+                  + " whose pods and volumes keep their names.")
+          @JsonInclude(JsonInclude.Include.NON_NULL)
+          @Nullable Boolean keepsPartNames) {
     @SuppressWarnings("NullAway") // what a document leaves out is null
     public PlanContent {
       fragileAnswers = fragileAnswers == null ? List.of() : List.copyOf(fragileAnswers);
@@ -176,7 +182,30 @@ public record PlanSpec(
           predicted,
           fragileAnswers,
           others,
-          certificate);
+          certificate,
+          keepsPartNames);
+    }
+
+    /** Returns the same plan with {@link #keepsPartNames} set. */
+    public PlanContent withPartNames() {
+      return new PlanContent(
+          hash,
+          nodesHash,
+          program,
+          kept,
+          sharding,
+          nodeImage,
+          components,
+          routers,
+          routerLoadMicrosPerRequest,
+          channels,
+          steps,
+          wouldHelp,
+          predicted,
+          fragileAnswers,
+          objects,
+          certificate,
+          true);
     }
   }
 
@@ -261,7 +290,8 @@ public record PlanSpec(
           predicted,
           plan.fragileAnswers(),
           plan.objects(),
-          plan.certificate());
+          plan.certificate(),
+          plan.keepsPartNames());
     }
   }
 

@@ -24,7 +24,8 @@ public record Blueprint(
     @Nullable String move) {
 
   ObjectNames names() {
-    return new ObjectNames(protocol, move == null ? "" : move);
+    return new ObjectNames(
+        protocol, move == null ? "" : move, Boolean.TRUE.equals(plan.keepsPartNames()));
   }
 
   /** The name of the plan's object. */

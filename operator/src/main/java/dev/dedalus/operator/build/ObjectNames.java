@@ -9,21 +9,23 @@ import java.util.Locale;
  * unique once it is one, ends in a piece of a hash of what it stands for.
  *
  * @param move by which nodes take over from others, which have names of their own; may be empty
+ * @param keepsPartNames whether the names of StatefulSets shorten the protocol before the part
  */
-public record ObjectNames(String protocol, String move) {
+public record ObjectNames(String protocol, String move, boolean keepsPartNames) {
   private static final int LENGTH_MAX = 40;
   private static final int HASH_BYTES = 3;
   private static final int PLAN_DIGITS = 10;
   private static final int MOVE_DIGITS = 4;
+  private static final int PART_LENGTH_MAX = 16;
 
   /** Of what no move has made. */
   public ObjectNames(String protocol) {
-    this(protocol, "");
+    this(protocol, "", false);
   }
 
   /** Of a logical node's part: its StatefulSet. */
   public String nodes(String part, int instance) {
-    return fit(part, instance + (move.isEmpty() ? "" : "-" + moved()));
+    return fitSet(part, instance + (move.isEmpty() ? "" : "-" + moved()));
   }
 
   private String moved() {
@@ -32,7 +34,7 @@ public record ObjectNames(String protocol, String move) {
 
   /** Of the routers' StatefulSet. */
   public String routerSet() {
-    return fit("router", move.isEmpty() ? "" : moved());
+    return fitSet("router", move.isEmpty() ? "" : moved());
   }
 
   /** Of the routers: their disruption budget and policy. */
@@ -55,6 +57,11 @@ public record ObjectNames(String protocol, String move) {
     return fit(component, "nodes");
   }
 
+  /** Of the disruption budget of one partition of a sharded component. */
+  String partition(String component, int partition) {
+    return fit(component, "nodes-" + partition);
+  }
+
   /** Of a part's network policy. */
   public String part(String part) {
     return fit(part, "part");
@@ -71,6 +78,28 @@ public record ObjectNames(String protocol, String move) {
     return move.isEmpty() ? name : name + "-" + moved();
   }
 
+  /** {@code warehouse-ev-4a81a0-replica-0}: the start of the protocol, a hash, and the part. */
+  private String fitSet(String part, String suffix) {
+    String label = label(part);
+    String end = suffix.isEmpty() ? "" : "-" + suffix;
+    if (!keepsPartNames
+        || label.isEmpty()
+        || (protocol + "-" + label + end).length() <= LENGTH_MAX) {
+      return fit(part, suffix);
+    }
+    String tail =
+        "-"
+            + Sha256.hex(protocol + "/" + part, HASH_BYTES)
+            + "-"
+            + shorten(label, PART_LENGTH_MAX)
+            + end;
+    return shorten(protocol, LENGTH_MAX - tail.length()) + tail;
+  }
+
+  private static String shorten(String text, int lengthMax) {
+    return text.substring(0, Math.min(text.length(), lengthMax)).replaceAll("-+$", "");
+  }
+
   private String fit(String name, String suffix) {
     String end = suffix.isEmpty() ? "" : "-" + suffix;
     String whole = protocol + "-" + label(name) + end;
@@ -79,8 +108,7 @@ public record ObjectNames(String protocol, String move) {
     }
     String hash = "-" + Sha256.hex(protocol + "/" + name, HASH_BYTES);
     String start = protocol + "-" + label(name);
-    int length = Math.min(start.length(), LENGTH_MAX - hash.length() - end.length());
-    return start.substring(0, length).replaceAll("-+$", "") + hash + end;
+    return shorten(start, LENGTH_MAX - hash.length() - end.length()) + hash + end;
   }
 
   private static String label(String name) {

@@ -76,7 +76,8 @@ public final class PlanContents {
             plan.predicted().pods()),
         fragileAnswers(plan),
         new PlannedObjects(List.of(), List.of(), List.of()),
-        "holds: " + plan.steps().size() + " steps, each derived again");
+        "holds: " + plan.steps().size() + " steps, each derived again",
+        null);
   }
 
   /** The durability is there only where nodes log. */

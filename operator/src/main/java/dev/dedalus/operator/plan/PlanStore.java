@@ -43,6 +43,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlanStore {
   private static final int MIGRATION_ID_BYTES = 6;
+  private static final int PART_NAMES_REVISION = 3;
 
   private final Writer writer;
   private final Function<ResourceID, ConfigMap> configMaps;
@@ -74,10 +75,21 @@ public final class PlanStore {
         fetched
             .plan(name(fetched, made.content().hash()))
             .map(plan -> plan.getSpec().plan())
-            .orElseGet(() -> withObjects(fetched, valid.spec(), made.content()));
+            .orElseGet(() -> withObjects(fetched, valid.spec(), named(valid, made.content())));
     PlanResource plan = resize(fetched, valid, content, Sizing.of(made.content()));
     ensureConfigMap(fetched, valid, plan, made);
     return plan;
+  }
+
+  /**
+   * The naming depends on the library revision, because volumes without a record are found by the
+   * names that the spec of their revision leads to.
+   */
+  private static PlanContent named(Validated.Valid valid, PlanContent content) {
+    int revision =
+        Objects.requireNonNullElse(
+            valid.spec().program().libraryRevision(), valid.library().running().number());
+    return revision >= PART_NAMES_REVISION ? content.withPartNames() : content;
   }
 
   /** Writes the ConfigMap of a stored plan if it is missing. */
@@ -116,7 +128,8 @@ public final class PlanStore {
                     valid.inputsHash())));
   }
 
-  private static boolean hasInputs(PlanResource plan, String inputs) {
+  /** Whether a plan was last made from inputs with this hash. */
+  public static boolean hasInputs(PlanResource plan, String inputs) {
     Map<String, String> annotations = plan.getMetadata().getAnnotations();
     return annotations != null && inputs.equals(annotations.get(PlanObject.INPUTS));
   }

@@ -24,6 +24,23 @@ class ObjectNamesTest {
           "peers");
 
   @Test
+  void aLongProtocolIsShortenedBeforeThePartOnlyInNewerPlans() {
+    String protocol = "orders-of-the-western-european-warehouse";
+    ObjectNames names = new ObjectNames(protocol, "0123456789ab", true);
+
+    assertTrue(
+        names.nodes("replica", 0).matches("orders-of-the-west-\\p{XDigit}{6}-replica-0-89ab"),
+        names.nodes("replica", 0));
+    assertTrue(names.routerSet().endsWith("-router-89ab"));
+    assertEquals(40, names.nodes("a_part_with_a_very_long_name", 10).length());
+    assertEquals("kv-replica-0", new ObjectNames("kv", "", true).nodes("replica", 0));
+    assertTrue(
+        new ObjectNames(protocol)
+            .nodes("replica", 0)
+            .startsWith("orders-of-the-western-european-"));
+  }
+
+  @Test
   void simpleNamesAreReadable() {
     ObjectNames names = new ObjectNames("ledger");
     assertEquals("ledger-leader-0", names.nodes("leader", 0));

@@ -52,7 +52,8 @@ class PlanChangeTest {
             two.predicted(),
             two.fragileAnswers(),
             two.objects(),
-            two.certificate());
+            two.certificate(),
+            null);
     assertEquals(PlanChange.SWITCH, PlanChange.of(old, routers(3)));
   }
 
