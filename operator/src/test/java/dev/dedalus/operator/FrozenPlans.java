@@ -15,7 +15,7 @@ import java.util.List;
  * them, so a change to the planner or the cost model changes no golden file.
  */
 public final class FrozenPlans {
-  /** The names of all frozen plans. */
+  /** The names of the frozen plans that have golden files. */
   public static final List<String> ALL = List.of("durable", "small", "split");
 
   private static final Path FOLDER = Path.of("src/test/resources/dev/dedalus/operator/plans");

@@ -15,12 +15,18 @@ import java.util.TreeSet;
  * Orders a rolling update: a logical node is changed only when all others of its component and plan
  * are ready. Restarting as many nodes as the component survives would leave no margin for a crash.
  * A node that is already down may always be changed, because the change may repair it.
+ *
+ * <p>In a sharded plan, a logical node with an unready pod still serves its other shards. Two such
+ * nodes are not updated at the same time, because each shard would lose two pods in turn.
  */
 final class Rollout {
   private final Map<String, Integer> survives = new HashMap<>();
   private final Map<String, TreeSet<String>> busy = new HashMap<>();
+  private final Map<String, TreeSet<String>> updating = new HashMap<>();
+  private final boolean isSharded;
 
   Rollout(PlanContent plan, List<StatefulSet> sets) {
+    isSharded = plan.sharding() != null;
     for (PlannedPart part : plan.components()) {
       survives.merge(part.component(), part.survives(), Math::max);
     }
@@ -28,14 +34,24 @@ final class Rollout {
       if (!StatefulSetState.of(set).isSettled()) {
         busy.computeIfAbsent(group(set), name -> new TreeSet<>()).add(instance(set));
       }
+      if (!StatefulSetState.of(set).current()) {
+        updating.computeIfAbsent(group(set), name -> new TreeSet<>()).add(instance(set));
+      }
     }
   }
 
   /** Why a set may not be changed now; empty if it may, and its node counts as down from now on. */
   Optional<String> enter(StatefulSet set) {
     TreeSet<String> down = busy.computeIfAbsent(group(set), name -> new TreeSet<>());
-    if (down.contains(instance(set)) || down.isEmpty()) {
+    TreeSet<String> changing = updating.computeIfAbsent(group(set), name -> new TreeSet<>());
+    TreeSet<String> awaited = down;
+    if (down.contains(instance(set))) {
+      boolean servesShards = isSharded && StatefulSetState.of(set).ready() > 0;
+      awaited = servesShards && !changing.contains(instance(set)) ? changing : new TreeSet<>();
+    }
+    if (awaited.isEmpty()) {
       down.add(instance(set));
+      changing.add(instance(set));
       return Optional.empty();
     }
     return Optional.of(
@@ -44,7 +60,7 @@ final class Rollout {
             + " until "
             + component(set)
             + " "
-            + String.join(", ", down)
+            + String.join(", ", awaited)
             + " is ready");
   }
 

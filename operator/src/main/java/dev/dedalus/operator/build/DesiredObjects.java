@@ -97,7 +97,7 @@ public final class DesiredObjects {
     blueprint.plan().components().stream()
         .map(PlannedPart::component)
         .distinct()
-        .forEach(component -> budgets.add(DisruptionBudget.of(blueprint, component)));
+        .forEach(component -> budgets.addAll(DisruptionBudget.of(blueprint, component)));
     return budgets;
   }
 }

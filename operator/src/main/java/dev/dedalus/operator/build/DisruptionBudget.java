@@ -3,38 +3,79 @@ package dev.dedalus.operator.build;
 import dev.dedalus.crds.resource.PlanSpec.PlannedPart;
 import io.fabric8.kubernetes.api.model.IntOrString;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetBuilder;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpecBuilder;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Builds PodDisruptionBudgets. A drain may evict as many pods of a component as it survives
  * failures, but at least one, or the drain would never finish. Unready pods provide no redundancy
  * and may always be evicted. A budget selects the pods of one plan, also during a migration.
  *
+ * <p>The partitions of a sharded component fail independently, so each has its own budget. With a
+ * common budget, one evicted pod that finds no host would block the eviction of all others.
+ *
  * <p>Nodes use {@code minAvailable}. With {@code maxUnavailable}, Kubernetes counts only
  * StatefulSets that have a pod, so a node whose only pod cannot be created would not count as down.
  * Routers have one StatefulSet, and their number changes.
  */
 final class DisruptionBudget {
+  private static final String POD_NAME = "statefulset.kubernetes.io/pod-name";
+
   private DisruptionBudget() {}
 
-  static PodDisruptionBudget of(Blueprint blueprint, String component) {
+  /** One budget for a component, or one for each of its partitions if the plan is sharded. */
+  static List<PodDisruptionBudget> of(Blueprint blueprint, String component) {
     List<PlannedPart> parts =
         blueprint.plan().components().stream()
             .filter(part -> part.component().equals(component))
             .toList();
+    PlannedPart first = parts.getFirst();
+    if (blueprint.plan().sharding() != null && first.partitions() > 1) {
+      return IntStream.range(0, first.partitions())
+          .mapToObj(partition -> ofPartition(blueprint, first, partition))
+          .toList();
+    }
     int pods = parts.stream().mapToInt(part -> part.instances() * part.partitions()).sum();
     int survives = parts.stream().mapToInt(PlannedPart::survives).max().orElse(0);
-    return budget(
-        blueprint,
-        blueprint.names().component(component),
-        blueprint.labels().ofComponent(component),
-        new PodDisruptionBudgetSpecBuilder()
-            .withMinAvailable(new IntOrString(Math.max(0, pods - Math.max(1, survives)))));
+    return List.of(
+        budget(
+            blueprint,
+            blueprint.names().component(component),
+            blueprint.labels().ofComponent(component),
+            minAvailable(pods, survives)));
+  }
+
+  /** A sharded component has a single part. The pod template has no label for the partition. */
+  private static PodDisruptionBudget ofPartition(
+      Blueprint blueprint, PlannedPart part, int partition) {
+    List<String> pods =
+        IntStream.range(0, part.instances())
+            .mapToObj(instance -> blueprint.names().nodes(part.name(), instance) + "-" + partition)
+            .toList();
+    PodDisruptionBudget budget =
+        budget(
+            blueprint,
+            blueprint.names().partition(part.component(), partition),
+            blueprint.labels().ofComponent(part.component()),
+            minAvailable(part.instances(), part.survives()));
+    return new PodDisruptionBudgetBuilder(budget)
+        .editSpec()
+        .editSelector()
+        .addToMatchExpressions(new LabelSelectorRequirement(POD_NAME, "In", pods))
+        .endSelector()
+        .endSpec()
+        .build();
+  }
+
+  private static PodDisruptionBudgetSpecBuilder minAvailable(int pods, int survives) {
+    return new PodDisruptionBudgetSpecBuilder()
+        .withMinAvailable(new IntOrString(Math.max(0, pods - Math.max(1, survives))));
   }
 
   static PodDisruptionBudget ofRouters(Blueprint blueprint) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.operator.FrozenPlans;
 import dev.dedalus.operator.Samples;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.DesiredObjects;
@@ -84,6 +85,28 @@ class RolloutTest {
     Rollout rollout = new Rollout(blueprint.plan(), both);
     assertEquals(Optional.empty(), rollout.enter(set("replica-0")));
     assertTrue(rollout.enter(set("replica-1")).isPresent());
+  }
+
+  @Test
+  void twoShardedNodesThatEachLackAPodAreNotUpdatedAtOnce() {
+    Blueprint sharded = FrozenPlans.blueprint("sharded");
+    List<StatefulSet> acceptors =
+        DesiredObjects.of(sharded).stream()
+            .filter(object ->
+                object instanceof StatefulSet
+                    && object.getMetadata().getName().contains("acceptor"))
+            .map(StatefulSet.class::cast)
+            .toList();
+    StatefulSet first = with(acceptors.get(0), 63);
+    StatefulSet second = with(acceptors.get(1), 63);
+    StatefulSet down = with(acceptors.get(2), 0);
+    Rollout rollout = new Rollout(sharded.plan(), List.of(first, second, down));
+
+    assertEquals(Optional.empty(), rollout.enter(first));
+    assertEquals(
+        Optional.of("waiting to update sharded-acceptor-1 until acceptor 0 is ready"),
+        rollout.enter(second));
+    assertEquals(Optional.empty(), rollout.enter(down), "it serves no shard");
   }
 
   @Test
