@@ -42,6 +42,10 @@ spec:
           name: Age
           priority: 0
           type: date
+        - jsonPath: .status.shards
+          name: Shards
+          priority: 0
+          type: integer
       name: v1alpha1
       schema:
         openAPIV3Schema:
@@ -156,6 +160,9 @@ spec:
                       description: "The hash that identifies the plan, as 32 hexadecimal digits. Two plans with the same hash behave identically."
                       maxLength: 64
                       type: string
+                    keepsPartNames:
+                      description: "Whether a pod name that is too long loses the end of the protocol's name instead of the part's name. The field is absent in plans with library revision 1 or 2, whose pods and volumes keep their names."
+                      type: boolean
                     kept:
                       description: The durable relations of the program. The operator compares them between plans to detect a change that would lose data. The field is absent in plans from earlier versions of the operator.
                       items:
@@ -319,6 +326,9 @@ spec:
                 message:
                   description: An explanation of the state for people.
                   type: string
+                shards:
+                  description: The number of shards of the plan.
+                  type: integer
                 state:
                   description: "The stage of the plan's lifecycle. `Proposed`: the plan is waiting for approval. `Refused`: applying the plan would lose state. `Moving`: a live migration to the plan is in progress. `Active`: the plan is running or starting. `Finished`: the plan is no longer in use, and is retained as history."
                   type: string

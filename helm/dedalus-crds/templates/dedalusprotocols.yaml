@@ -42,6 +42,10 @@ spec:
           name: Waiting for
           priority: 1
           type: string
+        - jsonPath: .status.shards
+          name: Shards
+          priority: 0
+          type: integer
         - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
           name: Reason
           priority: 0
@@ -367,6 +371,11 @@ spec:
                           maximum: 10000.0
                           minimum: 1.0
                           type: integer
+                        maxShards:
+                          description: "The largest number of shards into which the autoscaler may split a program that declares `sharded by`. The default is 16, and a value is rounded down to a power of two. The number of shards never falls, so lowering this limit only prevents further splits."
+                          maximum: 64.0
+                          minimum: 1.0
+                          type: integer
                         minPods:
                           description: "The initial pod budget, including routers. The protocol starts with the best plan for this number of pods."
                           maximum: 10000.0
@@ -607,6 +616,11 @@ spec:
                       description: "The ID of the backup, as `kubectl dedalus backup` prints it. You cannot change the ID later."
                       pattern: "^(?:b[0-9a-f]{11})$"
                       type: string
+                    shards:
+                      description: "The number of shards of the backup. While the nodes wait for the backup, the operator plans at least this many shards. `kubectl dedalus restore` sets the field if the plan has too few. Set it yourself to avoid that second start of the pods."
+                      maximum: 64.0
+                      minimum: 1.0
+                      type: integer
                   required:
                     - backup
                   type: object
@@ -819,6 +833,9 @@ spec:
                 proposedPlan:
                   description: "The name of a DedalusPlan that is not yet allowed to run, for example because it needs approval."
                   type: string
+                shards:
+                  description: The number of shards of the active plan. It is 1 unless the program declares `sharded by`. It never falls while the protocol keeps its data.
+                  type: integer
                 waitingFor:
                   description: "What the protocol is waiting for, as a message for people. The field is absent if the protocol is not waiting."
                   type: string

@@ -73,7 +73,8 @@ class KubectlIT {
     PlanResource plan =
         Serialization.unmarshal(Files.readString(CLUSTER.resolve("plan.yaml")), PlanResource.class);
     client.resource(plan).inNamespace(NAMESPACE).create();
-    plan.setStatus(new PlanStatus(PlanStatus.State.Proposed.name(), "it may not run yet", false));
+    plan.setStatus(
+        new PlanStatus(PlanStatus.State.Proposed.name(), "it may not run yet", false, 1));
     client.resource(plan).inNamespace(NAMESPACE).patchStatus();
     String json = Outcome.of("plan", "--output", "json", SAMPLE).out();
     client
@@ -157,7 +158,7 @@ class KubectlIT {
     refused.getMetadata().setName("refused");
     client.resource(refused).inNamespace(NAMESPACE).create();
     refused.setStatus(
-        new PlanStatus(PlanStatus.State.Refused.name(), "votes would be lost", false));
+        new PlanStatus(PlanStatus.State.Refused.name(), "votes would be lost", false, 1));
     client.resource(refused).inNamespace(NAMESPACE).patchStatus();
 
     Outcome plugin = plugin("approve", "voting-small", "--plan", "refused");

@@ -85,7 +85,20 @@ public record Goals(
           @Required
           @Min(1)
           @Max(10_000)
-          int maxPods) {}
+          int maxPods,
+      @JsonPropertyDescription(
+              "The largest number of shards into which the autoscaler may split a program that"
+                  + " declares `sharded by`. The default is 16, and a value is rounded down to a"
+                  + " power of two. The number of shards never falls, so lowering this limit only"
+                  + " prevents further splits.")
+          @JsonInclude(JsonInclude.Include.NON_NULL)
+          @Nullable
+          @Min(1)
+          @Max(64)
+          Integer maxShards) {
+    /** Not a default of the schema, which would change the inputs of stored protocols. */
+    public static final int SHARDS_MAX_DEFAULT = 16;
+  }
 
   /** How requests enter the protocol. */
   public enum Entry {

@@ -1,9 +1,12 @@
 package dev.dedalus.crds;
 
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Pattern;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.ValidationRule;
+import org.jspecify.annotations.Nullable;
 
 /** The backup from which a new protocol is initialized. */
 @ValidationRule(
@@ -15,7 +18,15 @@ public record Restore(
                 + " later.")
         @Required
         @Pattern("b[0-9a-f]{11}")
-        String backup) {
+        String backup,
+    @JsonPropertyDescription(
+            "The number of shards of the backup. While the nodes wait for the backup, the operator"
+                + " plans at least this many shards. `kubectl dedalus restore` sets the field if"
+                + " the plan has too few. Set it yourself to avoid that second start of the pods.")
+        @Nullable
+        @Min(1)
+        @Max(64)
+        Integer shards) {
   /** The entry of the record with the id of the backup that all nodes have had. */
   public static final String BACKUP = "backup";
 

@@ -1,15 +1,18 @@
 package dev.dedalus.inputs;
 
 import dev.dedalus.crds.DedalusProtocol;
+import dev.dedalus.crds.Goals.Autoscale;
 import dev.dedalus.crds.manifest.Manifest;
 import dev.dedalus.crds.manifest.ManifestCode;
 import dev.dedalus.crds.manifest.ManifestProblem;
 import dev.dedalus.crds.manifest.Suggestion;
 import dev.dedalus.plan.Goals;
+import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.rewrite.Rewrite;
 import dev.dedalus.rewrite.RewriteCatalogue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -57,7 +60,11 @@ final class ManifestGoals {
         },
         routers.min(),
         routers.max(),
-        new TreeSet<>(protocol.spec().plan().rewrites().disabled()));
+        new TreeSet<>(protocol.spec().plan().rewrites().disabled()),
+        range == null
+            ? ShardBounds.ANY
+            : new ShardBounds(
+                1, Objects.requireNonNullElse(range.maxShards(), Autoscale.SHARDS_MAX_DEFAULT)));
   }
 
   /** The path of the field that a goal of the planner comes from. */

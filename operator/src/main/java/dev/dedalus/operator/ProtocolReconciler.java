@@ -169,7 +169,9 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
       Validated validated,
       ProtocolVolumes volumes,
       Context<ProtocolResource> context) {
-    PlanSelector selector = new PlanSelector(planner, search, planStore(context), settings);
+    PlanSelector selector =
+        new PlanSelector(
+            planner, search, planStore(context), settings, volumes.backupShards(validated));
     ReconcileAction action = volumes.decide(validated, () -> selector.select(fetched, validated));
     log.decided(fetched.protocol(), action);
     return action;

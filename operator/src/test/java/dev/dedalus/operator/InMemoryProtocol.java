@@ -19,6 +19,7 @@ import dev.dedalus.operator.plan.PlanStore;
 import dev.dedalus.operator.plan.PlanningMetrics;
 import dev.dedalus.operator.status.StatusBuilder;
 import dev.dedalus.operator.status.StatusInputs;
+import dev.dedalus.operator.validate.Validated;
 import dev.dedalus.operator.validate.Validation;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -53,6 +54,7 @@ public final class InMemoryProtocol {
           this::write, id -> Objects.requireNonNull(configMaps.get(id.getName())), SETTINGS);
   private final ProtocolResource protocol;
   private List<HasMetadata> objects = List.of();
+  private double throughput;
 
   /** Creates a protocol from a manifest. */
   public InMemoryProtocol(String manifest) {
@@ -68,8 +70,20 @@ public final class InMemoryProtocol {
   /** Validates and decides, without running a search that this starts. */
   public ReconcileAction decideOnce() {
     Fetched fetched = fetch();
-    return new PlanSelector(planner, PlanCache::plan, store, SETTINGS)
-        .select(fetched, Validation.of(fetched));
+    return new PlanSelector(planner, PlanCache::plan, store, SETTINGS, 1)
+        .select(fetched, validate(fetched));
+  }
+
+  /** Sets the throughput that the autoscaler has chosen. */
+  public void scaleTo(double perSecond) {
+    throughput = perSecond;
+  }
+
+  private Validated validate(Fetched fetched) {
+    Validated validated = Validation.of(fetched);
+    return validated instanceof Validated.Valid valid
+        ? valid.withThroughput(throughput)
+        : validated;
   }
 
   /** Validates, plans and decides. */
@@ -96,6 +110,15 @@ public final class InMemoryProtocol {
   /** Commits the change that the spec asks for, which must recreate the pods, and deploys it. */
   public ReconcileAction.Apply recreate() {
     PlanResource target = assertInstanceOf(ReconcileAction.Recreate.class, decide()).to();
+    protocol.setStatus(protocol.getStatus().withActivePlan(target.getMetadata().getName()));
+    return deploy();
+  }
+
+  /** Commits the live migration that the spec asks for, and deploys its target. */
+  public ReconcileAction.Apply migrate() {
+    ReconcileAction action = decide();
+    PlanResource target =
+        assertInstanceOf(ReconcileAction.Migrate.class, action, action.verdict()::toString).to();
     protocol.setStatus(protocol.getStatus().withActivePlan(target.getMetadata().getName()));
     return deploy();
   }

@@ -35,6 +35,10 @@ import org.jspecify.annotations.Nullable;
     name = "Age",
     jsonPath = ".metadata.creationTimestamp",
     type = AdditionalPrinterColumn.Type.DATE)
+@AdditionalPrinterColumn(
+    name = "Shards",
+    jsonPath = ".status.shards",
+    type = AdditionalPrinterColumn.Type.INTEGER)
 public final class PlanResource extends CustomResource<PlanSpec, PlanStatus> implements Namespaced {
   private static final long serialVersionUID = 1L;
 

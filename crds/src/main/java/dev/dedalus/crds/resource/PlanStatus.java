@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
+import org.jspecify.annotations.Nullable;
 
 /** The status of a {@code DedalusPlan}. */
 @JsonClassDescription("The state of the plan. Only the operator writes it.")
@@ -22,7 +23,8 @@ public record PlanStatus(
             "Whether all Kubernetes objects of the plan have existed at least once since the plan"
                 + " became active. This does not imply that the pods are ready.")
         @Default("false")
-        boolean complete) {
+        boolean complete,
+    @JsonPropertyDescription("The number of shards of the plan.") @Nullable Integer shards) {
 
   /** The stages of a plan's lifecycle. */
   public enum State {

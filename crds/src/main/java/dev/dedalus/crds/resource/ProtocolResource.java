@@ -49,6 +49,10 @@ import org.jspecify.annotations.Nullable;
 @AdditionalPrinterColumn(name = "Waiting for", jsonPath = ".status.waitingFor", priority = 1)
 // Last, so that the released columns keep their positions in the wide output too.
 @AdditionalPrinterColumn(
+    name = "Shards",
+    jsonPath = ".status.shards",
+    type = AdditionalPrinterColumn.Type.INTEGER)
+@AdditionalPrinterColumn(
     name = "Reason",
     jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason")
 public final class ProtocolResource extends CustomResource<JsonNode, ProtocolStatus>

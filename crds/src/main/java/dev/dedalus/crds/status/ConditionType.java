@@ -9,8 +9,8 @@ public enum ConditionType {
   Stalled("The operator cannot make progress until a user corrects the problem."),
   PlanAccepted("A plan for the current spec exists and is allowed to run."),
   Degraded(
-      "Pods are down or cannot be scheduled, or another field manager conflicts with the"
-          + " operator."),
+      "A problem reduces the redundancy or the availability of the protocol, or keeps its objects from"
+          + " matching the spec. The protocol may still answer requests."),
   Paused("`spec.paused` is true, so the operator does not change the protocol.");
 
   private final String meaning;

@@ -77,13 +77,17 @@ public record ProtocolStatus(
             "The most recent plan change that discarded state, as allowed by `spec.plan.switch:"
                 + " Recreate` or `spec.plan.discard`. The message gives the time and the lost"
                 + " relations.")
-        @Nullable String lastDataLoss) {
+        @Nullable String lastDataLoss,
+    @JsonPropertyDescription(
+            "The number of shards of the active plan. It is 1 unless the program declares `sharded"
+                + " by`. It never falls while the protocol keeps its data.")
+        @Nullable Integer shards) {
 
   /** Nothing was looked at yet. */
   public static final ProtocolStatus NONE =
       new ProtocolStatus(
           -1, List.of(), null, null, null, List.of(), null, List.of(), List.of(), null, null, null,
-          null, null);
+          null, null, null);
 
   @SuppressWarnings("NullAway") // what a document leaves out is null
   public ProtocolStatus {
@@ -113,7 +117,8 @@ public record ProtocolStatus(
         effective,
         goal,
         null,
-        dataLoss == null ? lastDataLoss : dataLoss);
+        dataLoss == null ? lastDataLoss : dataLoss,
+        shards);
   }
 
   /** Returns a copy with another active plan and no migration in progress. */

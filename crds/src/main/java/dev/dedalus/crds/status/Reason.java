@@ -10,7 +10,9 @@ public enum Reason {
   Planning("The planner is computing a plan."),
   Applying("The operator has just created or updated objects, and their pods are not ready yet."),
   PodsNotReady("At least one pod is not ready."),
-  InterruptionAhead("The operator is about to restart a pod that has no redundancy."),
+  InterruptionAhead(
+      "In ten seconds, the operator will restart or replace pods that have no redundancy. Requests"
+          + " will block until the new pods are ready."),
   RollingOut("A rolling update is restarting the logical nodes one at a time."),
   Replacing("The operator is stopping the old plan's pods before it starts the new plan's pods."),
   Moving("A live migration is transferring the durable state to a new plan."),
@@ -51,6 +53,9 @@ public enum Reason {
       "Another field manager also sets a field that the operator manages. The operator does not"
           + " overwrite it."),
   PodsMissing("Pods that were ready earlier are no longer ready."),
+  ShardsUnavailable(
+      "More pods of some shards are down than the program survives, so requests for their keys may"
+          + " fail. The other shards keep serving."),
   NoCandidateHost(
       "Pods cannot be scheduled, often because logical nodes of one component must not share a"
           + " host."),
@@ -62,7 +67,9 @@ public enum Reason {
   VolumeMismatch(
       "A volume is smaller than `spec.durability.size`, or has another StorageClass than the spec"
           + " names."),
-  AsPlanned("The operator has found no field conflict, unschedulable pod or lost pod."),
+  AsPlanned(
+      "None of the problems in this table was found. This is also the reason while no pod runs"
+          + " yet."),
   // Paused.
   PausedBySpec("`spec.paused` is true."),
   NotPaused("`spec.paused` is false.");

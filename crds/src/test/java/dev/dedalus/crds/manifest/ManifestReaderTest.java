@@ -68,7 +68,7 @@ class ManifestReaderTest {
   void whatGrowsWithItsLoadHasARangeOnly() {
     String goals = "spec:\n  program: {library: x}\n  goals: {autoscale: {minPods: %s}%s}\n%s";
     assertEquals(
-        new Goals.Autoscale(5, 9),
+        new Goals.Autoscale(5, 9, null),
         read(goals.formatted("5, maxPods: 9", "", "")).spec().goals().autoscale());
     assertTrue(problems(goals.formatted("5, maxPods: 4", "", "")).contains("is less than minPods"));
     assertTrue(

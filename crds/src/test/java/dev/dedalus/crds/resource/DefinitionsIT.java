@@ -156,10 +156,11 @@ class DefinitionsIT {
         """);
     String table = cluster.kubectl("--namespace=definitions", "get", "ded/lock").strip();
     assertTrue(
-        table.matches("NAME +READY +PLAN +PODS +GOAL +AGE +REASON\\nlock +False .* PodsNotReady"),
+        table.matches(
+            "NAME +READY +PLAN +PODS +GOAL +AGE +SHARDS +REASON\\nlock +False .* PodsNotReady"),
         table);
     String wide = cluster.kubectl("--namespace=definitions", "get", "ded/lock", "--output=wide");
-    assertTrue(wide.replaceAll(" +", " ").contains("GOAL AGE WAITING FOR REASON"), wide);
+    assertTrue(wide.replaceAll(" +", " ").contains("GOAL AGE WAITING FOR SHARDS REASON"), wide);
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.dedalus.operator.decide;
 
-import dev.dedalus.crds.Goals;
 import dev.dedalus.crds.PlanPolicy;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.resource.PlanResource;
@@ -8,7 +7,7 @@ import dev.dedalus.crds.resource.PlanSpec;
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.crds.resource.PlanSpec.Sizing;
 import dev.dedalus.crds.status.Reason;
-import dev.dedalus.operator.build.PlanObject;
+import dev.dedalus.inputs.RecordedState;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.plan.AsyncPlanner;
 import dev.dedalus.operator.plan.OperatorSettings;
@@ -30,14 +29,24 @@ public final class PlanSelector {
   private final PlanSearch search;
   private final PlanStore store;
   private final OperatorSettings settings;
+  private final int backupShards;
 
-  /** Creates a selector for one reconcile. */
+  /**
+   * Creates a selector for one reconcile.
+   *
+   * @param backupShards the shards of a backup that no node has started from yet, or else 1
+   */
   public PlanSelector(
-      AsyncPlanner planner, PlanSearch search, PlanStore store, OperatorSettings settings) {
+      AsyncPlanner planner,
+      PlanSearch search,
+      PlanStore store,
+      OperatorSettings settings,
+      int backupShards) {
     this.planner = planner;
     this.search = search;
     this.store = store;
     this.settings = settings;
+    this.backupShards = backupShards;
   }
 
   /** Chooses the action, and starts a background search if the spec has no plan yet. */
@@ -50,7 +59,8 @@ public final class PlanSelector {
           hold(new Verdict.Waiting(Reason.WaitingForProgram, message), running);
       case Validated.Invalid(Reason reason, String message) ->
           hold(new Verdict.Stalled(reason, message), running);
-      case Validated.Valid valid -> plan(fetched, valid, running);
+      case Validated.Valid valid ->
+          plan(fetched, ShardFloor.apply(valid, running, backupShards), running);
     };
   }
 
@@ -102,8 +112,7 @@ public final class PlanSelector {
     return Stream.concat(
             running.stream(),
             fetched.plans().stream().filter(plan -> plan.getSpec().move() == null))
-        .filter(plan -> plan.getMetadata().getAnnotations() != null)
-        .filter(plan -> inputs.equals(plan.getMetadata().getAnnotations().get(PlanObject.INPUTS)))
+        .filter(plan -> PlanStore.hasInputs(plan, inputs))
         .findFirst();
   }
 
@@ -114,7 +123,7 @@ public final class PlanSelector {
         .filter(fetched::hasConfigMap)
         .map(plan -> plan.getSpec().plan())
         .filter(plan -> PlanChange.of(plan, wanted) == PlanChange.IN_PLACE)
-        .map(plan -> apply(valid.spec(), store.resize(fetched, valid, plan, Sizing.of(wanted))));
+        .map(plan -> apply(fetched, valid, store.resize(fetched, valid, plan, Sizing.of(wanted))));
   }
 
   /** The spec cannot be used, or has no plan yet: the workload is left alone. */
@@ -132,28 +141,14 @@ public final class PlanSelector {
         : new ReconcileAction.Wait(verdict);
   }
 
-  private static ReconcileAction apply(ProtocolSpec spec, PlanResource plan) {
-    return new ReconcileAction.Apply(accepted(spec, plan), plan, spec);
+  private ReconcileAction apply(Fetched fetched, Validated.Valid valid, PlanResource plan) {
+    String remark = remarks(fetched, valid).ofAccepted(plan.getSpec().current());
+    return new ReconcileAction.Apply(new Verdict.Running(remark), plan, valid.spec());
   }
 
-  private static Verdict accepted(ProtocolSpec spec, PlanResource plan) {
-    return new Verdict.Running(unused(spec.goals(), plan.getSpec().current()));
-  }
-
-  /** A remark for the status if the plan uses fewer pods than the spec allows. */
-  private static String unused(Goals goals, PlanContent plan) {
-    int pods = plan.predicted().pods();
-    Integer allowed = goals.maxPods();
-    return allowed == null || pods >= allowed
-        ? ""
-        : "it uses "
-            + pods
-            + " of the "
-            + allowed
-            + " pods that spec.goals.maxPods allows: "
-            + (goals.throughput() == null
-                ? "no plan with more pods is faster"
-                : "that is enough for spec.goals.throughput");
+  private PlanRemarks remarks(Fetched fetched, Validated.Valid valid) {
+    return new PlanRemarks(
+        planner, search, settings.nodeImage(), ResourceID.fromResource(fetched.protocol()), valid);
   }
 
   private ReconcileAction choose(
@@ -162,7 +157,7 @@ public final class PlanSelector {
       PlanContent now = running.get().getSpec().plan();
       switch (PlanChange.of(now, wanted.getSpec().plan())) {
         case NONE -> {
-          return apply(valid.spec(), wanted);
+          return apply(fetched, valid, wanted);
         }
         case IN_PLACE -> {
           Optional<ReconcileAction> sized =
@@ -183,10 +178,7 @@ public final class PlanSelector {
     ProtocolSpec spec = valid.spec();
     PlanContent next = wanted.getSpec().plan();
     Optional<PlanContent> now = running.map(plan -> plan.getSpec().plan());
-    Optional<String> loss =
-        running.isPresent()
-            ? StateLoss.ofRecreate(name(running.get()), now.orElseThrow())
-            : StateLoss.ofUnknown(fetched.ownSets(), name(wanted));
+    Optional<String> loss = loss(fetched, wanted, running);
     boolean isLogged = loss.isPresent() && now.filter(StateLoss::isLogged).isPresent();
     Optional<String> obstacle =
         isLogged
@@ -194,7 +186,6 @@ public final class PlanSelector {
             : Optional.empty();
     boolean migrates = isLogged && obstacle.isEmpty();
     if (loss.isPresent() && !migrates && !allowsLoss(spec, now, next)) {
-      ResourceID protocol = ResourceID.fromResource(fetched.protocol());
       String reason =
           obstacle.isPresent()
               ? "cannot receive the state of plan "
@@ -203,16 +194,17 @@ public final class PlanSelector {
                   + obstacle.get()
               : "would lose "
                   + loss.get()
-                  + now.map(plan -> maxPodsHint(protocol, valid, plan)).orElse("");
+                  + now.map(remarks(fetched, valid)::maxPodsHint).orElse("");
       String message = "plan " + name(wanted) + " " + reason + "; " + remedy(spec, now, next);
       return keep(new Verdict.Refused(name(wanted), message), running, spec);
     }
     if (spec.plan().approval() == PlanPolicy.Approval.Manual && !wanted.getSpec().hasApproval()) {
       String message =
-          "approval of plan "
-              + name(wanted)
-              + ": run kubectl dedalus approve "
-              + wanted.getSpec().protocol();
+          "approval of plan %s%s: run kubectl dedalus approve %s"
+              .formatted(
+                  name(wanted),
+                  migrates ? split(now.orElseThrow(), next) : "",
+                  wanted.getSpec().protocol());
       return keep(new Verdict.AwaitingApproval(name(wanted), message), running, spec);
     }
     if (migrates) {
@@ -222,11 +214,32 @@ public final class PlanSelector {
           running.orElseThrow(), target, spec, StateLoss.ofMigration(now.orElseThrow(), next));
     }
     if (running.isEmpty() && loss.isEmpty()) {
-      return apply(spec, wanted);
+      return apply(fetched, valid, wanted);
     }
     PlanResource target =
         StateLoss.hasLogs(next) ? store.recordOnNewVolumes(fetched, valid, wanted) : wanted;
     return new ReconcileAction.Recreate(running, target, loss);
+  }
+
+  /** A plan with too few shards for its backup can never receive it, and so holds no state. */
+  private Optional<String> loss(
+      Fetched fetched, PlanResource wanted, Optional<PlanResource> running) {
+    if (running.isEmpty()) {
+      return StateLoss.ofUnknown(fetched.ownSets(), name(wanted));
+    }
+    PlanContent now = running.get().getSpec().plan();
+    return RecordedState.shards(now) < backupShards
+        ? Optional.empty()
+        : StateLoss.ofRecreate(name(running.get()), now);
+  }
+
+  private static String split(PlanContent now, PlanContent next) {
+    int before = RecordedState.shards(now);
+    int after = RecordedState.shards(next);
+    return after > before
+        ? ", which raises the number of shards from %s to %s (that number never falls)"
+            .formatted(before, after)
+        : "";
   }
 
   private static boolean allowsLoss(
@@ -249,33 +262,6 @@ public final class PlanSelector {
         ? "the autoscaler never discards state, so replace spec.goals.autoscale with fixed goals"
         : "revert the change, or set spec.plan.switch to Recreate to accept downtime and the loss"
             + " of all data";
-  }
-
-  /**
-   * A hint to append to a refusal if a higher {@code maxPods} would avoid the loss: when the
-   * running nodes and the wanted routers do not fit together, the planner has to choose other
-   * nodes. Empty if more pods would not help, or while the search that finds out is running.
-   */
-  private String maxPodsHint(ResourceID protocol, Validated.Valid valid, PlanContent running) {
-    var goals = valid.inputs().goals();
-    int nodes =
-        running.components().stream().mapToInt(part -> part.instances() * part.partitions()).sum();
-    int pods = nodes + Math.max(goals.routersMin(), running.routers());
-    if (goals.maxPods().isEmpty() || goals.maxPods().getAsInt() >= pods) {
-      return "";
-    }
-    Validated.Valid larger = valid.withGoals(goals.within(goals.throughputPerSecond(), pods));
-    Optional<PlanOutcome> outcome =
-        planner.ask(
-            protocol,
-            valid.inputsHash() + "/pods/" + pods,
-            cancellation ->
-                search.plan(larger, settings.nodeImage(), OptionalInt.empty(), cancellation));
-    return outcome.isPresent()
-            && outcome.get() instanceof PlanOutcome.Made made
-            && PlanChange.of(running, made.content()) != PlanChange.SWITCH
-        ? "; spec.goals.maxPods: " + pods + " would keep the current nodes and their state"
-        : "";
   }
 
   private static String name(PlanResource plan) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -37,20 +38,28 @@ public final class Fetch {
             .map(StatefulSet.class::cast)
             .toList();
     boolean allReady = sets.stream().allMatch(set -> StatefulSetState.of(set).isSettled());
+    List<PlanResource> plans =
+        context
+            .getSecondaryResourcesAsStream(PlanResource.class)
+            .sorted(Comparator.comparing(plan -> plan.getMetadata().getName()))
+            .toList();
+    Optional<PlanResource> active =
+        plans.stream()
+            .filter(plan -> plan.getMetadata().getName().equals(protocol.getStatus().activePlan()))
+            .findFirst();
     return new Fetched(
         protocol,
         program(protocol, context),
         objects,
-        context
-            .getSecondaryResourcesAsStream(PlanResource.class)
-            .sorted(Comparator.comparing(plan -> plan.getMetadata().getName()))
-            .toList(),
+        plans,
         context
             .getSecondaryResourcesAsStream(ConfigMap.class)
             .map(map -> map.getMetadata().getName())
             .sorted()
             .toList(),
-        allReady ? List.of() : PodProblems.of(context.getClient(), protocol.getMetadata(), sets));
+        allReady
+            ? List.of()
+            : PodProblems.of(context.getClient(), protocol.getMetadata(), sets, active));
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.dedalus.operator.fetch;
 
 import dev.dedalus.crds.Restore;
+import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.InitialState;
 import dev.dedalus.operator.build.NodeStatefulSet;
@@ -44,7 +45,11 @@ public final class PodProblems {
    * @param owner the protocol
    * @param sets its StatefulSets
    */
-  static List<PodProblem> of(KubernetesClient client, ObjectMeta owner, List<StatefulSet> sets) {
+  static List<PodProblem> of(
+      KubernetesClient client,
+      ObjectMeta owner,
+      List<StatefulSet> sets,
+      Optional<PlanResource> active) {
     String namespace = owner.getNamespace();
     String protocol = owner.getName();
     List<PodProblem> problems = new ArrayList<>(missing(client, namespace, sets));
@@ -66,7 +71,10 @@ public final class PodProblems {
       (isAwaited ? awaitingBackup(pod, protocol).or(() -> catchingUp(pod)) : catchingUp(pod))
           .ifPresent(catchingUp::add);
     }
-    return Stream.concat(problems.stream(), catchingUp.stream()).limit(SHOWN_MAX).toList();
+    return Stream.concat(
+            Stream.concat(problems.stream(), catchingUp.stream()).limit(SHOWN_MAX),
+            active.flatMap(plan -> ShardAvailability.of(plan.getSpec(), pods)).stream())
+        .toList();
   }
 
   /** Whether the restore is recorded as complete. */

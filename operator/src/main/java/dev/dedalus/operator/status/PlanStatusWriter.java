@@ -4,6 +4,7 @@ import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.PlanStatus;
 import dev.dedalus.crds.resource.PlanStatus.State;
 import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.inputs.RecordedState;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.decide.Verdict;
 import dev.dedalus.operator.plan.PlanStore;
@@ -44,31 +45,34 @@ public final class PlanStatusWriter {
 
   private static PlanStatus status(PlanResource plan, ReconcileAction action, boolean complete) {
     String name = plan.getMetadata().getName();
+    int shards = RecordedState.shards(plan.getSpec().plan());
     if (action.activePlan().filter(one -> one.getMetadata().getName().equals(name)).isPresent()) {
       return new PlanStatus(
           State.Active.name(),
           "the plan is running or starting",
-          complete || PlanStore.isComplete(plan));
+          complete || PlanStore.isComplete(plan),
+          shards);
     }
     if (action instanceof ReconcileAction.Migrate migrate
         && migrate.to().getMetadata().getName().equals(name)) {
       return new PlanStatus(
-          State.Moving.name(), "a live migration to the plan is in progress", false);
+          State.Moving.name(), "a live migration to the plan is in progress", false, shards);
     }
     if (action instanceof ReconcileAction.Recreate recreate
         && recreate.to().getMetadata().getName().equals(name)) {
       return new PlanStatus(
-          State.Proposed.name(), "the plan starts after the notice period", false);
+          State.Proposed.name(), "the plan starts after the notice period", false, shards);
     }
     if (action.verdict() instanceof Verdict.AwaitingApproval awaiting
         && awaiting.plan().equals(name)) {
-      return new PlanStatus(State.Proposed.name(), "the plan is waiting for approval", false);
+      return new PlanStatus(
+          State.Proposed.name(), "the plan is waiting for approval", false, shards);
     }
     if (action.verdict() instanceof Verdict.Refused refused && refused.plan().equals(name)) {
       return new PlanStatus(
-          State.Refused.name(), "the plan would lose state of the active plan", false);
+          State.Refused.name(), "the plan would lose state of the active plan", false, shards);
     }
-    return new PlanStatus(State.Finished.name(), "the plan is not in use", false);
+    return new PlanStatus(State.Finished.name(), "the plan is not in use", false, shards);
   }
 
   private static List<PlanResource> expired(List<PlanResource> plans) {

@@ -7,6 +7,7 @@ import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.ProtocolStatus;
 import dev.dedalus.crds.status.ProtocolStatus.ComponentStatus;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.inputs.RecordedState;
 import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.apply.Truncation;
 import dev.dedalus.operator.build.ObjectLabels;
@@ -86,7 +87,8 @@ public final class StatusBuilder {
             .filter(goal -> !goal.isEmpty())
             .orElse(null),
         inputs.applied().migration().orElse(null),
-        inputs.before().lastDataLoss());
+        inputs.before().lastDataLoss(),
+        content().map(RecordedState::shards).orElse(null));
   }
 
   private void paused() {
@@ -176,6 +178,7 @@ public final class StatusBuilder {
   /** The pods' problems as the end of a sentence; empty if none is known. */
   private String problems() {
     return inputs.problems().stream()
+        .filter(problem -> !problem.is(Reason.ShardsUnavailable))
         .map(PodProblem::message)
         .reduce((one, other) -> one + "; " + other)
         .map(all -> ": " + all)
@@ -197,6 +200,9 @@ public final class StatusBuilder {
     Optional<Reason> ofVolumes = OF_VOLUMES.stream().filter(this::hasProblem).findFirst();
     if (ofVolumes.isPresent()) {
       conditions.add(ConditionType.Degraded, true, ofVolumes.get(), problems(ofVolumes.get()));
+    } else if (hasProblem(Reason.ShardsUnavailable) && wasComplete()) {
+      String message = problems(Reason.ShardsUnavailable) + "; " + late();
+      conditions.add(ConditionType.Degraded, true, Reason.ShardsUnavailable, message);
     } else if (!inputs.applied().conflicts().isEmpty()) {
       String message = String.join("; ", inputs.applied().conflicts());
       conditions.add(ConditionType.Degraded, true, Reason.FieldConflict, message);
@@ -236,7 +242,8 @@ public final class StatusBuilder {
             .filter(Condition::isTrue)
             .anyMatch(one ->
                 one.type().equals(ConditionType.Ready.name())
-                    || one.reason().equals(Reason.PodsMissing.name()));
+                    || one.reason().equals(Reason.PodsMissing.name())
+                    || one.reason().equals(Reason.ShardsUnavailable.name()));
   }
 
   private List<ComponentStatus> components(PlanContent plan) {

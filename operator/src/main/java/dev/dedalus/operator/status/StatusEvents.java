@@ -26,6 +26,13 @@ final class StatusEvents {
           new ProtocolEvent(
               false, "PlanActive", "plan " + after.activePlan() + " is now active" + instead));
     }
+    Integer shards = after.shards();
+    if (shards != null && before.shards() != null && !shards.equals(before.shards())) {
+      String message =
+          "plan %s has %s shards instead of %s; a live migration never lowers that number"
+              .formatted(after.activePlan(), shards, before.shards());
+      events.add(new ProtocolEvent(false, "ShardsChanged", message));
+    }
     if (after.lastDataLoss() != null && !after.lastDataLoss().equals(before.lastDataLoss())) {
       events.add(new ProtocolEvent(true, "DataDiscarded", after.lastDataLoss()));
     }

@@ -6,6 +6,7 @@ import dev.dedalus.crds.status.Reason;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.plan.Goals;
+import dev.dedalus.plan.ShardBounds;
 import java.util.OptionalDouble;
 
 /** The result of validating a spec. Later stages read this instead of the resource. */
@@ -27,6 +28,15 @@ public sealed interface Validated {
     public Valid withGoals(Goals goals) {
       Inputs others = new Inputs(inputs.name(), inputs.program(), inputs.workload(), goals);
       return new Valid(spec, reading, others, inputsHash, library);
+    }
+
+    /** Returns the spec for stored data with this many shards. One shard changes nothing. */
+    public Valid withShardsMin(int shards) {
+      if (shards == 1) {
+        return this;
+      }
+      Inputs bounded = inputs.withShards(new ShardBounds(shards, inputs.goals().shards().max()));
+      return new Valid(spec, reading, bounded, inputsHash + "/shards-" + shards, library);
     }
 
     /**

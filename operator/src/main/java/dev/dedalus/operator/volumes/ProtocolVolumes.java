@@ -1,6 +1,7 @@
 package dev.dedalus.operator.volumes;
 
 import dev.dedalus.crds.ProtocolSpec;
+import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.Reason;
@@ -89,6 +90,29 @@ public final class ProtocolVolumes {
     return found.isEmpty() || api.records().stream().anyMatch(one -> !one.select(found).isEmpty())
         ? LibraryRevision.LATEST
         : LibraryRevision.FIRST;
+  }
+
+  /**
+   * Returns {@code spec.restore.shards}, rounded up to a power of two, while the restore has not
+   * completed. Otherwise it returns 1. The operator replaces a plan with fewer shards without a
+   * migration, so every sign that a node has data counts, and none is read only from a cache.
+   */
+  public int backupShards(Validated validated) {
+    Restore restore = validated instanceof Validated.Valid valid ? valid.spec().restore() : null;
+    if (restore == null || restore.shards() == null || hasStarted()) {
+      return 1;
+    }
+    api.refresh();
+    return hasStarted() || api.isRestored() ? 1 : Integer.highestOneBit(2 * restore.shards() - 1);
+  }
+
+  private boolean hasStarted() {
+    return api.records().stream()
+            .anyMatch(record -> record.hasStarted() && !record.select(api.claims()).isEmpty())
+        || fetched.ownSets().stream()
+            .anyMatch(set ->
+                !set.getSpec().getVolumeClaimTemplates().isEmpty()
+                    && StatefulSetState.of(set).ready() > 0);
   }
 
   /** Returns the selector's action, unless existing volumes require another plan or forbid it. */

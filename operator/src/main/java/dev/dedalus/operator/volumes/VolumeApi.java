@@ -3,6 +3,7 @@ package dev.dedalus.operator.volumes;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.operator.apply.ObjectWriter;
@@ -215,6 +216,12 @@ final class VolumeApi {
         .filter(map -> map.getMetadata().getName().equals(plan.getMetadata().getName()))
         .findFirst()
         .map(map -> map.getBinaryData().get(PlanResource.WHOLE_PLAN));
+  }
+
+  /** Whether the API server has the ConfigMap that records the restore as complete. */
+  boolean isRestored() {
+    String name = Restore.record(protocol.getMetadata().getName(), protocol.getMetadata().getUid());
+    return client().configMaps().inNamespace(namespace()).withName(name).get() != null;
   }
 
   List<Pod> pods() {

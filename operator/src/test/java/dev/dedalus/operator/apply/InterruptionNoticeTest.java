@@ -43,6 +43,7 @@ class InterruptionNoticeTest {
             null,
             null,
             null,
+            null,
             null));
     return protocol;
   }

@@ -98,6 +98,14 @@ class LibraryRevisionTest {
   }
 
   @Test
+  void onlyPlansOfNewerRevisionsKeepPartNamesInLongPodNames() {
+    InMemoryProtocol protocol = released("quorum-write");
+    assertNull(protocol.deploy().plan().getSpec().current().keepsPartNames());
+    protocol.edit(manifest("library: quorum-write, libraryRevision: " + LATEST, 6));
+    assertEquals(true, protocol.migrate().plan().getSpec().current().keepsPartNames());
+  }
+
+  @Test
   void anUnknownRevisionIsRefused() {
     var protocol =
         new InMemoryProtocol(manifest("library: kv, libraryRevision: " + (LATEST + 1), 8));

@@ -50,3 +50,4 @@ predictedThroughput: 422797.0
 endpoints:
 - "small.test.svc:8080"
 waitingFor: "a user to correct this: Service/small is there"
+shards: 1

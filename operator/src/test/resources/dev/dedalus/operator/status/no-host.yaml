@@ -55,3 +55,4 @@ endpoints:
 - "small.test.svc:8080"
 waitingFor: "0 of 2 pods are ready; waiting for small-router, small-server-0: small-a-0-0\
   \ finds no host (0/2 ..)"
+shards: 1

@@ -51,3 +51,4 @@ predictedThroughput: 422797.0
 endpoints:
 - "small.test.svc:8080"
 waitingFor: "spec.paused to become false"
+shards: 1

@@ -51,3 +51,4 @@ predictedThroughput: 422797.0
 endpoints:
 - "small.test.svc:8080"
 waitingFor: "0 of 2 pods are ready; waiting for small-router, small-server-0"
+shards: 1

@@ -50,3 +50,4 @@ predictedThroughput: 422797.0
 endpoints:
 - "small.test.svc:8080"
 waitingFor: "the API server forbids x (a quota ..)"
+shards: 1

@@ -50,3 +50,4 @@ components:
 predictedThroughput: 422797.0
 endpoints:
 - "small.test.svc:8080"
+shards: 1

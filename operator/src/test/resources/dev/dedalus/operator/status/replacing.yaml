@@ -51,3 +51,4 @@ predictedThroughput: 422797.0
 endpoints:
 - "small.test.svc:8080"
 waitingFor: "waiting for 2 old StatefulSets to be deleted"
+shards: 1

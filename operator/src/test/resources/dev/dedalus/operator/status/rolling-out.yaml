@@ -51,3 +51,4 @@ predictedThroughput: 422797.0
 endpoints:
 - "small.test.svc:8080"
 waitingFor: "waiting to update b until a 0 is ready"
+shards: 1

@@ -51,3 +51,4 @@ predictedThroughput: 422797.0
 endpoints:
 - "small.test.svc:8080"
 waitingFor: "a user to correct this: DED-0142: a sentence"
+shards: 1
