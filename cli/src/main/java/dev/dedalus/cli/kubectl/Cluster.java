@@ -23,17 +23,20 @@ import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** One namespace of a cluster, as its API server shows it to the user. */
 final class Cluster implements AutoCloseable {
   private static final int NOT_FOUND = 404;
+  private static final Duration POLL_PERIOD = Duration.ofMillis(500);
 
   private final KubernetesClient client;
 
@@ -195,6 +198,49 @@ final class Cluster implements AutoCloseable {
     if (approved == null || !approved.getSpec().hasApproval()) {
       throw CommandException.failed("the API server has not written the approval of " + plan);
     }
+  }
+
+  /**
+   * Sets {@code spec.restore.shards} of a protocol.
+   *
+   * @throws CommandException if the API server refuses
+   */
+  void setRestoreShards(String protocol, int shards) throws CommandException {
+    String patch = "{\"spec\":{\"restore\":{\"shards\":" + shards + "}}}";
+    try {
+      var _ =
+          ask(
+              DedalusProtocol.KIND,
+              () ->
+                  named(ProtocolResource.class, protocol)
+                      .patch(PatchContext.of(PatchType.JSON_MERGE), patch));
+    } catch (CommandException refused) {
+      throw CommandException.failed(
+          "the backup has %s shards; set spec.restore.shards of %s to that number and run this command again, because it cannot set the field itself (%s)"
+              .formatted(shards, protocol, refused.getMessage()));
+    }
+  }
+
+  /**
+   * Polls a protocol until it meets a condition or the time is up, and returns its last state. A
+   * watch would need more RBAC permissions.
+   *
+   * @throws CommandException if the protocol is deleted, or the API server does not answer
+   */
+  ProtocolResource await(String name, Predicate<ProtocolResource> condition, Duration limit)
+      throws CommandException {
+    long deadline = System.nanoTime() + limit.toNanos();
+    ProtocolResource protocol = protocol(name);
+    while (!condition.test(protocol) && System.nanoTime() - deadline < 0) {
+      try {
+        Thread.sleep(POLL_PERIOD);
+      } catch (InterruptedException interrupted) {
+        Thread.currentThread().interrupt();
+        break;
+      }
+      protocol = protocol(name);
+    }
+    return protocol;
   }
 
   private <T> T ask(String kind, Supplier<T> question) throws CommandException {

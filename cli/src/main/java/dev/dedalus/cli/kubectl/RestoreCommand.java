@@ -6,7 +6,6 @@ import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.ProtocolResource;
-import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.transfer.Backup;
@@ -29,7 +28,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Restores a backup into a new protocol.",
       "The protocol's spec.restore must name the backup. Its nodes wait until this command "
-          + "has sent them their data. If the command is interrupted, run it again."
+          + "has sent them their data. If the command is interrupted, run it again.",
+      "If the backup has more shards than the plan, the command sets spec.restore.shards and waits for the operator to start a plan with enough shards."
     },
     footer = {
       "",
@@ -61,40 +61,29 @@ final class RestoreCommand implements Callable<Integer> {
       ProtocolResource protocol = connected.protocol(name);
       String id = backup.contents().id();
       requireWanted(protocol.getSpec().path("restore").path(Restore.BACKUP).textValue(), id);
-      String active = protocol.getStatus().activePlan();
-      if (active == null) {
-        throw CommandException.input(
-            name
-                + " has no active plan"
-                + stalledBecause(protocol)
-                + "; see kubectl dedalus status "
-                + name);
-      }
+      String active =
+          new RestorePlan(connected, name, terminal)
+              .await(protocol, backup.contents().sharding().count());
       Plan plan = connected.wholePlan(active);
       SortedMap<String, ShardHost> nodes = Backup.hosts(plan.placement());
       var endpoints = connected.transferPorts(active, List.copyOf(nodes.keySet()));
-      int told =
+      int started =
           new RestoreCoordinator(id, nodes, endpoints, Set.of())
-              .run(backup, new RestoreRecord(connected, protocol, id));
+              .run(backup, new RestoreRecord(connected, protocol, id, plan.placement().shards()));
       terminal.print(
-          told == 0
+          started == 0
               ? name + ": the restore was already complete"
-              : name + ": " + told + " nodes have started from the backup");
+              : name + ": " + started + " nodes have started from the backup");
       return ExitStatus.DONE;
-    } catch (SocketException lost) {
-      throw CommandException.failed(String.valueOf(lost.getMessage()));
+    } catch (SocketException unreachable) {
+      throw CommandException.failed(
+          unreachable.getMessage()
+              + "; check the pods with kubectl dedalus status "
+              + name
+              + ", and run this command again");
     } catch (IOException e) {
       throw CommandException.input(String.valueOf(e.getMessage()));
     }
-  }
-
-  /** The operator's explanation, which names the claims if old volumes block the restore. */
-  private static String stalledBecause(ProtocolResource protocol) {
-    return protocol
-        .getStatus()
-        .trueCondition(ConditionType.Stalled)
-        .map(stalled -> ": " + stalled.message())
-        .orElse("");
   }
 
   private void requireWanted(@Nullable String wanted, String id) throws CommandException {
@@ -108,7 +97,8 @@ final class RestoreCommand implements Callable<Integer> {
     }
     if (!wanted.equals(id)) {
       throw CommandException.input(
-          name + " waits for backup " + wanted + "; " + file + " is " + id);
+          "%s waits for backup %s, but %s contains backup %s; use the file of the expected backup, or create a new protocol for this file"
+              .formatted(name, wanted, file, id));
     }
   }
 }

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.util.Map;
 
 /**
- * The ConfigMap that says that all nodes have had the rows of a backup. It goes with the protocol;
- * pods read it when they start.
+ * The ConfigMap that records that all nodes have received the backup. Pods read it when they start,
+ * and it is deleted with the protocol.
+ *
+ * @param planShards the number of shards of the plan that receives the backup
  */
-record RestoreRecord(Cluster cluster, ProtocolResource protocol, String backup)
+record RestoreRecord(Cluster cluster, ProtocolResource protocol, String backup, int planShards)
     implements RestoreCoordinator.Completion {
   @Override
   public boolean isComplete() throws IOException {
@@ -26,6 +28,7 @@ record RestoreRecord(Cluster cluster, ProtocolResource protocol, String backup)
 
   @Override
   public void complete() throws IOException {
+    requirePlanStays();
     ConfigMap record =
         new ConfigMapBuilder()
             .withNewMetadata()
@@ -42,6 +45,21 @@ record RestoreRecord(Cluster cluster, ProtocolResource protocol, String backup)
             .build();
     try {
       cluster.create(record);
+    } catch (CommandException refused) {
+      throw new IOException(refused.getMessage(), refused);
+    }
+  }
+
+  /** The operator replaces a plan with too few shards for as long as the record is missing. */
+  private void requirePlanStays() throws IOException {
+    String name = protocol.getMetadata().getName();
+    try {
+      if (RestorePlan.requestedShards(cluster.protocol(name)) > planShards) {
+        throw new IOException(
+            "spec.restore.shards of "
+                + name
+                + " was raised during the restore; run this command again");
+      }
     } catch (CommandException refused) {
       throw new IOException(refused.getMessage(), refused);
     }

@@ -26,6 +26,13 @@ public final class PlanDiffTable {
     text.append(name).append(" waits for approval");
     text.append(active.isPresent() ? "\n\n" : "; no plan is running\n\n");
     text.append(figures(active, proposed));
+    int shards = RecordedState.shards(proposed);
+    if (shards > active.map(RecordedState::shards).orElse(1)) {
+      text.append(
+              "  the number of shards never falls: every later plan that keeps the data will have at least ")
+          .append(shards)
+          .append('\n');
+    }
     for (String step : proposed.steps()) {
       text.append("  step: ").append(step).append('\n');
     }
@@ -52,6 +59,9 @@ public final class PlanDiffTable {
         plan -> Numbers.whole(plan.predicted().throughputPerSecond()));
     row(table, "pods", active, proposed, plan -> Integer.toString(plan.predicted().pods()));
     row(table, "routers", active, proposed, plan -> Integer.toString(plan.routers()));
+    if (proposed.sharding() != null || active.map(PlanContent::sharding).isPresent()) {
+      row(table, "shards", active, proposed, plan -> Integer.toString(RecordedState.shards(plan)));
+    }
     TreeSet<String> parts = new TreeSet<>();
     Stream.concat(active.stream(), Stream.of(proposed))
         .flatMap(plan -> plan.components().stream())

@@ -41,6 +41,8 @@ public final class StatusTable {
     fact(text, "plan", status.activePlan());
     fact(text, "proposed plan", status.proposedPlan());
     fact(text, "pods ready", status.pods());
+    Integer shards = status.shards();
+    fact(text, "shards", shards == null || shards == 1 ? null : shards.toString());
     Double predicted = status.predictedThroughput();
     fact(text, "predicted", predicted == null ? null : Numbers.whole(predicted) + " requests/s");
     fact(text, "clients connect to", String.join(", ", status.endpoints()));

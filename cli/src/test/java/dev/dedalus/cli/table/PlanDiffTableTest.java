@@ -1,14 +1,19 @@
 package dev.dedalus.cli.table;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.crds.resource.PlanSpec.PlannedObjects;
 import dev.dedalus.crds.resource.PlanSpec.PlannedPart;
 import dev.dedalus.crds.resource.PlanSpec.Predicted;
+import dev.dedalus.crds.resource.PlannedSharding;
+import dev.dedalus.plan.ShardScheme;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 class PlanDiffTableTest {
@@ -18,12 +23,20 @@ class PlanDiffTableTest {
   }
 
   private static PlanContent plan(double throughput, PlannedObjects objects, PlannedPart... parts) {
+    return plan(null, throughput, objects, parts);
+  }
+
+  private static PlanContent plan(
+      @Nullable PlannedSharding sharding,
+      double throughput,
+      PlannedObjects objects,
+      PlannedPart... parts) {
     return new PlanContent(
         "h",
         "n",
         "p",
         List.of(),
-        null,
+        sharding,
         "image",
         List.of(parts),
         1,
@@ -34,7 +47,21 @@ class PlanDiffTableTest {
         new Predicted(throughput, "store", 0, 4),
         List.of(),
         objects,
-        "holds");
+        "holds",
+        null);
+  }
+
+  @Test
+  void warnsOnlyAboutAPlanThatAddsShards() {
+    PlannedObjects none = new PlannedObjects(List.of(), List.of(), List.of());
+    PlanContent whole = plan(1000, none, part("store", 3, 1));
+    PlanContent sharded =
+        plan(new PlannedSharding(8, ShardScheme.HASH, Map.of()), 2000, none, part("store", 3, 2));
+
+    String split = PlanDiffTable.of("p", Optional.of(whole), sharded);
+
+    assertTrue(split.matches("(?s).*\\n  shards +1 +8\\n.*never falls.*at least 8\\n.*"), split);
+    assertFalse(PlanDiffTable.of("p", Optional.of(sharded), sharded).contains("never falls"));
   }
 
   @Test

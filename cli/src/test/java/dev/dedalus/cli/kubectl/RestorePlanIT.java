@@ -1,0 +1,104 @@
+package dev.dedalus.cli.kubectl;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.cli.terminal.CommandException;
+import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.testcluster.NeedsCluster;
+import dev.dedalus.testcluster.TestCluster;
+import io.fabric8.kubernetes.client.Config;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The plugin's side of a restore into too few shards. The test writes the operator's status. */
+@NeedsCluster
+@Tag("slow-operator")
+class RestorePlanIT {
+  private static final String NAMESPACE = "restore-plan";
+  private static final String MANIFEST =
+      """
+      apiVersion: dedalus.dev/v1alpha1
+      kind: DedalusProtocol
+      metadata: {name: store}
+      spec: {program: {library: kv}, restore: {backup: b0123456789a}}
+      """;
+
+  private final TestCluster cluster;
+
+  RestorePlanIT(TestCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  @Test
+  void theCommandAsksForMoreShardsAndWaitsForThatPlan(@TempDir Path folder) throws Exception {
+    create(folder);
+    Config config = Config.fromKubeconfig(cluster.kubeconfig().toFile());
+    config.setNamespace(NAMESPACE);
+    PrintStream ignored = new PrintStream(OutputStream.nullOutputStream());
+    try (Cluster connected = Cluster.connect(config)) {
+      RestorePlan plan =
+          new RestorePlan(connected, "store", new Terminal(ignored, ignored, false, "dedalus"));
+      setStatus("{\"observedGeneration\": 1, \"activePlan\": \"first\", \"shards\": 2}");
+      assertEquals("first", plan.await(connected.protocol("store"), 2));
+      assertEquals(1, connected.protocol("store").getMetadata().getGeneration());
+
+      // Not the common pool, which the HTTP client needs.
+      CompletableFuture<Void> operator =
+          CompletableFuture.runAsync(this::proposeAPlanForEightShards, Thread::startVirtualThread);
+      CommandException waiting =
+          assertThrows(CommandException.class, () -> plan.await(connected.protocol("store"), 8));
+      String message = String.valueOf(waiting.getMessage());
+      assertTrue(message.contains("approval of plan second; then run this command again"), message);
+      operator.join();
+
+      RestoreRecord record =
+          new RestoreRecord(connected, connected.protocol("store"), "b0123456789a", 2);
+      assertThrows(IOException.class, record::complete, "the first plan is about to be replaced");
+
+      setStatus("{\"activePlan\": \"second\", \"shards\": 8, \"proposedPlan\": null}");
+      assertEquals("second", plan.await(connected.protocol("store"), 8));
+    } finally {
+      cluster.kubectl("delete", "namespace", NAMESPACE, "--wait=false");
+    }
+  }
+
+  private void create(Path folder) throws IOException {
+    cluster.helm("upgrade", "--install", "dedalus-crds", "../helm/dedalus-crds");
+    cluster.kubectl("wait", "--for=condition=Established", "crd/dedalusprotocols.dedalus.dev");
+    cluster.kubectl("create", "namespace", NAMESPACE);
+    Path manifest = Files.writeString(folder.resolve("store.yaml"), MANIFEST);
+    cluster.kubectl("--namespace", NAMESPACE, "apply", "--filename", manifest.toString());
+  }
+
+  private void proposeAPlanForEightShards() {
+    cluster.kubectl(
+        "--namespace",
+        NAMESPACE,
+        "wait",
+        "ded/store",
+        "--for=jsonpath={.spec.restore.shards}=8",
+        "--timeout=120s");
+    setStatus(
+        "{\"observedGeneration\": 2, \"proposedPlan\": \"second\", \"waitingFor\": \"approval of plan second\"}");
+  }
+
+  private void setStatus(String status) {
+    cluster.kubectl(
+        "--namespace",
+        NAMESPACE,
+        "patch",
+        "ded/store",
+        "--subresource=status",
+        "--type=merge",
+        "--patch={\"status\": " + status + "}");
+  }
+}
