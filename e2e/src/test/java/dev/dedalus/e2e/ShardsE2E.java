@@ -1,0 +1,65 @@
+package dev.dedalus.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.testcluster.NeedsCluster;
+import dev.dedalus.testcluster.TestCluster;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The durable {@code kv} gains shards by a change of {@code maxPods}, and keeps them afterwards.
+ */
+@Tag("slow-cluster-changes")
+@NeedsCluster(nodes = 3)
+class ShardsE2E {
+  private static final String NAMESPACE = "shards";
+  private static final String NAME = "store";
+  private static final String PROTOCOL = "ded/" + NAME;
+  private static final String KV = "program: {library: kv}\n  goals: {maxPods: %d}";
+
+  /** Enough for several shards, and few enough for two cores to run both plans at once. */
+  private static final int SHARDED_PODS = 16;
+
+  private final TestCluster cluster;
+  private final KeyValues store;
+
+  ShardsE2E(TestCluster cluster) {
+    this.cluster = cluster;
+    this.store = new KeyValues(cluster, NAMESPACE);
+  }
+
+  @BeforeEach
+  void installTheOperator() {
+    new Charts(cluster).prepare(NAMESPACE);
+  }
+
+  @AfterEach
+  void deleteAll() {
+    Namespaces.delete(cluster, NAMESPACE);
+  }
+
+  @Test
+  void everyKeySurvivesASplitAndItsRevert() throws Exception {
+    store.run(NAME, KV.formatted(8));
+    assertEquals(1, shards());
+    store.fill(NAME);
+
+    store.run(NAME, KV.formatted(SHARDED_PODS));
+    int shards = shards();
+    assertTrue(shards > 1, "shards: " + shards);
+    store.requireAll(NAME);
+
+    store.run(NAME, KV.formatted(8));
+    assertEquals(shards, shards());
+    assertEquals("8/8", store.field(PROTOCOL, "{.status.pods}"));
+    store.requireAll(NAME);
+  }
+
+  private int shards() {
+    return Integer.parseInt(store.field(PROTOCOL, "{.status.shards}").strip());
+  }
+}
