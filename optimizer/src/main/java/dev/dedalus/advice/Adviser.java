@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.SequencedSet;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /** Finds small changes of a program that would bring more, by trying them. */
 public final class Adviser {
@@ -38,7 +39,8 @@ public final class Adviser {
   /**
    * The changes that bring the most, at most three, the best first. Each was planned for as many
    * pods as the plan has; for some more than the program as written where there are no goals. There
-   * is no advice if that plan is sharded, since every component then scales.
+   * is no advice if that plan is sharded, since every component then scales. A {@code sharded by}
+   * declaration comes last, because only tests support it.
    *
    * @param profile the prices that the plan was made for
    * @throws dev.dedalus.plan.search.PlanningStoppedException if the search is cancelled
@@ -77,7 +79,29 @@ public final class Adviser {
         }
       }
     }
-    return found.stream().limit(ADVICE_MAX).toList();
+    return Stream.concat(
+            found.stream().limit(ADVICE_MAX), sharding(now, pods, profile, cancellation).stream())
+        .toList();
+  }
+
+  /** Returns the first {@code sharded by} declaration that is worthwhile and passes its test. */
+  private static Optional<Advice> sharding(
+      Plan now, int pods, MachineProfile profile, CancellationToken cancellation) {
+    SequencedSet<String> busiest = holding(now);
+    if (busiest.isEmpty()) {
+      return Optional.empty();
+    }
+    for (CandidateEdit edit : ShardKeys.candidates(now.program())) {
+      Optional<Advice> advice =
+          tried(now, edit, pods, profile, cancellation)
+              .filter(then -> then.placement().shards() > 1)
+              .map(then -> advice(now, then, busiest.getFirst(), edit, 0))
+              .filter(tested -> tested.gain() >= WORTH && ShardKeys.passesTest(edit));
+      if (advice.isPresent()) {
+        return advice;
+      }
+    }
+    return Optional.empty();
   }
 
   /** The plan with a change; empty if the program does not come to an end any more. */
