@@ -48,6 +48,17 @@ final class LibraryVariant {
     return check(ProgramLibrary.text(library).orElseThrow(), parameters, PROPOSER, changes);
   }
 
+  /**
+   * A library program whose sessions do not expire. A simulated minute can pass in every round, so
+   * a late duplicate would otherwise be executed again.
+   */
+  static Placement withLastingSessions(String library, boolean smallLimits) {
+    Map<String, String> changes = new TreeMap<>(smallLimits ? SMALL_LIMITS : Map.of());
+    changes.put("const minutes = 10;", "const minutes = 1000000;");
+    Map<String, Integer> parameters = smallLimits ? Map.of("retention", 1) : Map.of();
+    return check(ProgramLibrary.text(library).orElseThrow(), parameters, MACHINE, changes);
+  }
+
   private static Placement check(
       String text, Map<String, Integer> parameters, String file, Map<String, String> changes) {
     String changed = replace(ProgramLibrary.file(file).orElseThrow(), changes);

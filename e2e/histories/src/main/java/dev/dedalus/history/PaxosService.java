@@ -44,14 +44,7 @@ public enum PaxosService implements Service {
   LOCK {
     @Override
     public Call next(List<Operation> own, SplittableRandom random) {
-      Value lock = Value.of(oneOfTwo("k", random));
-      Value seconds = Value.of(random.nextInt(3) == 0 ? 1 : LockModel.FOR_EVER);
-      Value token = Value.of(random.nextInt(4) == 0 ? random.nextInt(8) : lastToken(own, lock));
-      return switch (random.nextInt(5)) {
-        case 0 -> new Call("renew", List.of(lock, token, seconds));
-        case 1, 2 -> new Call("release", List.of(lock, token));
-        default -> new Call("acquire", List.of(lock, seconds));
-      };
+      return lockCall(Value.of(oneOfTwo("k", random)), own, random);
     }
 
     @Override
@@ -96,6 +89,17 @@ public enum PaxosService implements Service {
   @Override
   public String program() {
     return name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Returns a request for a lock, mostly with the token that the client was given last. */
+  static Call lockCall(Value lock, List<Operation> own, SplittableRandom random) {
+    Value seconds = Value.of(random.nextInt(3) == 0 ? 1 : LockModel.FOR_EVER);
+    Value token = Value.of(random.nextInt(4) == 0 ? random.nextInt(8) : lastToken(own, lock));
+    return switch (random.nextInt(5)) {
+      case 0 -> new Call("renew", List.of(lock, token, seconds));
+      case 1, 2 -> new Call("release", List.of(lock, token));
+      default -> new Call("acquire", List.of(lock, seconds));
+    };
   }
 
   private static String oneOfTwo(String prefix, SplittableRandom random) {

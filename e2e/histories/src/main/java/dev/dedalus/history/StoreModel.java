@@ -26,8 +26,26 @@ final class StoreModel implements SequentialModel<Optional<Value>> {
           state.equals(Optional.of(asked.argument(1)))
               ? when(asked.mayBe("swapped"), Optional.of(asked.argument(2)))
               : when(asked.mayBe("unchanged"), state);
+      case "create" ->
+          state.isEmpty()
+              ? when(asked.mayBe("was_created"), Optional.of(asked.argument(1)))
+              : when(asked.mayBe("was_present") && asked.mayHave(0, state.get()), state);
+      case "delete_if" -> ifEqual(state, asked, "was_deleted", Optional.empty());
+      case "compare_exchange" ->
+          ifEqual(state, asked, "was_swapped", Optional.of(asked.argument(2)));
       default -> throw new IllegalArgumentException(asked.toString());
     };
+  }
+
+  /** A request that changes the key only if it has the expected value, and else reports it. */
+  private static List<Optional<Value>> ifEqual(
+      Optional<Value> state, Operation asked, String success, Optional<Value> changed) {
+    if (state.isEmpty()) {
+      return when(asked.mayBe("was_absent"), state);
+    }
+    return state.get().equals(asked.argument(1))
+        ? when(asked.mayBe(success), changed)
+        : when(asked.mayBe("was_different") && asked.mayHave(0, state.get()), state);
   }
 
   private static List<Optional<Value>> when(boolean possible, Optional<Value> next) {
