@@ -242,7 +242,8 @@ public record PlanningOutcome(
           PlanningCode.TOO_FEW_SHARDS,
           "",
           refusal.message(),
-          "keep the program's `sharded by` clauses, and start any list of steps with a sharding step for at least that many shards");
+          "keep the program's `sharded by` clauses, and start any list of steps with a"
+              + " sharding step for at least that many shards");
     }
     String title = Step.on(refusal.rewrite(), refusal.component()).title();
     String message = "step " + step.number() + " (" + title + ") ";

@@ -46,7 +46,8 @@ public final class ShardedRevision {
   /** Returns the hint for a program of which only the latest revision is known to be sharded. */
   public static String sentence(String library) {
     int latest = LibraryRevision.LATEST.number();
-    return "%s would scale with more pods after adopting library revision %d, which can be sharded: set spec.program.libraryRevision to %d"
+    return ("%s would scale with more pods after adopting library revision %d, which can be"
+            + " sharded: set spec.program.libraryRevision to %d")
         .formatted(library, latest, latest);
   }
 
