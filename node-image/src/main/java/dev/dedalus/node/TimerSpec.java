@@ -13,9 +13,12 @@ import java.util.List;
  * @param jitterMillis the maximum random delay that is added to each period
  */
 record TimerSpec(String relation, long periodMillis, long jitterMillis) {
-  /** Returns the timers that a node's part reads. Only partition 0 runs them. */
+  /**
+   * Returns the timers that a node's part reads. Every shard runs them. In an unsharded plan, only
+   * partition 0 does.
+   */
   static List<TimerSpec> of(Placement placement, PhysicalNode node) {
-    if (node.partition() != 0) {
+    if (placement.shards() == 1 && node.partition() != 0) {
       return List.of();
     }
     Part part = placement.part(node.part());
