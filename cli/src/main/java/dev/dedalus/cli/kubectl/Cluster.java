@@ -2,6 +2,7 @@ package dev.dedalus.cli.kubectl;
 
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.admin.transfer.TransferProtocol;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.crds.DedalusProtocol;
@@ -216,7 +217,8 @@ final class Cluster implements AutoCloseable {
                       .patch(PatchContext.of(PatchType.JSON_MERGE), patch));
     } catch (CommandException refused) {
       throw CommandException.failed(
-          "the backup has %s shards; set spec.restore.shards of %s to that number and run this command again, because it cannot set the field itself (%s)"
+          ("the backup has %s shards; set spec.restore.shards of %s to that number and run"
+                  + " this command again, because it cannot set the field itself (%s)")
               .formatted(shards, protocol, refused.getMessage()));
     }
   }
@@ -229,15 +231,10 @@ final class Cluster implements AutoCloseable {
    */
   ProtocolResource await(String name, Predicate<ProtocolResource> condition, Duration limit)
       throws CommandException {
-    long deadline = System.nanoTime() + limit.toNanos();
+    long deadline = Scheduler.SYSTEM.nanos() + limit.toNanos();
     ProtocolResource protocol = protocol(name);
-    while (!condition.test(protocol) && System.nanoTime() - deadline < 0) {
-      try {
-        Thread.sleep(POLL_PERIOD);
-      } catch (InterruptedException interrupted) {
-        Thread.currentThread().interrupt();
-        break;
-      }
+    while (!condition.test(protocol) && Scheduler.SYSTEM.nanos() - deadline < 0) {
+      Scheduler.SYSTEM.sleep(POLL_PERIOD.toNanos());
       protocol = protocol(name);
     }
     return protocol;

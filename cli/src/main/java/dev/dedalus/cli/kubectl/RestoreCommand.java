@@ -29,7 +29,8 @@ import picocli.CommandLine.Parameters;
       "Restores a backup into a new protocol.",
       "The protocol's spec.restore must name the backup. Its nodes wait until this command "
           + "has sent them their data. If the command is interrupted, run it again.",
-      "If the backup has more shards than the plan, the command sets spec.restore.shards and waits for the operator to start a plan with enough shards."
+      "If the backup has more shards than the plan, the command sets spec.restore.shards "
+          + "and waits for the operator to start a plan with enough shards."
     },
     footer = {
       "",
@@ -97,7 +98,8 @@ final class RestoreCommand implements Callable<Integer> {
     }
     if (!wanted.equals(id)) {
       throw CommandException.input(
-          "%s waits for backup %s, but %s contains backup %s; use the file of the expected backup, or create a new protocol for this file"
+          ("%s waits for backup %s, but %s contains backup %s; use the file of the expected"
+                  + " backup, or create a new protocol for this file")
               .formatted(name, wanted, file, id));
     }
   }

@@ -15,13 +15,11 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The plugin's side of a restore into too few shards. The test writes the operator's status. */
 @NeedsCluster
-@Tag("slow-operator")
 class RestorePlanIT {
   private static final String NAMESPACE = "restore-plan";
   private static final String MANIFEST =
@@ -53,7 +51,7 @@ class RestorePlanIT {
 
       // Not the common pool, which the HTTP client needs.
       CompletableFuture<Void> operator =
-          CompletableFuture.runAsync(this::proposeAPlanForEightShards, Thread::startVirtualThread);
+          CompletableFuture.runAsync(this::proposeAPlanForEightShards, Thread.ofPlatform()::start);
       CommandException waiting =
           assertThrows(CommandException.class, () -> plan.await(connected.protocol("store"), 8));
       String message = String.valueOf(waiting.getMessage());

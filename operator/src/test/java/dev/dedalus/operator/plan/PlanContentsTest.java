@@ -74,7 +74,9 @@ class PlanContentsTest {
     PlanContent plan = Samples.blueprint(Samples.text(sample)).plan();
     for (PlannedPart part : plan.components()) {
       if (part.partitions() > 1) {
-        assertFalse(part.key().isEmpty(), part.name());
+        // The partitions of a sharded part follow from the shards, which have the keys.
+        var sharding = plan.sharding();
+        assertFalse((sharding == null ? part.key() : sharding.keys()).isEmpty(), part.name());
         String step = part.name() + ", " + part.partitions() + " partitions";
         assertTrue(plan.steps().stream().anyMatch(one -> one.endsWith(step)), step);
       }
