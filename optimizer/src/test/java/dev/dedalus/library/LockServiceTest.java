@@ -6,9 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.testing.TestResult;
+import dev.dedalus.testing.TestRunner;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -143,6 +148,29 @@ class LockServiceTest {
     assertTrue(service.call(1, "acquire", "b", HOUR).contains("key-reused"));
     // The proposers are in their second incarnation.
     assertTrue(token(service.call(2, "acquire", "b", HOUR)) >= 2_000);
+  }
+
+  /** The program's own test is what keeps {@code lock} from being sharded. */
+  @Test
+  @Tag("slow-simulation")
+  void tokensWouldNotRiseOverAllLocksWithShards() {
+    String text =
+        ProgramLibrary.text("lock")
+            .orElseThrow()
+            .replace("to any proposer", "sharded by lock to any proposer")
+            .replace("key (lock) keep max(at);", "key (lock) keep max(at) sharded by lock;");
+    Placement sharded = LibraryVariant.small(text, Map.of());
+    ScriptedTest test =
+        Checker.tests(sharded.program()).stream()
+            .filter(each -> each.name().equals("tokens_rise"))
+            .findFirst()
+            .orElseThrow();
+
+    TestResult.Failure failure =
+        TestRunner.run(sharded, test, 1, 6, _ -> {}).failure().orElseThrow();
+
+    assertTrue(failure.reason().contains("post"), failure.reason());
+    assertTrue(failure.sharded().isPresent(), "the failing run has several shards");
   }
 
   private static int token(String reply) {
