@@ -96,16 +96,20 @@ class SplitHistoriesTest {
     reporter.publishEntry(service + ": " + seeds.count() + " runs, " + events);
     if (seeds.isFull()) {
       CheckedProgram program = variants.firstEntry().getValue().placement().program();
-      for (String event : expectedEvents(program)) {
+      for (String event : expectedEvents(service, program)) {
         assertTrue(events.containsKey(event), "never occurred: " + event);
       }
     }
   }
 
-  private static List<String> expectedEvents(CheckedProgram program) {
+  private static List<String> expectedEvents(ShardedService service, CheckedProgram program) {
     List<String> expected =
         new ArrayList<>(
-            List.of("crash", "foreign reply", "lost disk", "retry", "split during a recovery"));
+            List.of("crash", "lost disk", "retry", "split during a recovery"));
+    // A split divides the writes in flight of chain by key, so only their own shard finishes them.
+    if (service != ShardedService.CHAIN) {
+      expected.add("foreign reply");
+    }
     program
         .requests()
         .forEach(request -> {
