@@ -132,14 +132,18 @@ final class MemoryNetwork {
     return members.stream().flatMap(member -> member.log().stream()).map(MemoryWal::disk).toList();
   }
 
-  /** A node's power has failed, and is back: all parts of its logical node begin another life. */
+  /**
+   * Restarts a node after a power failure, together with the other parts of its logical node. The
+   * partitions of a sharded plan restart alone.
+   */
   void restart(PhysicalNode failed) {
     crashes++;
-    placement.nodes().stream()
-        .filter(node -> node.logical().equals(failed.logical()))
-        .forEach(node -> box(node.name()).clear());
+    Predicate<PhysicalNode> restarts =
+        node ->
+            placement.shards() > 1 ? node.equals(failed) : node.logical().equals(failed.logical());
+    placement.nodes().stream().filter(restarts).forEach(node -> box(node.name()).clear());
     for (MemoryNode member : members) {
-      if (member.node().logical().equals(failed.logical())) {
+      if (restarts.test(member.node())) {
         member.restart(member.node().equals(failed));
       }
     }

@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import static java.util.stream.Collectors.toCollection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +9,7 @@ import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.transfer.PausableNode;
 import dev.dedalus.value.Fact;
 import dev.dedalus.wal.ChangeBuffer;
@@ -18,7 +20,9 @@ import dev.dedalus.wal.SimulatedDisk;
 import dev.dedalus.wal.WalSettings;
 import dev.dedalus.wal.WriteAheadLog;
 import java.io.IOException;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -111,14 +115,27 @@ final class MemoryWal implements DurabilityBarrier, PausableNode {
     return paused;
   }
 
+  /** A durable row of one shard. */
+  record ShardRow(Shard shard, Fact fact) {
+    @Override
+    public String toString() {
+      return shard.count() == 1 ? fact.toString() : shard.index() + ":" + fact;
+    }
+  }
+
   /** Returns the durable rows as text, according to the model. */
   SortedSet<String> rows() {
-    SortedSet<String> rows = new TreeSet<>();
+    return shardRows().stream().map(ShardRow::toString).collect(toCollection(TreeSet::new));
+  }
+
+  /** Returns the durable rows of all hosted shards, according to the model. */
+  Set<ShardRow> shardRows() {
+    Set<ShardRow> rows = new LinkedHashSet<>();
     try {
       stands.handOut((number, comes, row) -> {
         LoggedRelation relation = kept.relations().get(kept.relationOf(number));
-        String shard = kept.shards().count() == 1 ? "" : kept.shardOf(number).index() + ":";
-        rows.add(shard + new Fact(relation.relation().name(), relation.rows().read(row)));
+        Fact fact = new Fact(relation.relation().name(), relation.rows().read(row));
+        rows.add(new ShardRow(kept.shardOf(number), fact));
       });
     } catch (MalformedFrameException wrong) {
       throw new AssertionError(wrong);

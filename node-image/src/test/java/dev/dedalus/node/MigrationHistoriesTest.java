@@ -9,6 +9,7 @@ import dev.dedalus.history.Operation;
 import dev.dedalus.history.PaxosService;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.Service;
+import dev.dedalus.history.ShardedService;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.history.VersionedStore;
 import dev.dedalus.history.WrongAnswerException;
@@ -23,12 +24,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Migrates every library program from plan to plan with the product's transfer code, while nodes
  * lose power and the coordinator dies. Clients must see a history that the unoptimized program
- * could have produced without a migration.
+ * could have produced without a migration. A {@link ShardedService} splits twice, and the new nodes
+ * must get exactly the rows that the simulator's definition of a split gives them.
  *
  * <p>{@code -Dmoves.seeds=200} runs more seeds, and {@code -Dmoves.first=N} starts at another one.
  */
@@ -36,15 +39,18 @@ import org.junit.jupiter.params.provider.MethodSource;
 class MigrationHistoriesTest {
   private static final TestSeeds SEEDS = TestSeeds.of("moves", 3, 1);
 
+  private static final TestSeeds SPLIT_SEEDS = TestSeeds.of("moves", 3, 10);
+
   private static final int WRONG_SEEDS = 100;
   private static final int COVERAGE_SEEDS_MAX = 300;
 
   static List<Service> services() {
     List<Service> services = new ArrayList<>(List.of(PaxosService.values()));
     services.addAll(List.of(new ChainedStore(), new VersionedStore(), new Bank()));
+    services.add(ShardedService.CHAIN);
     List<String> known = services.stream().map(Service::program).toList();
     ProgramLibrary.names().stream()
-        .filter(name -> !known.contains(name))
+        .filter(name -> !known.contains(name) && !name.equals("sharded-lock"))
         .map(name -> EchoingService.of(name, LibraryPlans.program(name)))
         .forEach(services::add);
     return services;
@@ -54,6 +60,14 @@ class MigrationHistoriesTest {
   @MethodSource("services")
   void answersAsIfItHadNotMoved(Service service, TestReporter reporter) {
     answersAsIfItHadNotMoved(service, SEEDS.quick(), reporter);
+  }
+
+  /** Tier 1 splits only {@code chain}, whose runs are the shortest. */
+  @ParameterizedTest
+  @EnumSource
+  @Tag("slow-simulation")
+  void splitsPreserveHistories(ShardedService service, TestReporter reporter) {
+    SPLIT_SEEDS.slow().forEach(seeds -> answersAsIfItHadNotMoved(service, seeds, reporter));
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.history.Clients;
 import dev.dedalus.history.Operation;
 import dev.dedalus.history.Service;
+import dev.dedalus.history.ShardedService;
 import dev.dedalus.history.WrongAnswerException;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.wal.SimulatedDisk;
@@ -52,8 +53,10 @@ final class MigrationScenario {
       throws IOException {
     this.events = events;
     this.random = new SplittableRandom(seed);
-    // Making a placement costs more than migrating to it, so a run alternates between two.
-    this.placements = List.of(placements.any(random), placements.any(random));
+    this.placements =
+        service instanceof ShardedService
+            ? placements.splitting(random)
+            : placements.alternating(random);
     this.mistake = mistake;
     this.compiled = random.nextInt(4) == 0;
     this.clientOneIn = 8 << random.nextInt(4);
@@ -164,7 +167,7 @@ final class MigrationScenario {
     if (move.isEmpty()) {
       if (isToMove()) {
         begun++;
-        Placement next = placements.get(plans.size() % 2);
+        Placement next = placements.get(plans.size() % placements.size());
         move =
             Optional.of(
                 new SimulatedMigration(plans.getLast(), next, compiled, mistake, events, random));

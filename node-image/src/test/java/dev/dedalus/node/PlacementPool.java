@@ -3,9 +3,12 @@ package dev.dedalus.node;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.RandomPlacements;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.Component;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * The placements between which a program migrates: unoptimized, planned for various numbers of
@@ -14,6 +17,7 @@ import java.util.TreeMap;
 final class PlacementPool {
   private static final int COUNT = 64;
   private static final int PODS = 12;
+  private static final int PARTITIONS_MAX = 3;
 
   private final String name;
   private final Placement written;
@@ -31,8 +35,36 @@ final class PlacementPool {
     this.random = new RandomPlacements(program);
   }
 
+  /** Returns two placements to alternate between. Making one costs more than migrating to it. */
+  List<Placement> alternating(SplittableRandom choice) {
+    return List.of(any(choice), any(choice));
+  }
+
+  /**
+   * Returns placements with two successive splits, and then one that only has other numbers of
+   * partitions.
+   */
+  List<Placement> splitting(SplittableRandom choice) {
+    int first = choice.nextInt(4) == 0 ? 2 : 1;
+    return IntStream.of(first, 2 * first, 4 * first, 4 * first)
+        .mapToObj(shards -> sharded(shards, choice))
+        .toList();
+  }
+
+  private Placement sharded(int shards, SplittableRandom choice) {
+    if (shards == 1) {
+      return written;
+    }
+    Placement placement = written.withShards(shards);
+    for (Component component : written.program().components()) {
+      int partitions = 1 + choice.nextInt(Math.min(shards, PARTITIONS_MAX));
+      placement = placement.withShardPartitions(component.name(), partitions);
+    }
+    return placement;
+  }
+
   /** One of them; in one of five cases the program as written. */
-  Placement any(SplittableRandom choice) {
+  private Placement any(SplittableRandom choice) {
     return choice.nextInt(5) == 0
         ? written
         : made.computeIfAbsent(choice.nextInt(COUNT), this::make);

@@ -7,11 +7,13 @@ import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.engine.io.WalSchema;
+import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.history.Operation;
 import dev.dedalus.node.MigrationEvents.Event;
 import dev.dedalus.node.MigrationEvents.Phase;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.transfer.SimulatedPort;
 import dev.dedalus.transfer.SimulatedScheduler;
 import dev.dedalus.transfer.SimulatedScheduler.SimulatedProcess;
@@ -261,7 +263,7 @@ final class SimulatedMigration implements AutoCloseable {
     if (targetNames.size() != sources.size()) {
       note(targetNames.size() > sources.size() ? Event.SPLIT : Event.MERGE);
     }
-    sources.forEach(source -> add(oldRows, source.node(), source.rowsAtLastCut()));
+    sources.forEach(source -> add(oldRows, source.node(), inherited(source)));
     from.routers().set(mistake == Mistake.TWO_PLANS);
     SimulatedPlan plan =
         new SimulatedPlan(next, MemoryNetwork.waiting(next, compiled, from.now()), random);
@@ -269,6 +271,24 @@ final class SimulatedMigration implements AutoCloseable {
     hasRouters = false;
     after = Optional.of(plan);
     enter(Phase.AFTER_COMMIT);
+  }
+
+  /**
+   * Returns a source's rows as the simulator's definition of a split deals them to the new plan.
+   */
+  private SortedSet<String> inherited(SimulatedSource source) {
+    SortedSet<String> rows = new TreeSet<>();
+    for (MemoryWal.ShardRow row : source.rowsAtLastCut()) {
+      for (int index = 0; index < next.shards(); index++) {
+        Shard child = new Shard(index, next.shards());
+        if (child.descendsFrom(row.shard())
+            && !ShardedNetwork.isForeign(
+                next.program(), child, source.node().component(), row.fact())) {
+          rows.add(new MemoryWal.ShardRow(child, row.fact()).toString());
+        }
+      }
+    }
+    return rows;
   }
 
   private static void add(

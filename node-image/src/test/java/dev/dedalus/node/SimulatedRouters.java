@@ -1,11 +1,13 @@
 package dev.dedalus.node;
 
+import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.history.Clients;
 import dev.dedalus.history.Operation;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Routing;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
@@ -16,7 +18,9 @@ import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /** The routers of nodes in memory, as clients see them; or none. */
@@ -27,6 +31,10 @@ final class SimulatedRouters {
   private final MemoryNetwork network;
   private final SplittableRandom random;
   private final Routing routing;
+
+  /** The shard of each request that these routers have sent, by client and id. */
+  private final Map<List<Value>, Integer> shards = new HashMap<>();
+
   private boolean there = true;
 
   SimulatedRouters(Placement placement, MemoryNetwork network, SplittableRandom random) {
@@ -71,8 +79,15 @@ final class SimulatedRouters {
     }
     columns.addFirst(asked.client());
     Row row = Row.of(columns);
-    for (PhysicalNode node : routing.route(relation.name(), to, row)) {
-      network.relations().write(network.box(node.name()), WireMessage.toNode(relation, row));
+    int shard =
+        ShardedNetwork.key(placement.program(), asked.request(), columns.subList(1, columns.size()))
+            .map(key -> Shard.ofKey(key, placement.shards()).index())
+            .orElse(0);
+    shards.put(List.of(asked.client(), asked.columns().getFirst()), shard);
+    WireMessage message = WireMessage.toNode(relation, row).inShard(shard);
+    for (PhysicalNode node :
+        routing.route(relation.name(), to, row, new Shard(shard, placement.shards()))) {
+      network.relations().write(network.box(node.name()), message);
     }
   }
 
@@ -81,7 +96,11 @@ final class SimulatedRouters {
     ByteBuf box = network.box(NAME);
     while (there && box.isReadable()) {
       WireMessage reply = network.relations().read(box);
-      clients.hear(reply.client().orElseThrow(), new Fact(reply.relation().name(), reply.row()));
+      Value.ClientValue client = reply.client().orElseThrow();
+      if (placement.shards() == 1
+          || shards.getOrDefault(List.of(client, reply.row().get(0)), -1) == reply.shard()) {
+        clients.hear(client, new Fact(reply.relation().name(), reply.row()));
+      }
     }
     box.clear();
   }

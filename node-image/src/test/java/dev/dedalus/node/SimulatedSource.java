@@ -6,9 +6,8 @@ import dev.dedalus.transfer.SimulatedPort;
 import dev.dedalus.transfer.SimulatedScheduler;
 import dev.dedalus.transfer.SimulatedScheduler.SimulatedProcess;
 import dev.dedalus.transfer.SnapshotServer;
-import java.util.SortedSet;
+import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -22,7 +21,7 @@ final class SimulatedSource implements PausableNode {
   private final Consumer<MigrationEvents.Event> events;
   private final SplittableRandom random;
   private SimulatedProcess process;
-  private SortedSet<String> rowsAtLastCut = new TreeSet<>();
+  private Set<MemoryWal.ShardRow> rowsAtLastCut = Set.of();
   private int restarts;
   private boolean serving;
 
@@ -53,7 +52,7 @@ final class SimulatedSource implements PausableNode {
   }
 
   /** Returns the rows at the latest pause, from a model that does not use the copy. */
-  SortedSet<String> rowsAtLastCut() {
+  Set<MemoryWal.ShardRow> rowsAtLastCut() {
     return rowsAtLastCut;
   }
 
@@ -79,7 +78,7 @@ final class SimulatedSource implements PausableNode {
 
   @Override
   public CompletableFuture<Copy> pause(Extent extent) {
-    SortedSet<String> rows = wal.rows();
+    Set<MemoryWal.ShardRow> rows = wal.shardRows();
     if (extent == Extent.CHANGES && !rowsAtLastCut.containsAll(rows)) {
       events.accept(MigrationEvents.Event.DELTA_INSERTS);
     }
