@@ -104,8 +104,7 @@ class SplitHistoriesTest {
 
   private static List<String> expectedEvents(ShardedService service, CheckedProgram program) {
     List<String> expected =
-        new ArrayList<>(
-            List.of("crash", "lost disk", "retry", "split during a recovery"));
+        new ArrayList<>(List.of("crash", "lost disk", "retry", "split during a recovery"));
     // A split divides the writes in flight of chain by key, so only their own shard finishes them.
     if (service != ShardedService.CHAIN) {
       expected.add("foreign reply");
