@@ -84,7 +84,7 @@ class UsageTest {
             .out()
             .contains(
                 "\"formats\":{\"plan\":1,\"resources\":\"dedalus.dev/v1alpha1\",\"frames\":1,"
-                    + "\"log\":1}"),
+                    + "\"log\":2}"),
         outcome.out());
     assertTrue(Outcome.of("version").out().contains("\nplans      format 1\n"));
   }

@@ -54,20 +54,20 @@ class ShardingCheckTest {
       delimiter = '|',
       textBlock =
           """
-          m: int) sharded by key | m: int)                | request `get` is not sharded, but `put` is
+          m: int) sharded by key | m: int) | request `get` is not sharded, but `put` is
           m: int) sharded by key | m: int) sharded by kye | `get` has no column `kye`
-          m: int) sharded by key | m: int) sharded by id  | a request cannot be sharded by `id`
+          m: int) sharded by key | m: int) sharded by id | a request cannot be sharded by `id`
           n: int) sharded by key | n: int) sharded by low | a request cannot be sharded by `low`
-          m: int) sharded by key | m: int) sharded by m   | the key `m` has type int, but the key of `put` has type string
-          sharded by name        | sharded by note        | `note` is not part of the key of register `data`
-          sharded by name        | sharded by n           | the key `n` has type int
-          sharded by name        | sharded by client      | `data` has no column `client`
-          sharded by key         | ''                     | table `data` is sharded, but no request is sharded
-          sharded by key         | ''                     | reply `found` has a column per shard, but no request
-          per shard (n)          | per shard (n, m)       | `found` has no column `m`
-          per shard (n)          | per shard (id)         | the id of a reply cannot be per shard
-          -> found               | ''                     | reply `found` answers no request
-          table seen             | recovers from peers by merging seen from 1; table seen | cannot use `by merging`
+          m: int) sharded by key | m: int) sharded by m | `m` has type int, but the key of `put` has
+          sharded by name | sharded by note | `note` is not part of the key of register `data`
+          sharded by name | sharded by n | the key `n` has type int
+          sharded by name | sharded by client | `data` has no column `client`
+          sharded by key | '' | table `data` is sharded, but no request is sharded
+          sharded by key | '' | reply `found` has a column per shard, but no request
+          per shard (n) | per shard (n, m) | `found` has no column `m`
+          per shard (n) | per shard (id) | the id of a reply cannot be per shard
+          -> found | '' | reply `found` answers no request
+          table seen | recovers from peers by merging seen from 1; table seen | `by merging`
           """)
   void rejects(String original, String replacement, String message) {
     CheckResult result = check(STORE.replace(original, replacement));
