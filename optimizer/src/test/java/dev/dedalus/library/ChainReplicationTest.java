@@ -1,13 +1,17 @@
 package dev.dedalus.library;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.evaluate.sim.SimulatedNetwork;
+import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.history.RegisterHistory;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.value.Row;
+import dev.dedalus.value.Value.ClientValue;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +101,44 @@ class ChainReplicationTest {
       }
       assertLinearizable(store, seed);
     }
+  }
+
+  /** Keyed timers are off, so no timeout drops the index and no fetch is repeated. */
+  @Test
+  void aPeerDropsItsIndexAfterTheLastChunk() {
+    SimulatedNetwork network = withEmptyReplica(SimulationSettings.of(0).withoutWaiting());
+    assertTrue(network.run());
+    assertEquals(1, network.state(ReplicaGroup.process(1)).rows("data").size());
+    assertFalse(isServing(network));
+  }
+
+  @Test
+  void aPeerDropsItsIndexWhenTheFetchesStop() {
+    SimulatedNetwork network = withEmptyReplica(SimulationSettings.of(0).withTimerFirings(1));
+    network.lose(ReplicaGroup.replica(0), ReplicaGroup.replica(1));
+    assertTrue(network.run());
+    assertTrue(isServing(network));
+
+    network.crash(ReplicaGroup.replica(1));
+    for (int lapse = 0; lapse < 2; lapse++) {
+      network.armAll();
+      assertTrue(network.run());
+    }
+    assertFalse(isServing(network));
+  }
+
+  private static SimulatedNetwork withEmptyReplica(SimulationSettings settings) {
+    SimulatedNetwork network = new SimulatedNetwork(DURABLE, settings);
+    assertTrue(network.run());
+    network.submit(new ClientValue(0, 1), "put", SimulatedService.values(1, 1, "a", "x"));
+    assertTrue(network.run());
+    network.wipe(ReplicaGroup.replica(1));
+    network.start(ReplicaGroup.replica(1));
+    return network;
+  }
+
+  private static boolean isServing(SimulatedNetwork network) {
+    return !network.state(ReplicaGroup.process(0)).rows("serving").isEmpty();
   }
 
   @Test
