@@ -1,10 +1,14 @@
 package dev.dedalus.diagnostics;
 
 import dev.dedalus.semantics.ResourceFiles;
+import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.ParseResult;
 import dev.dedalus.syntax.Parser;
+import dev.dedalus.testing.sharding.IndependenceVerdict;
+import dev.dedalus.testing.sharding.KeyIndependence;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -15,8 +19,18 @@ record Diagnosed(String file, String text, List<Diagnostic> diagnostics) {
     List<Diagnostic> found =
         parsed
             .program()
-            .map(program -> Checker.check(program, Map.of(), new ResourceFiles()).diagnostics())
+            .map(program -> diagnostics(Checker.check(program, Map.of(), new ResourceFiles())))
             .orElse(parsed.diagnostics());
     return new Diagnosed(file, text, found);
+  }
+
+  private static List<Diagnostic> diagnostics(CheckResult checked) {
+    List<Diagnostic> found = new ArrayList<>(checked.diagnostics());
+    if (checked.program().filter(program -> program.sharding().isDeclared()).isPresent()
+        && KeyIndependence.check(checked.program().get())
+            instanceof IndependenceVerdict.Counterexample example) {
+      found.add(example.diagnostic());
+    }
+    return found;
   }
 }

@@ -44,8 +44,8 @@ record WrongService(
             PaxosService.KV,
             "kv.ded",
             Map.of(
-                "get(id: int, low: int, key: string) to any proposer",
-                "get(id: int, low: int, key: string) to any replica",
+                "get(id: int, low: int, key: string) sharded by key to any proposer",
+                "get(id: int, low: int, key: string) sharded by key to any replica",
                 "  paxos::waiting((c, id, low, (fetch, k, \"\", \"\"))) :- get(c, id, low, k).\n",
                 "",
                 "found@c(id, v)            :~ paxos::result(c, id, (2, v)).",
