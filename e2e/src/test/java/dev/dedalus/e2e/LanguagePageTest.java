@@ -54,6 +54,6 @@ class LanguagePageTest {
 
   @Test
   void thereAreExamples() {
-    assertEquals(10, MarkdownPage.read(FILE).blocks("ded").size());
+    assertEquals(11, MarkdownPage.read(FILE).blocks("ded").size());
   }
 }

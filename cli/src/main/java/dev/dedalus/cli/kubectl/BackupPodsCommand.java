@@ -51,7 +51,7 @@ final class BackupPodsCommand implements Callable<Integer> {
       Plan plan = connected.wholePlan(active);
       List<String> nodes = Backup.nodes(plan).stream().map(PhysicalNode::name).toList();
       if (nodes.isEmpty()) {
-        throw CommandException.input(name + " keeps nothing over a crash, so there is no backup");
+        throw CommandException.input(name + " has no durable state, so there is no backup");
       }
       return target.take(name, plan, connected.transferPorts(active, nodes), terminal);
     }

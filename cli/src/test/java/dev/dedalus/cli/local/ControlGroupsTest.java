@@ -65,7 +65,7 @@ class ControlGroupsTest {
     group("two", "memory", "memory");
     String mount = "30 23 0:26 / " + root.resolve("two") + " rw - cgroup2 cgroup2 rw\n";
     var refusal = assertThrows(LocalClusterException.class, () -> find(mount, "0::/\n"));
-    assertTrue(String.valueOf(refusal.getMessage()).contains("none is mounted"));
+    assertTrue(String.valueOf(refusal.getMessage()).contains("which is not mounted"));
     Path elsewhere = root.resolve("no-linux");
     assertThrows(LocalClusterException.class, () -> ControlGroups.find(elsewhere));
   }

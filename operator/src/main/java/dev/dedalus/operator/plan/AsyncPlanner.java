@@ -135,8 +135,9 @@ public final class AsyncPlanner {
   }
 
   private static PlanOutcome defect(Throwable defect) {
-    LOG.error("planning met a defect", defect);
+    LOG.error("planning failed with an internal error", defect);
     return new PlanOutcome.Failed(
-        Reason.Defect, "planning met a defect of the operator; its log has the details: report it");
+        Reason.Defect,
+        "planning failed with an internal error; please report it with the operator's log");
   }
 }
