@@ -2,9 +2,9 @@ package dev.dedalus.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Parser;
