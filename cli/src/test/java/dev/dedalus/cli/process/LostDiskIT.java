@@ -98,7 +98,7 @@ class LostDiskIT {
 
       assertEquals(0, log("accept-loss", directory(NODE)).status());
       await(running, NODE, State.INTACT);
-      assertEquals("absent", ask(running, "get", "tea"));
+      assertEquals("absent", getAfterRestart(running, "tea"));
       assertEquals(0, log("verify", data()).status());
     }
   }
@@ -149,7 +149,7 @@ class LostDiskIT {
         await(running, node, State.INTACT);
       }
       for (int key = 0; key < KEYS; key++) {
-        assertEquals("absent", ask(running, "get", "k" + key));
+        assertEquals("absent", getAfterRestart(running, "k" + key));
       }
     }
   }
@@ -218,6 +218,18 @@ class LostDiskIT {
 
   private Outcome log(String action, Path path) {
     return InProcess.run(temporary, "log", action, path.toString());
+  }
+
+  /**
+   * Reads a key, and retries after a timeout. A router that has not reconnected yet queues the
+   * request for the node's previous incarnation, and drops it when it learns of the new one.
+   */
+  private static String getAfterRestart(Running running, String key) throws Exception {
+    String reply = ask(running, "get", key);
+    for (int retry = 0; retry < 2 && reply.contains("urn:dedalus:problem:time-out"); retry++) {
+      reply = ask(running, "get", key);
+    }
+    return reply;
   }
 
   private static String ask(Running running, String request, String key) throws Exception {
