@@ -6,6 +6,7 @@ import dev.dedalus.rewrite.RewriteResult;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.Request;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Printer;
@@ -23,9 +24,6 @@ import java.util.function.Predicate;
 
 /** Enumerates the edits of one component that may help, smallest first. */
 final class CandidateEdits {
-  /** Request columns that exist only for replies. A key of these alone does not divide the data. */
-  private static final Set<String> BOOKKEEPING = Set.of("id", "low");
-
   private final String component;
   private final CandidateEdit written;
 
@@ -107,7 +105,7 @@ final class CandidateEdits {
         relation.isEmpty() ? List.<Declaration.Column>of() : declared) {
       relation.get().columns().stream()
           .filter(known -> known.name().equals(column.name()))
-          .filter(known -> !BOOKKEEPING.contains(known.name()))
+          .filter(known -> !Request.AUTOMATIC_COLUMNS.contains(known.name()))
           .forEach(known -> columns.putIfAbsent(known, column.type()));
     }
   }

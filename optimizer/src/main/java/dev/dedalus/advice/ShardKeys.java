@@ -10,14 +10,11 @@ import dev.dedalus.testing.sharding.KeyIndependence;
 import dev.dedalus.value.Type;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Proposes {@code sharded by} for a column that all requests of an unsharded program share. */
 final class ShardKeys {
   /** Each candidate costs a search for a plan and a test of the declaration. */
   private static final int CANDIDATES_MAX = 2;
-
-  private static final Set<String> AUTOMATIC = Set.of("client", "id", "low");
 
   private final CheckedProgram program;
   private final Relation.Column key;
@@ -35,7 +32,8 @@ final class ShardKeys {
     List<Relation> requests =
         program.requests().stream().map(Request::relation).map(program::global).toList();
     return requests.getFirst().columns().stream()
-        .filter(column -> !AUTOMATIC.contains(column.name()))
+        .filter(column -> !column.name().equals("client"))
+        .filter(column -> !Request.AUTOMATIC_COLUMNS.contains(column.name()))
         .filter(column -> requests.stream().allMatch(request -> request.columns().contains(column)))
         .map(column -> new ShardKeys(program, column))
         .filter(ShardKeys::isPlausible)

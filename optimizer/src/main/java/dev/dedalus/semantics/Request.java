@@ -1,6 +1,7 @@
 package dev.dedalus.semantics;
 
 import java.util.List;
+import java.util.Set;
 
 /**
  * How a request is routed and answered.
@@ -17,6 +18,9 @@ public record Request(
     Target target,
     List<String> replies,
     boolean exemptFromQuota) {
+  /** The declared columns that clients and routers fill in. They never identify data. */
+  public static final Set<String> AUTOMATIC_COLUMNS = Set.of("id", "low");
+
   public Request {
     replies = List.copyOf(replies);
   }

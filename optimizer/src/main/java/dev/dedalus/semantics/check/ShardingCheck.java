@@ -1,6 +1,7 @@
 package dev.dedalus.semantics.check;
 
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.Request;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
@@ -8,7 +9,6 @@ import dev.dedalus.syntax.Span;
 import dev.dedalus.value.Type;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * Whether the keys really are independent cannot be checked statically.
  */
 final class ShardingCheck {
-  /** The columns that clients and routers fill in. */
-  private static final Set<String> AUTOMATIC = Set.of("id", "low");
-
   private final ProgramScope program;
   private final DiagnosticCollector report;
   private final List<Declaration.Request> requests;
@@ -64,7 +61,7 @@ final class ShardingCheck {
     if (!exists(key, request.name(), request.columns())) {
       return;
     }
-    if (AUTOMATIC.contains(key.name())) {
+    if (Request.AUTOMATIC_COLUMNS.contains(key.name())) {
       error(
           key.span(),
           "a request cannot be sharded by `" + key.name() + "`, which is filled in automatically",
