@@ -25,7 +25,10 @@ enum ProductModule {
       "plan.explain",
       "advice",
       "drawing"),
-  ADMIN(List.of(VALUES, OPTIMIZER), "admin.plan admin.health admin.transfer", "admin.watch"),
+  ADMIN(
+      List.of(VALUES, OPTIMIZER),
+      "admin.access admin.plan admin.health admin.transfer",
+      "admin.watch"),
   NODE_IMAGE(
       List.of(VALUES, CLIENT, OPTIMIZER, ADMIN),
       "process health",
