@@ -227,7 +227,7 @@ final class ClientServer implements AutoCloseable {
           .addLast(new HttpContentDecompressor(true, UNPACKED * http.limits().payloadBytes()))
           .addLast(new BodyAggregator(http.limits().payloadBytes()));
       cors.handler().ifPresent(pipeline::addLast);
-      pipeline.addLast(new HttpConnection(http, pass, counters));
+      pipeline.addLast(new HttpConnection(http, cors, pass, counters));
     }
 
     private void binary(ChannelPipeline pipeline) {

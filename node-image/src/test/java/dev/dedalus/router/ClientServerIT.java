@@ -232,6 +232,19 @@ class ClientServerIT {
   }
 
   @Test
+  void pagesOfOtherOriginsAreRejected() throws IOException {
+    String origin = "text/plain\r\nOrigin: https://other.example.com";
+    String keptAlive = post("/v1/requests/command", origin, "no").replace("Host: x", "Host: y");
+    String answers = exchange(keptAlive + post("/v1/requests/command", "text/plain", "hi"));
+    assertTrue(answers.startsWith("HTTP/1.1 403"), answers);
+    assertTrue(answers.contains("content-type: application/problem+json"), answers);
+    assertTrue(answers.contains("\"type\":\"urn:dedalus:problem:origin\""), answers);
+    assertTrue(answers.contains("\"origin\":\"https://other.example.com\""), answers);
+    assertFalse(answers.contains("allow-origin"), answers);
+    assertTrue(answers.contains("HTTP/1.1 200 OK"), "the connection stays usable: " + answers);
+  }
+
+  @Test
   void clientsOfHttp10AreServedAsTheyAsk() throws IOException {
     String request = post("/v1/requests/command", "text/plain", "hi").replace("/1.1", "/1.0");
     try (RawSocket socket = new RawSocket(router.port())) {

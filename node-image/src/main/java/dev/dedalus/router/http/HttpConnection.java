@@ -10,6 +10,7 @@ import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -28,6 +29,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   private static final int LINGER_SECONDS = 5;
 
   private final HttpApi requests;
+  private final CorsPolicy cors;
   private final FlushPass pass;
   private final ClientCounters counters;
   private final ArrayDeque<HttpExchange> exchanges = new ArrayDeque<>();
@@ -37,8 +39,10 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   /** Counts the changes of writability, so that a scheduled check can detect that it is stale. */
   private int turns;
 
-  public HttpConnection(HttpApi requests, FlushPass pass, ClientCounters counters) {
+  public HttpConnection(
+      HttpApi requests, CorsPolicy cors, FlushPass pass, ClientCounters counters) {
     this.requests = requests;
+    this.cors = cors;
     this.pass = pass;
     this.counters = counters;
   }
@@ -59,7 +63,11 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
       return;
     }
     HttpExchange exchange = begin(KeepAlive.of(request));
-    requests.handle(request, exchange);
+    if (cors.permits(request.headers(), ctx.channel().localAddress())) {
+      requests.handle(request, exchange);
+    } else {
+      exchange.refuse(Problem.origin(request.headers().get(HttpHeaderNames.ORIGIN)));
+    }
     pace(ctx);
   }
 

@@ -47,6 +47,15 @@ record Problem(
     return of(400, "parameter", "Invalid parameter", detail).with("parameter", name);
   }
 
+  /** A web page sent the request, and its origin is not allowed. */
+  static Problem origin(String origin) {
+    String detail =
+        "web pages of the origin "
+            + origin
+            + " may not send requests; to allow them, add the origin to spec.access.allowedOrigins";
+    return of(403, "origin", "Origin not allowed", detail).with("origin", origin);
+  }
+
   /** The protocol has no such request. */
   static Problem noRequest(String name, List<String> known) {
     Problem problem = of(404, "request", "Unknown request", "the protocol has no request " + name);
