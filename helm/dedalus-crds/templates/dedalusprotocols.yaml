@@ -60,12 +60,104 @@ spec:
                   description: "How clients reach the protocol: the Service, the routers and CORS."
                   properties:
                     allowedOrigins:
-                      description: "The origins whose web pages may read the routers' responses (CORS), such as `https://app.example.com`. The single entry `*` allows every origin. CORS is not access control."
+                      description: "The origins whose web pages may send requests to the routers (CORS), such as `https://app.example.com`. The single entry `*` allows every origin. The list restricts only browsers."
                       items:
                         maxLength: 253
                         pattern: "^(?:\\*|https?://[^/\\s,]+)$"
                         type: string
                       maxItems: 32
+                      type: array
+                    from:
+                      description: "The sources that may connect to the routers, in the form of a NetworkPolicy's `from`. If omitted, every source may connect, even under a default-deny policy. An empty list admits no source, so that only your own NetworkPolicies admit clients. A change restarts no pod. The cluster's network plugin must enforce NetworkPolicy."
+                      items:
+                        properties:
+                          ipBlock:
+                            description: "Selects a range of IP addresses, for clients outside the cluster. An entry with `ipBlock` cannot have a selector."
+                            properties:
+                              cidr:
+                                description: "The range in CIDR notation, such as `192.0.2.0/24`."
+                                type: string
+                              except:
+                                description: Smaller ranges within `cidr` that are not admitted.
+                                items:
+                                  type: string
+                                maxItems: 32
+                                type: array
+                            required:
+                              - cidr
+                            type: object
+                          namespaceSelector:
+                            description: "Selects namespaces by label, such as `kubernetes.io/metadata.name: shop`. Without `podSelector`, it admits all of their pods. The empty selector `{}` selects all namespaces."
+                            properties:
+                              matchExpressions:
+                                description: Further requirements. An object must meet all of them.
+                                items:
+                                  properties:
+                                    key:
+                                      description: The key of the label.
+                                      type: string
+                                    operator:
+                                      description: "The comparison: `In`, `NotIn`, `Exists` or `DoesNotExist`."
+                                      enum:
+                                        - DoesNotExist
+                                        - Exists
+                                        - In
+                                        - NotIn
+                                      type: string
+                                    values:
+                                      description: "The values to compare with. `In` and `NotIn` need at least one, and the other operators take none."
+                                      items:
+                                        type: string
+                                      type: array
+                                  required:
+                                    - key
+                                    - operator
+                                  type: object
+                                maxItems: 32
+                                type: array
+                              matchLabels:
+                                additionalProperties:
+                                  type: string
+                                description: "The labels that an object must have, with these values."
+                                type: object
+                            type: object
+                          podSelector:
+                            description: "Selects pods by label. Without `namespaceSelector`, it selects pods in the protocol's namespace. The empty selector `{}` selects all pods."
+                            properties:
+                              matchExpressions:
+                                description: Further requirements. An object must meet all of them.
+                                items:
+                                  properties:
+                                    key:
+                                      description: The key of the label.
+                                      type: string
+                                    operator:
+                                      description: "The comparison: `In`, `NotIn`, `Exists` or `DoesNotExist`."
+                                      enum:
+                                        - DoesNotExist
+                                        - Exists
+                                        - In
+                                        - NotIn
+                                      type: string
+                                    values:
+                                      description: "The values to compare with. `In` and `NotIn` need at least one, and the other operators take none."
+                                      items:
+                                        type: string
+                                      type: array
+                                  required:
+                                    - key
+                                    - operator
+                                  type: object
+                                maxItems: 32
+                                type: array
+                              matchLabels:
+                                additionalProperties:
+                                  type: string
+                                description: "The labels that an object must have, with these values."
+                                type: object
+                            type: object
+                        type: object
+                      maxItems: 64
                       type: array
                     routers:
                       description: The number of routers and the settings of their pods. A router forwards client requests to the nodes and has no durable state.

@@ -9,25 +9,35 @@ import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** How clients reach the protocol. */
 public record Access(
     @JsonPropertyDescription("The Service through which clients reach the routers, on port 8080.")
         Service service,
     @JsonPropertyDescription(
+            "The sources that may connect to the routers, in the form of a NetworkPolicy's `from`."
+                + " If omitted, every source may connect, even under a default-deny policy. An"
+                + " empty list admits no source, so that only your own NetworkPolicies admit"
+                + " clients. A change restarts no pod. The cluster's network plugin must enforce"
+                + " NetworkPolicy.")
+        @Size(max = 64)
+        @Nullable List<ClientSource> from,
+    @JsonPropertyDescription(
             "The number of routers and the settings of their pods. A router forwards client"
                 + " requests to the nodes and has no durable state.")
         Routers routers,
     @JsonPropertyDescription(
-            "The origins whose web pages may read the routers' responses (CORS), such as"
-                + " `https://app.example.com`. The single entry `*` allows every origin. CORS is"
-                + " not access control.")
+            "The origins whose web pages may send requests to the routers (CORS), such as"
+                + " `https://app.example.com`. The single entry `*` allows every origin. The list"
+                + " restricts only browsers.")
         @Size(max = 32)
         List<@Size(max = 253) @Pattern(ORIGIN) String> allowedOrigins) {
   /** What an origin is. */
   static final String ORIGIN = "\\*|https?://[^/\\s,]+";
 
   public Access {
+    from = from == null ? null : List.copyOf(from);
     allowedOrigins = List.copyOf(allowedOrigins);
   }
 

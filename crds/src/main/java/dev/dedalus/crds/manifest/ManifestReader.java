@@ -72,6 +72,7 @@ public final class ManifestReader {
     Manifest manifest = new Manifest(file, text, protocol, places, configMaps);
     problems.addAll(source(manifest));
     problems.addAll(routers(manifest));
+    problems.addAll(ClientSourceCheck.of(manifest));
     problems.addAll(autoscale(manifest));
     return problems.isEmpty()
         ? new ManifestResult(Optional.of(manifest), problems)

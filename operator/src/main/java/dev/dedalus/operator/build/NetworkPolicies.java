@@ -37,9 +37,8 @@ final class NetworkPolicies {
     for (PlannedPart part : blueprint.plan().components()) {
       all.add(policies.policy(blueprint.names().part(part.name()), part.name(), List.of()));
     }
-    NetworkPolicyIngressRule clients =
-        new NetworkPolicyIngressRuleBuilder().withPorts(port("TCP", Ports.CLIENTS)).build();
-    all.add(policies.policy(blueprint.names().routers(), PlannedChannel.ROUTER, List.of(clients)));
+    List<NetworkPolicyIngressRule> clients = ClientIngress.of(blueprint.spec().access());
+    all.add(policies.policy(blueprint.names().routers(), PlannedChannel.ROUTER, clients));
     return all;
   }
 
@@ -127,7 +126,7 @@ final class NetworkPolicies {
         .orElseGet(() -> blueprint.labels().ofRouters());
   }
 
-  private static NetworkPolicyPort port(String protocol, int port) {
+  static NetworkPolicyPort port(String protocol, int port) {
     return new NetworkPolicyPortBuilder()
         .withProtocol(protocol)
         .withPort(new IntOrString(port))

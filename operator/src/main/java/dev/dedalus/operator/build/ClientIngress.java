@@ -1,0 +1,52 @@
+package dev.dedalus.operator.build;
+
+import dev.dedalus.crds.Access;
+import dev.dedalus.crds.ClientSource;
+import io.fabric8.kubernetes.api.model.LabelSelector;
+import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
+import io.fabric8.kubernetes.api.model.networking.v1.IPBlock;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRuleBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeerBuilder;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The rule of the routers' NetworkPolicy that admits clients, from {@code spec.access.from}. */
+final class ClientIngress {
+  private ClientIngress() {}
+
+  /** Returns no rule for an empty list, because a rule without peers admits every source. */
+  static List<NetworkPolicyIngressRule> of(Access access) {
+    List<ClientSource> sources = access.from();
+    NetworkPolicyIngressRuleBuilder rule =
+        new NetworkPolicyIngressRuleBuilder().withPorts(NetworkPolicies.port("TCP", Ports.CLIENTS));
+    if (sources == null) {
+      return List.of(rule.build());
+    }
+    return sources.isEmpty()
+        ? List.of()
+        : List.of(rule.withFrom(sources.stream().map(ClientIngress::peer).toList()).build());
+  }
+
+  private static NetworkPolicyPeer peer(ClientSource source) {
+    ClientSource.IpBlock block = source.ipBlock();
+    return new NetworkPolicyPeerBuilder()
+        .withPodSelector(selector(source.podSelector()))
+        .withNamespaceSelector(selector(source.namespaceSelector()))
+        .withIpBlock(block == null ? null : new IPBlock(block.cidr(), block.except()))
+        .build();
+  }
+
+  private static @Nullable LabelSelector selector(ClientSource.@Nullable Selector selector) {
+    if (selector == null) {
+      return null;
+    }
+    return new LabelSelector(
+        selector.matchExpressions().stream()
+            .map(
+                one -> new LabelSelectorRequirement(one.key(), one.operator().name(), one.values()))
+            .toList(),
+        selector.matchLabels());
+  }
+}

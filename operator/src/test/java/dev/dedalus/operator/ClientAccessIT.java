@@ -1,0 +1,90 @@
+package dev.dedalus.operator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.dedalus.crds.status.ConditionType;
+import dev.dedalus.crds.status.Reason;
+import dev.dedalus.testcluster.NeedsCluster;
+import dev.dedalus.testcluster.TestCluster;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** The sources that the routers' NetworkPolicy admits, as the API server stores it. */
+@NeedsCluster
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class ClientAccessIT {
+  private static final String SOURCES =
+      """
+      [{"podSelector":{}},\
+      {"namespaceSelector":{"matchLabels":{"team":"a"}},\
+      "podSelector":{"matchExpressions":[{"key":"app","operator":"Exists"}]}},\
+      {"ipBlock":{"cidr":"192.0.2.0/24"}},\
+      {"ipBlock":{"cidr":"2001:db8::/32","except":["2001:db8:1::/48"]}}]\
+      """;
+
+  private OperatorFixture fixture;
+
+  @BeforeAll
+  void start(TestCluster cluster) {
+    fixture = new OperatorFixture(cluster, "client-access");
+  }
+
+  @AfterAll
+  void stop() {
+    fixture.close();
+  }
+
+  @Test
+  void changingTheSourcesChangesOnlyThePolicy() throws InterruptedException {
+    fixture.apply("store", OperatorFixture.ECHO);
+    fixture.makeReady("store");
+    assertEquals(List.of("[]"), clientRules("store"));
+    List<Long> generations = setGenerations("store");
+
+    change("store", "access: {from: " + SOURCES + "}");
+    assertEquals(List.of(SOURCES), clientRules("store"));
+    int before = fixture.writes().size();
+    fixture.awaitReconcile(() -> fixture.touch("store-peers"));
+    assertEquals(List.of(), fixture.writes().subList(before, fixture.writes().size()));
+
+    change("store", "access: {from: []}");
+    assertEquals(List.of(), clientRules("store"));
+
+    assertEquals(generations, setGenerations("store"));
+    assertEquals(
+        1,
+        fixture.plans().stream().filter(one -> one.getSpec().protocol().equals("store")).count());
+  }
+
+  private void change(String name, String access) {
+    fixture.apply(name, OperatorFixture.ECHO + access);
+    fixture.await(name, ConditionType.Ready, Reason.AllReady);
+  }
+
+  /** The peers of each rule for the client port, as JSON. */
+  private List<String> clientRules(String name) {
+    NetworkPolicy policy =
+        fixture
+            .client
+            .resources(NetworkPolicy.class)
+            .inNamespace(fixture.namespace)
+            .withName(name + "-router")
+            .require();
+    return policy.getSpec().getIngress().stream()
+        .filter(rule -> rule.getPorts().getFirst().getPort().getIntVal() == 8080)
+        .map(rule -> fixture.client.getKubernetesSerialization().asJson(rule.getFrom()))
+        .toList();
+  }
+
+  private List<Long> setGenerations(String name) {
+    return fixture.objects(name).stream()
+        .filter(StatefulSet.class::isInstance)
+        .map(set -> set.getMetadata().getGeneration())
+        .toList();
+  }
+}
