@@ -17,7 +17,7 @@ class DeletedDefinitionsIT {
     try (OperatorFixture fixture = new OperatorFixture(cluster, "undefined")) {
       fixture.apply("echo", OperatorFixture.ECHO);
       fixture.makeReady("echo");
-      fixture.deleteDefinitions();
+      Definitions.delete(fixture.client);
       fixture
           .client
           .apps()
@@ -25,7 +25,7 @@ class DeletedDefinitionsIT {
           .inNamespace("undefined")
           .withName("echo-server-0")
           .waitUntilCondition(set -> set == null, SECONDS_MAX, TimeUnit.SECONDS);
-      fixture.createDefinitions();
+      Definitions.install(fixture.client);
       fixture.apply("echo", OperatorFixture.ECHO);
       fixture.makeReady("echo");
       fixture.assertFewRequests(1000);

@@ -34,15 +34,14 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.javaoperatorsdk.operator.Operator;
+import io.javaoperatorsdk.operator.OperatorException;
 import io.javaoperatorsdk.operator.api.monitoring.Metrics;
 import io.javaoperatorsdk.operator.api.reconciler.RetryInfo;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -60,6 +59,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.junit.platform.commons.util.ExceptionUtils;
 
 /**
  * A namespace on the test API server with an in-process operator that watches only that namespace.
@@ -71,14 +71,13 @@ final class OperatorFixture implements AutoCloseable {
   /** The operator waits a minute after a failure before it tries again. */
   private static final int STEP_SECONDS_MAX = 2 * SECONDS_MAX;
 
-  private static final Path CRDS = Path.of("../helm/dedalus-crds/templates");
+  private static final int STARTS_MAX = 5;
   private static final String IMAGE = "dedalus/node:test";
 
   /** Short, so that tests do not wait. Use {@link #freezeNotice} to observe an announcement. */
   private static final Duration NOTICE_PERIOD = Duration.ofMillis(500);
 
   private static final AtomicInteger NAMESPACES = new AtomicInteger();
-  private static final Object DEFINITIONS_LOCK = new Object();
 
   /** A protocol that remembers nothing, and needs two pods. */
   static final String ECHO =
@@ -93,8 +92,6 @@ final class OperatorFixture implements AutoCloseable {
           }
       durability: {mode: Ephemeral}
       """;
-
-  private static final List<String> DEFINITIONS = List.of("dedalusprotocols", "dedalusplans");
 
   private final Config config;
   private final int apiPort;
@@ -144,7 +141,7 @@ final class OperatorFixture implements AutoCloseable {
     this.config = config(cluster);
     this.apiPort = port;
     client = new KubernetesClientBuilder().withConfig(config).build();
-    createDefinitions();
+    Definitions.install(client);
     client
         .resource(
             new NamespaceBuilder().withNewMetadata().withName(namespace).endMetadata().build())
@@ -185,53 +182,6 @@ final class OperatorFixture implements AutoCloseable {
     }
   }
 
-  /** Installs the CRDs if they are missing, and waits until they are established. */
-  void createDefinitions() {
-    for (String name : DEFINITIONS) {
-      createDefinition(name);
-      client
-          .apiextensions()
-          .v1()
-          .customResourceDefinitions()
-          .withName(name + ".dedalus.dev")
-          .waitUntilCondition(
-              crd ->
-                  crd != null
-                      && crd.getStatus() != null
-                      && crd.getStatus().getConditions() != null
-                      && crd.getStatus().getConditions().stream()
-                          .anyMatch(one ->
-                              one.getType().equals("Established")
-                                  && one.getStatus().equals("True")),
-              SECONDS_MAX,
-              TimeUnit.SECONDS);
-    }
-  }
-
-  private void createDefinition(String name) {
-    var definitions = client.apiextensions().v1().customResourceDefinitions();
-    synchronized (DEFINITIONS_LOCK) {
-      if (definitions.withName(name + ".dedalus.dev").get() != null) {
-        return;
-      }
-      try (InputStream text = Files.newInputStream(CRDS.resolve(name + ".yaml"))) {
-        client.load(text).serverSideApply();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
-  }
-
-  /** Deletes the CRDs with all their resources. Only an isolated test class may call this. */
-  void deleteDefinitions() {
-    for (String name : DEFINITIONS) {
-      var definition =
-          client.apiextensions().v1().customResourceDefinitions().withName(name + ".dedalus.dev");
-      definition.delete();
-      definition.waitUntilCondition(crd -> crd == null, SECONDS_MAX, TimeUnit.SECONDS);
-    }
-  }
-
   /** Starts an operator that knows nothing of what another did before. */
   void startOperator() {
     startOperator(IMAGE);
@@ -239,6 +189,21 @@ final class OperatorFixture implements AutoCloseable {
 
   /** The same with another image for nodes. */
   void startOperator(String nodeImage) {
+    // A new API server rejects watches while its caches fill, and the SDK then fails to start.
+    // In a cluster, the kubelet restarts the operator.
+    for (int attempt = 1; ; attempt++) {
+      try {
+        operator = start(nodeImage);
+        return;
+      } catch (OperatorException failure) {
+        if (attempt == STARTS_MAX) {
+          throw new AssertionError(ExceptionUtils.readStackTrace(failure));
+        }
+      }
+    }
+  }
+
+  private Operator start(String nodeImage) {
     URI server = URI.create(config.getMasterUrl());
     Config named =
         new ConfigBuilder(config)
@@ -281,7 +246,7 @@ final class OperatorFixture implements AutoCloseable {
             InstantSource.system()),
         configuration -> configuration.settingNamespace(namespace));
     starting.start();
-    operator = starting;
+    return starting;
   }
 
   private String userAgent() {
