@@ -28,6 +28,12 @@ final class RetryPolicy {
   /** In a sharded plan, the patience is twice the recent peak latency, up to this limit. */
   static final long PATIENCE_MILLIS_MAX = 4_000;
 
+  /**
+   * The limit of the patience with a request that later ones have overtaken. The router learns of
+   * that only one latency later, and a retry needs another latency before the request times out.
+   */
+  private static final long OVERTAKEN_MILLIS_MAX = 1_000;
+
   /** The peak latency falls by one millisecond in this time. */
   private static final int PEAK_DECAY_MILLIS = 8;
 
@@ -145,7 +151,8 @@ final class RetryPolicy {
     long patience = patience(nowMillis);
     long probeMillis = patience / PROBES;
     Instance asked = instances(request.entry()).all[request.instance()];
-    boolean passed = asked.reached > request.sentMillis() + patience;
+    boolean passed =
+        asked.reached > request.sentMillis() + Math.min(patience, OVERTAKEN_MILLIS_MAX);
     boolean gone =
         asked.answeredElsewhere > asked.answered + patience
             && asked.answeredElsewhere <= nowMillis - probeMillis;

@@ -215,4 +215,28 @@ class ShardIsolationTest {
     router.advance(RetryPolicy.PATIENCE_MILLIS_MAX + 500);
     assertEquals("store-1-0", router.sent.getLast().node().name());
   }
+
+  @Test
+  void requestThatAnOverloadedShardDropsIsRetriedBeforeItsTimeout() {
+    ShardedTracker router = new ShardedTracker(PLACEMENT, RouterLimits.standard());
+    long perSecond = 100;
+    long latency = 4 * perSecond;
+    long timeout = RouterLimits.standard().timeoutMillisDefault() * perSecond / 1_000;
+    long dropped = 30 * perSecond;
+    for (long id = 1; id <= dropped + timeout - latency; id++) {
+      if (id == dropped) {
+        router.sent.clear();
+      }
+      router.put(id, 0);
+      if (id % (perSecond / 10) == 0) {
+        router.advance(100);
+      }
+      if (id > latency && id - latency != dropped) {
+        router.stored(id - latency, 0);
+      }
+    }
+    assertEquals(
+        List.of(dropped + " store-1-0"),
+        router.takeSent().stream().filter(sent -> sent.endsWith("store-1-0")).toList());
+  }
 }
