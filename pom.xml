@@ -43,6 +43,7 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <antlr.version>4.13.2</antlr.version>
     <archunit.version>1.5.0</archunit.version>
+    <bouncycastle.version>1.84</bouncycastle.version>
     <errorprone.version>2.52.0</errorprone.version>
     <fabric8.version>7.5.2</fabric8.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -106,6 +107,11 @@
         <groupId>com.dynatrace.hash4j</groupId>
         <artifactId>hash4j</artifactId>
         <version>${hash4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -25,6 +25,10 @@
       <artifactId>netty-codec-base</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-handler</artifactId>
+    </dependency>
+    <dependency>
       <!-- Annotations, which nothing needs that runs. -->
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>

@@ -32,7 +32,12 @@ class ArchitectureTest {
       new ClassFileImporter()
           .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
           .importPackages("dev.dedalus")
-          .that(not(resideInAnyPackage("dev.dedalus.testcluster", "dev.dedalus.history")));
+          .that(
+              not(
+                  resideInAnyPackage(
+                      "dev.dedalus.testcluster",
+                      "dev.dedalus.history",
+                      "dev.dedalus.certificates")));
 
   @Test
   void theModulesListExactlyThePackagesThatExist() {

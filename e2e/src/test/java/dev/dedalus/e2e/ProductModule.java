@@ -10,7 +10,7 @@ import java.util.List;
  */
 enum ProductModule {
   VALUES(List.of(), "value"),
-  CLIENT(List.of(VALUES), "frame", "client"),
+  CLIENT(List.of(VALUES), "frame tls", "client"),
   OPTIMIZER(
       List.of(VALUES),
       "encoding syntax.grammar convert.grammar",
@@ -27,7 +27,8 @@ enum ProductModule {
       "drawing"),
   ADMIN(
       List.of(VALUES, OPTIMIZER),
-      "admin.access admin.plan admin.health admin.transfer",
+      "admin.access admin.health admin.transfer",
+      "admin.plan",
       "admin.watch"),
   NODE_IMAGE(
       List.of(VALUES, CLIENT, OPTIMIZER, ADMIN),

@@ -50,6 +50,14 @@ public enum Metric {
   CONNECTIONS_REFUSED(
       "dedalus.connections.refused",
       "Peer connections refused: wrong plan, name or epoch, or too many connections"),
+  /** When the served certificate expires, by port. */
+  TLS_CERTIFICATE_EXPIRY(
+      "dedalus.tls.certificate.expiry.timestamp.seconds",
+      "Unix time at which the certificate in use expires"),
+  /** Changes of the TLS files that were rejected, by port. */
+  TLS_RELOAD_FAILURES("dedalus.tls.reload.failures", "Changes of the TLS files that were rejected"),
+  /** TLS handshakes that failed, by port. */
+  TLS_HANDSHAKE_FAILURES("dedalus.tls.handshake.failures", "TLS handshakes that failed"),
   /** CPU time of the threads that do the work: those of the JVM, and of health, are left out. */
   WORK_SECONDS(
       "dedalus.work.seconds",

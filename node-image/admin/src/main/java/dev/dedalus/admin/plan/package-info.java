@@ -1,4 +1,4 @@
-/** Reads the plan file that nodes and routers are started with. */
+/** What nodes and routers are started with: the plan file, and the names in their certificates. */
 @NullMarked
 package dev.dedalus.admin.plan;
 
