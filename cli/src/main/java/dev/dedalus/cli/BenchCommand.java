@@ -26,7 +26,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -165,6 +164,8 @@ final class BenchCommand implements Callable<Integer> {
       description = "Run nodes and routers as threads of this command, which shortens the warm-up.")
   private boolean threads;
 
+  @Mixin private BindOption bind = new BindOption();
+
   @Option(
       names = "--ephemeral",
       description = "Run without write-ahead logs (WALs), as with durability.mode Ephemeral.")
@@ -196,6 +197,10 @@ final class BenchCommand implements Callable<Integer> {
     if (compare && choice.base()) {
       throw CommandException.usage(
           "--compare already measures the unoptimized program; omit --base");
+    }
+    if (threads && bind.isGiven()) {
+      throw CommandException.usage(
+          "--threads always listens on the loopback interface; omit --bind");
     }
     if (machine.isPresent() && requests.isPresent()) {
       throw CommandException.usage("--machine needs a warm-up; omit --requests");
@@ -284,7 +289,7 @@ final class BenchCommand implements Callable<Integer> {
   private BenchedProtocol start(Plan plan) throws CommandException {
     return threads
         ? ThreadedProtocol.start(plan)
-        : LocalProtocol.start(plan, OptionalInt.empty(), terminal, signal);
+        : LocalProtocol.start(plan, bind.address(), terminal, signal);
   }
 
   /** Drives what runs, all at the same time. */

@@ -14,7 +14,6 @@ import dev.dedalus.client.RequestException;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.value.Value;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -103,7 +102,7 @@ final class CallCommand implements Callable<Integer> {
     RunningProtocol protocol = running.require(name, terminal);
     InetSocketAddress router =
         new InetSocketAddress(
-            InetAddress.getLoopbackAddress(), protocol.reach().clientPorts().getFirst());
+            protocol.reach().clientHost(), protocol.reach().clientPorts().getFirst());
     try (DedalusClient client =
         DedalusClient.connect(router, ClientOptions.newSession().withTimeout(timeout))) {
       send(client);

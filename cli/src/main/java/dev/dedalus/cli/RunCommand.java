@@ -7,6 +7,7 @@ import dev.dedalus.cli.running.DataDirectory;
 import dev.dedalus.cli.running.LoadRun;
 import dev.dedalus.cli.running.LocalProtocol;
 import dev.dedalus.cli.running.MigratableProtocol;
+import dev.dedalus.cli.running.RouterAccess;
 import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.cli.running.ScalingHint;
 import dev.dedalus.cli.running.StoredShards;
@@ -19,6 +20,7 @@ import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -69,6 +71,8 @@ final class RunCommand implements Callable<Integer> {
           "Client port of the first router. Further routers use the following ports "
               + "(default: free ports).")
   private Optional<Integer> port = Optional.empty();
+
+  @Mixin private BindOption bind = new BindOption();
 
   @Option(
       names = "--for",
@@ -132,9 +136,10 @@ final class RunCommand implements Callable<Integer> {
     Ranges.check("--load", load, 1, LoadRun.OUTSTANDING_MAX);
     Ranges.check("--port", port, 1, Ranges.PORT_MAX);
     page.check();
+    InetAddress address = bind.address();
     Optional<ProgramLoader.Prepared> prepared =
         new ProgramLoader(terminal, source, output).prepare(choice, this::forData);
-    return prepared.isEmpty() ? ExitStatus.WRONG_INPUT : run(prepared.get());
+    return prepared.isEmpty() ? ExitStatus.WRONG_INPUT : run(prepared.get(), address);
   }
 
   /** Adapts the inputs to the data that the protocol starts with. */
@@ -147,7 +152,7 @@ final class RunCommand implements Callable<Integer> {
         : StoredShards.afterPlan(inputs.logged(), new DataDirectory(data.get()).planFile());
   }
 
-  private int run(ProgramLoader.Prepared prepared) throws CommandException {
+  private int run(ProgramLoader.Prepared prepared, InetAddress address) throws CommandException {
     if (data.isPresent() && !prepared.plan().program().durable()) {
       throw CommandException.usage(
           source.file() + " is a plan without WALs; --data needs one with durability.mode Log");
@@ -163,11 +168,11 @@ final class RunCommand implements Callable<Integer> {
     }
     ScalingHint.of(prepared.plan()).ifPresent(terminal.errors()::println);
     OptionalInt first = port.map(OptionalInt::of).orElse(OptionalInt.empty());
+    RouterAccess access = new RouterAccess(address, prepared.origins());
     try (RunningProtocols.Claim claim = running.claim(name);
         PageOption.ServedPage served = page.open(name, prepared.plan(), running);
         MigratableProtocol protocol =
-            new MigratableProtocol(
-                prepared.plan(), first, prepared.origins(), folder, terminal, signal)) {
+            new MigratableProtocol(prepared.plan(), first, access, folder, terminal, signal)) {
       claim.publish(protocol.reach());
       int status =
           load.isPresent()

@@ -34,15 +34,15 @@ final class StartupBanner {
 
   /** The banner as text, with example commands for each request of the workload. */
   String text(Optional<Duration> time) {
-    int port = protocol.clientPorts().getFirst();
+    String router = url(protocol.clientPorts().getFirst());
     StringBuilder text = new StringBuilder(inputs.name()).append(" is running. Try:\n");
     Catalogue catalogue = ProgramCatalogue.of(inputs.program());
     for (Workload.RequestLoad load : inputs.workload().requests()) {
       RequestForm form = catalogue.request(load.name());
-      text.append("  ").append(Examples.curl(form, port)).append('\n');
+      text.append("  ").append(Examples.curl(form, router)).append('\n');
       text.append("  ").append(Examples.call(command, inputs.name(), form)).append('\n');
     }
-    text.append("OpenAPI description: http://127.0.0.1:").append(port).append("/openapi.json\n");
+    text.append("OpenAPI description: ").append(router).append("/openapi.json\n");
     page.ifPresent(url -> text.append("Dashboard: ").append(url).append('\n'));
     return text.append(
             time.map(given -> "It stops after " + given.toSeconds() + " s, or with Ctrl-C.\n")
@@ -57,7 +57,7 @@ final class StartupBanner {
   String json() {
     ObjectNode document = JsonNodeFactory.instance.objectNode().put("protocol", inputs.name());
     ArrayNode urls = document.putArray("urls");
-    protocol.clientPorts().forEach(port -> urls.add("http://127.0.0.1:" + port));
+    protocol.clientPorts().forEach(port -> urls.add(url(port)));
     ArrayNode processes = document.putArray("processes");
     for (LocalProtocol.Member member : protocol.members()) {
       processes
@@ -69,5 +69,10 @@ final class StartupBanner {
     }
     page.ifPresent(url -> document.put("ui", url));
     return document.toString();
+  }
+
+  private String url(int port) {
+    String host = protocol.clientHost().getHostAddress();
+    return "http://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
   }
 }

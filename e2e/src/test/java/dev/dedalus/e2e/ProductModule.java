@@ -32,7 +32,8 @@ enum ProductModule {
       "admin.watch"),
   NODE_IMAGE(
       List.of(VALUES, CLIENT, OPTIMIZER, ADMIN),
-      "process health",
+      "process",
+      "health",
       "wal transport",
       "storage",
       "engine.storage quota",

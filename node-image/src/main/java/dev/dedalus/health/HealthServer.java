@@ -1,6 +1,7 @@
 package dev.dedalus.health;
 
 import dev.dedalus.admin.health.StorageStatus;
+import dev.dedalus.process.ListenAddress;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -33,7 +34,7 @@ public final class HealthServer implements AutoCloseable {
   }
 
   /**
-   * Starts to listen on all interfaces.
+   * Starts to listen on {@link ListenAddress#INTERNAL}.
    *
    * @param group whose thread answers
    * @param port 0: any free one
@@ -81,7 +82,7 @@ public final class HealthServer implements AutoCloseable {
                         .addLast(new HealthHandler(alive, waitsFor, storage, registry));
                   }
                 });
-    var bound = bootstrap.bind(port).awaitUninterruptibly();
+    var bound = bootstrap.bind(ListenAddress.INTERNAL.withPort(port)).awaitUninterruptibly();
     if (!bound.isSuccess()) {
       throw new IOException("cannot listen on port " + port + ": " + bound.cause().getMessage());
     }

@@ -4,6 +4,7 @@ import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.health.HealthServer;
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.ProcessMetrics;
+import dev.dedalus.process.ListenAddress;
 import dev.dedalus.process.PortAnnouncement;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -11,7 +12,6 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -56,7 +56,7 @@ final class LossPhase implements Closeable {
     if (port != 0) {
       return port;
     }
-    socket.bind(new InetSocketAddress(0));
+    socket.bind(ListenAddress.INTERNAL.withPort(0));
     return socket.getLocalPort();
   }
 

@@ -5,6 +5,7 @@ import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
+import dev.dedalus.process.ListenAddress;
 import dev.dedalus.process.NodeName;
 import dev.dedalus.transport.AddressFile;
 import dev.dedalus.transport.Epoch;
@@ -27,6 +28,7 @@ public final class NodeMain {
     NameLookup.rememberNothing();
     NodeOptions options;
     try {
+      ListenAddress.defaultToAllInterfaces();
       options = NodeOptions.parse(NodeName.complete(arguments, System.getenv("HOSTNAME")));
     } catch (IllegalArgumentException e) {
       System.err.println("dedalus-node: " + e.getMessage() + "\n" + NodeOptions.USAGE);

@@ -2,6 +2,7 @@ package dev.dedalus.router;
 
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.frame.FrameDecoder;
+import dev.dedalus.process.ListenAddress;
 import dev.dedalus.router.binary.BinaryApi;
 import dev.dedalus.router.binary.BinaryConnection;
 import dev.dedalus.router.http.BodyAggregator;
@@ -133,7 +134,7 @@ final class ClientServer implements AutoCloseable {
     if (SHARED != null) {
       bootstrap.option(SHARED, true);
     }
-    var bound = bootstrap.bind(port).awaitUninterruptibly();
+    var bound = bootstrap.bind(ListenAddress.CLIENTS.withPort(port)).awaitUninterruptibly();
     if (!bound.isSuccess()) {
       throw new IOException(
           "cannot listen on port " + port + ": it is in use, or permission was denied",

@@ -3,6 +3,7 @@ package dev.dedalus.router;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
+import dev.dedalus.process.ListenAddress;
 import dev.dedalus.process.NodeName;
 import dev.dedalus.transport.NameLookup;
 import java.io.IOException;
@@ -20,6 +21,7 @@ public final class RouterMain {
     NameLookup.rememberNothing();
     RouterOptions options;
     try {
+      ListenAddress.defaultToAllInterfaces();
       options = RouterOptions.parse(NodeName.complete(arguments, System.getenv("HOSTNAME")));
     } catch (IllegalArgumentException e) {
       System.err.println("dedalus-router: " + e.getMessage() + "\n" + RouterOptions.USAGE);

@@ -1,6 +1,7 @@
 package dev.dedalus.transport;
 
 import dev.dedalus.frame.FrameDecoder;
+import dev.dedalus.process.ListenAddress;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
@@ -55,7 +56,7 @@ final class Acceptor {
                     accept(channel);
                   }
                 })
-            .bind(port)
+            .bind(ListenAddress.INTERNAL.withPort(port))
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
       throw new IOException("cannot listen on port " + port + ": " + bound.cause().getMessage());

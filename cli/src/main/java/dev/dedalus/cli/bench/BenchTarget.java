@@ -59,7 +59,9 @@ public record BenchTarget(
    */
   public static BenchTarget of(LocalCluster cluster, Map<String, String> components) {
     return new BenchTarget(
-        cluster.clientPorts().stream().map(BenchTarget::loopback).toList(),
+        cluster.clientPorts().stream()
+            .map(port -> new InetSocketAddress(cluster.clientHost(), port))
+            .toList(),
         cluster.processes().values().stream()
             .map(one -> process(one.name(), one.health(), components))
             .toList());

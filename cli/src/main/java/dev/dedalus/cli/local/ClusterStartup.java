@@ -100,7 +100,7 @@ final class ClusterStartup {
 
   private void requireFreePorts() throws LocalClusterException {
     for (int port : options.clientPorts()) {
-      try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      try (ServerSocket probe = new ServerSocket(port, 1, options.clientAddress())) {
         probe.setReuseAddress(true);
       } catch (IOException e) {
         throw new LocalClusterException(

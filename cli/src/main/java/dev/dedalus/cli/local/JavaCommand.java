@@ -1,6 +1,8 @@
 package dev.dedalus.cli.local;
 
+import dev.dedalus.process.ListenAddress;
 import dev.dedalus.transport.AddressFile;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,9 +45,11 @@ final class JavaCommand {
   private static final String IGNORE_TERMINAL = "trap '' INT HUP; exec \"$0\" \"$@\"";
 
   private final int heapMiB;
+  private final InetAddress clientAddress;
 
   /** Prepares commands for so many processes. */
-  JavaCommand(int processes) {
+  JavaCommand(int processes, InetAddress clientAddress) {
+    this.clientAddress = clientAddress;
     heapMiB = Math.min(HEAP_MIB_MAX, HEAPS_MIB / Math.max(1, processes));
   }
 
@@ -79,6 +83,8 @@ final class JavaCommand {
     command.add("-Dio.netty.allocator.numDirectArenas=1");
     command.add("-Dio.netty.leakDetection.level=disabled");
     command.add("-D" + AddressFile.SECONDS_MAX + "=" + ADDRESSES_SECONDS_MAX);
+    command.add(ListenAddress.INTERNAL.jvmOption(InetAddress.getLoopbackAddress()));
+    command.add(ListenAddress.CLIENTS.jvmOption(clientAddress));
     command.add("-cp");
     command.add(System.getProperty("java.class.path"));
     command.add(ChildMain.class.getName());

@@ -2,6 +2,7 @@ package dev.dedalus.cli.local;
 
 import dev.dedalus.process.PortAnnouncement;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,7 +44,7 @@ public final class LocalCluster implements AutoCloseable {
     this.directory = directory;
     this.command =
         new ProcessCommand(
-            new JavaCommand(options.processes().size()),
+            new JavaCommand(options.processes().size(), options.clientAddress()),
             directory,
             options.data().orElseGet(directory::data),
             listener);
@@ -95,6 +96,12 @@ public final class LocalCluster implements AutoCloseable {
   /** Where the plan, the addresses and one log per process are, until {@link #close}. */
   public Path runDirectory() {
     return directory.root();
+  }
+
+  /** The address at which clients on this host reach the routers. */
+  public InetAddress clientHost() {
+    InetAddress bound = options.clientAddress();
+    return bound.isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : bound;
   }
 
   /** The plan that all processes read, until {@link #close}. */

@@ -1,5 +1,6 @@
 package dev.dedalus.cli.local;
 
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
  * @param startMax how long the start may take
  * @param restartsMax how often within a minute a process that ends is started again
  * @param takeover how nodes begin with what others have; absent: they begin by themselves
+ * @param clientAddress where routers listen for clients; all other ports are on loopback
  */
 public record LocalOptions(
     String planJson,
@@ -26,7 +28,8 @@ public record LocalOptions(
     List<Integer> clientPorts,
     Duration startMax,
     int restartsMax,
-    Optional<MigrationSource> takeover) {
+    Optional<MigrationSource> takeover,
+    InetAddress clientAddress) {
   /** How often within a minute a process that ends is started again, where that is wanted. */
   public static final int RESTARTS_MAX = 5;
 
@@ -48,7 +51,15 @@ public record LocalOptions(
       List<Integer> clientPorts,
       Duration startMax,
       int restartsMax) {
-    this(planJson, processes, data, clientPorts, startMax, restartsMax, Optional.empty());
+    this(
+        planJson,
+        processes,
+        data,
+        clientPorts,
+        startMax,
+        restartsMax,
+        Optional.empty(),
+        InetAddress.getLoopbackAddress());
   }
 
   /**
@@ -103,13 +114,27 @@ public record LocalOptions(
       }
       allowing.add(new ProcessSpec(process.name(), process.mainClass(), arguments));
     }
-    return new LocalOptions(planJson, allowing, data, clientPorts, startMax, restartsMax, takeover);
+    return new LocalOptions(
+        planJson, allowing, data, clientPorts, startMax, restartsMax, takeover, clientAddress);
+  }
+
+  /** Returns a copy whose routers listen for clients on another address. */
+  public LocalOptions listeningOn(InetAddress address) {
+    return new LocalOptions(
+        planJson, processes, data, clientPorts, startMax, restartsMax, takeover, address);
   }
 
   /** The same, but nodes have their logs in a folder, and begin with what it has. */
   public LocalOptions keepingIn(Path folder) {
     return new LocalOptions(
-        planJson, processes, Optional.of(folder), clientPorts, startMax, restartsMax, takeover);
+        planJson,
+        processes,
+        Optional.of(folder),
+        clientPorts,
+        startMax,
+        restartsMax,
+        takeover,
+        clientAddress);
   }
 
   /** The same, but its nodes take over from those of a cluster that runs. */
@@ -123,7 +148,14 @@ public record LocalOptions(
       waiting.add(new ProcessSpec(process.name(), process.mainClass(), arguments));
     }
     return new LocalOptions(
-        planJson, waiting, data, clientPorts, startMax, restartsMax, Optional.of(from));
+        planJson,
+        waiting,
+        data,
+        clientPorts,
+        startMax,
+        restartsMax,
+        Optional.of(from),
+        clientAddress);
   }
 
   /** Those of the processes that clients are connected to. */
@@ -137,6 +169,6 @@ public record LocalOptions(
   /** The same, but processes that end are started again. */
   public LocalOptions restarting() {
     return new LocalOptions(
-        planJson, processes, data, clientPorts, startMax, RESTARTS_MAX, takeover);
+        planJson, processes, data, clientPorts, startMax, RESTARTS_MAX, takeover, clientAddress);
   }
 }

@@ -17,9 +17,9 @@ public final class Examples {
 
   private Examples() {}
 
-  /** A line for curl. */
-  public static String curl(RequestForm form, int port) {
-    String url = "http://127.0.0.1:" + port + "/v1/requests/" + form.name();
+  /** A line for curl, for the router with this URL. */
+  public static String curl(RequestForm form, String router) {
+    String url = router + "/v1/requests/" + form.name();
     List<Field> fields = form.fields();
     boolean plain =
         fields.size() == 1

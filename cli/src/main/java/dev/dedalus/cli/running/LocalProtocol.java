@@ -15,10 +15,10 @@ import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -39,30 +39,30 @@ public final class LocalProtocol implements BenchedProtocol {
    * Starts all processes and waits until they are ready. One that ends meanwhile is not started
    * again: for measurements.
    *
-   * @param port where the first router takes clients; absent: any free port
+   * @param address where routers listen for clients, on free ports
    * @throws CommandException if one does not start; none is left running then
    */
   public static LocalProtocol start(
-      Plan plan, OptionalInt port, Terminal terminal, StopSignal signal) throws CommandException {
-    return start(plan, options(plan, LocalOptions.ports(port, plan.routers())), terminal, signal);
+      Plan plan, InetAddress address, Terminal terminal, StopSignal signal)
+      throws CommandException {
+    return start(plan, options(plan, List.of()).listeningOn(address), terminal, signal);
   }
 
   /**
    * The same, but a process that ends is started again.
    *
    * @param ports where routers take clients; any free ones where there are too few
-   * @param origins whose web pages may send requests
    * @param data where nodes have their logs; absent: these end with the protocol
    */
   public static LocalProtocol keep(
       Plan plan,
       List<Integer> ports,
-      List<String> origins,
+      RouterAccess access,
       Optional<Path> data,
       Terminal terminal,
       StopSignal signal)
       throws CommandException {
-    LocalOptions options = options(plan, ports).allowing(origins).restarting();
+    LocalOptions options = access.applyTo(options(plan, ports)).restarting();
     return start(plan, data.map(options::keepingIn).orElse(options), terminal, signal);
   }
 
@@ -70,13 +70,13 @@ public final class LocalProtocol implements BenchedProtocol {
   static LocalProtocol takeOver(
       Plan plan,
       List<Integer> ports,
-      List<String> origins,
+      RouterAccess access,
       Path data,
       MigrationSource move,
       Terminal terminal,
       StopSignal signal)
       throws CommandException {
-    LocalOptions options = options(plan, ports).allowing(origins).restarting();
+    LocalOptions options = access.applyTo(options(plan, ports)).restarting();
     return start(plan, options.keepingIn(data).takingOver(move), terminal, signal);
   }
 
@@ -173,7 +173,12 @@ public final class LocalProtocol implements BenchedProtocol {
     return plan;
   }
 
-  /** Ports on loopback where clients connect, router by router. */
+  /** The address at which clients on this host reach the routers. */
+  public InetAddress clientHost() {
+    return cluster.clientHost();
+  }
+
+  /** The client port of each router. */
   public List<Integer> clientPorts() {
     return cluster.clientPorts();
   }
@@ -194,6 +199,7 @@ public final class LocalProtocol implements BenchedProtocol {
           process.copyPort().ifPresent(port -> copyPorts.put(name, port));
         });
     return new RunningProtocol.Reach(
+        clientHost(),
         clientPorts(),
         healthPorts,
         copyPorts,

@@ -22,7 +22,7 @@ public final class MigratableProtocol implements AutoCloseable {
   private static final Duration LOOK = Duration.ofMillis(200);
 
   private final OptionalInt port;
-  private final List<String> origins;
+  private final RouterAccess access;
   private final Optional<DataDirectory> folder;
   private final Terminal terminal;
   private final StopSignal signal;
@@ -33,20 +33,19 @@ public final class MigratableProtocol implements AutoCloseable {
    * Starts the protocol.
    *
    * @param port the client port of the first router; further routers use the following ports
-   * @param origins the origins whose web pages may send requests
    * @param folder the directory for the durable state; if empty, the state is lost on exit
    * @throws CommandException if a process does not start; no process is then left running
    */
   public MigratableProtocol(
       Plan plan,
       OptionalInt port,
-      List<String> origins,
+      RouterAccess access,
       Optional<DataDirectory> folder,
       Terminal terminal,
       StopSignal signal)
       throws CommandException {
     this.port = port;
-    this.origins = List.copyOf(origins);
+    this.access = access;
     this.folder = folder;
     this.terminal = terminal;
     this.signal = signal;
@@ -56,7 +55,7 @@ public final class MigratableProtocol implements AutoCloseable {
   private LocalProtocol start(Plan plan, List<Integer> before) throws CommandException {
     List<Integer> ports = port.isPresent() ? LocalOptions.ports(port, plan.routers()) : before;
     return LocalProtocol.keep(
-        plan, ports, origins, folder.map(DataDirectory::nodes), terminal, signal);
+        plan, ports, access, folder.map(DataDirectory::nodes), terminal, signal);
   }
 
   /** The processes of the current plan. */
@@ -131,7 +130,7 @@ public final class MigratableProtocol implements AutoCloseable {
     }
     try {
       current =
-          LocalProtocol.takeOver(next.plan(), ports, origins, move.wals(), move, terminal, signal);
+          LocalProtocol.takeOver(next.plan(), ports, access, move.wals(), move, terminal, signal);
       waited = Duration.ofNanos(System.nanoTime() - move.beganNanos());
       before.close();
     } catch (CommandException failed) {

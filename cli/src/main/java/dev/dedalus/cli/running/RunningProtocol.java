@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,6 +28,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
   /**
    * Where a protocol is to be found on this machine.
    *
+   * @param clientHost the address of the client ports; all other ports are on loopback
    * @param clientPorts router by router; empty while it starts
    * @param healthPorts where processes say how they do, by their names; an earlier version names
    *     none
@@ -37,6 +39,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
    * @param next the hash of the plan that it is getting
    */
   public record Reach(
+      InetAddress clientHost,
       List<Integer> clientPorts,
       SortedMap<String, Integer> healthPorts,
       SortedMap<String, Integer> copyPorts,
@@ -47,6 +50,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
     /** Nowhere yet. */
     static final Reach NONE =
         new Reach(
+            InetAddress.getLoopbackAddress(),
             List.of(),
             new TreeMap<>(),
             new TreeMap<>(),
@@ -67,13 +71,20 @@ public record RunningProtocol(String name, long process, String started, Reach r
      * @param waited how long clients waited when it did last, in milliseconds
      */
     Reach moving(long waited) {
-      return new Reach(clientPorts, healthPorts, copyPorts, plan, true, waited, next);
+      return new Reach(clientHost, clientPorts, healthPorts, copyPorts, plan, true, waited, next);
     }
 
     /** The same while it is getting another plan. */
     Reach movingTo(String hash) {
       return new Reach(
-          clientPorts, healthPorts, copyPorts, plan, moves, waitedMillis, Optional.of(hash));
+          clientHost,
+          clientPorts,
+          healthPorts,
+          copyPorts,
+          plan,
+          moves,
+          waitedMillis,
+          Optional.of(hash));
     }
   }
 
@@ -93,6 +104,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
   String write() {
     ObjectNode json =
         MAPPER.createObjectNode().put("name", name).put("process", process).put("started", started);
+    json.put("clientHost", reach.clientHost().getHostAddress());
     ArrayNode ports = json.putArray("clientPorts");
     reach.clientPorts().forEach(ports::add);
     ObjectNode health = json.putObject("healthPorts");
@@ -121,6 +133,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
               json.path("process").longValue(),
               json.path("started").asText(),
               new Reach(
+                  InetAddress.ofLiteral(json.path("clientHost").asText("127.0.0.1")),
                   ports,
                   ports(json.path("healthPorts")),
                   ports(json.path("copyPorts")),
@@ -128,7 +141,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
                   json.path("moves").asBoolean(),
                   json.path("waitedMillis").asLong(),
                   Optional.ofNullable(json.path("next").textValue()))));
-    } catch (JsonProcessingException e) {
+    } catch (JsonProcessingException | IllegalArgumentException e) {
       return Optional.empty();
     }
   }

@@ -176,7 +176,10 @@ class LocalClusterIT {
   @Test
   void childrenEndWhenTheirParentIsKilled() throws Exception {
     Process parent =
-        new ProcessBuilder(new JavaCommand(1).of(OrphanParent.class.getName(), List.of())).start();
+        new ProcessBuilder(
+                new JavaCommand(1, InetAddress.getLoopbackAddress())
+                    .of(OrphanParent.class.getName(), List.of()))
+            .start();
     try (BufferedReader output = parent.inputReader(StandardCharsets.UTF_8)) {
       long pid = Long.parseLong(output.readLine().substring("child ".length()));
       RunDirectory directory =

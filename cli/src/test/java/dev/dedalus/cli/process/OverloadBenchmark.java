@@ -22,12 +22,12 @@ import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -134,7 +134,7 @@ class OverloadBenchmark {
   }
 
   private static LocalProtocol start(Plan plan) throws CommandException {
-    return LocalProtocol.start(plan, OptionalInt.empty(), TERMINAL, StopSignal.none());
+    return LocalProtocol.start(plan, InetAddress.getLoopbackAddress(), TERMINAL, StopSignal.none());
   }
 
   /** How many messages of some relations each process has sent. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.cli.terminal.CommandException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,6 +30,7 @@ class RunningProtocolsTest {
 
   private static RunningProtocol.Reach at(Integer... clientPorts) {
     return new RunningProtocol.Reach(
+        InetAddress.ofLiteral("2001:db8::1"),
         List.of(clientPorts),
         new TreeMap<>(Map.of("leader-0-0", 4714, "router-0", 4715)),
         new TreeMap<>(Map.of("leader-0-0", 4713)),
@@ -62,6 +64,7 @@ class RunningProtocolsTest {
             .formatted(self.pid(), ProcessStart.of(self)));
     RunningProtocol.Reach reach = running().find("old").orElseThrow().reach();
     assertEquals(List.of(1), reach.clientPorts());
+    assertEquals(InetAddress.ofLiteral("127.0.0.1"), reach.clientHost());
     assertEquals(Map.of(), reach.healthPorts());
     assertEquals(Optional.empty(), reach.next());
   }
