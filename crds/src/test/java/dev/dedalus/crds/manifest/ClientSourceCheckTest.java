@@ -34,9 +34,10 @@ class ClientSourceCheckTest {
           {podSelector: {app: web}} | .podSelector has no field "app"
           {podSelector: {matchLabels: {a b: c}}} | .podSelector.matchLabels has the invalid label key "a b"
           {podSelector: {matchLabels: {A/b: c}}} | .podSelector.matchLabels has the invalid label key "A/b"
-          {namespaceSelector: {matchLabels: {a: 'c*'}}} | .namespaceSelector.matchLabels has the invalid label value "c*"
+          {podSelector: {matchLabels: {a: 'c*'}}} | .podSelector.matchLabels has the invalid label value "c*"
           {podSelector: {matchExpressions: [{key: a, operator: In}]}} | .podSelector.matchExpressions[0] has no values
-          {podSelector: {matchExpressions: [{key: a, operator: Exists, values: [b]}]}} | .podSelector.matchExpressions[0] has values
+          {podSelector: {matchExpressions: [{key: a, operator: Exists, values: [b]}]}} | \
+            .podSelector.matchExpressions[0] has values
           {ipBlock: {cidr: 10.0.0.1}} | .ipBlock.cidr is not a range in CIDR notation
           {ipBlock: {cidr: 10.0.0.1/8}} | .ipBlock.cidr is not a range in CIDR notation
           {ipBlock: {cidr: 10.0.0.0/33}} | .ipBlock.cidr is not a range in CIDR notation
