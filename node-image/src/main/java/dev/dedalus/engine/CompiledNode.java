@@ -472,7 +472,7 @@ public final class CompiledNode {
 
   /** Like {@link #stateBytes}, but an upper estimate; see {@link NodeMemory#peakBytes}. */
   public long peakStateBytes(long bufferBytes) {
-    return memory.peakBytes(bufferBytes);
+    return memory.peakBytes(bufferBytes) + (durable == null ? 0 : 2 * durable.recoveredBytes());
   }
 
   /** Returns the number of rows that each relation retains across ticks. */

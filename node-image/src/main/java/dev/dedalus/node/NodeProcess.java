@@ -22,6 +22,7 @@ import dev.dedalus.transport.RowSink;
 import dev.dedalus.transport.WireMessage;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.value.Fact;
+import dev.dedalus.wal.DurableRowSink;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.channel.EventLoop;
@@ -114,10 +115,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
     readiness.register(registry);
     recovery = new RecoveryProgress(settings, guard, network, readiness, barrier);
     executors = new RuleExecutorFactory(settings, relations, network, counters, barrier, log);
-    stepLoop =
-        begin(
-            settings.epoch(),
-            kept.<DurableRowSource>map(one -> one::restore).orElse(DurableRowSource.NONE));
+    stepLoop = begin(settings.epoch(), this::restore);
     kept.ifPresent(one -> one.reportOffsets(guard::durable));
     Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, loop).join();
     watchdog = ThreadWatchdog.of(thread, loop);
@@ -160,6 +158,12 @@ public final class NodeProcess implements Receiver, AutoCloseable {
   public static NodeProcess start(
       NodeSettings settings, Optional<NodeWal> kept, Consumer<String> log) throws IOException {
     return new NodeProcess(settings, kept, log);
+  }
+
+  private void restore(DurableRowSink to) throws IOException {
+    if (wal.isPresent()) {
+      wal.get().restore(to, () -> quota.exceededByLoadedRows(executors));
+    }
   }
 
   private StepLoop begin(Epoch life, DurableRowSource rows) throws IOException {

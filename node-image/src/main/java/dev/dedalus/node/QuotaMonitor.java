@@ -77,7 +77,17 @@ final class QuotaMonitor implements AutoCloseable {
 
   /** Updates the quota between two steps. */
   void measure(StepLoop steps) {
-    OptionalLong counted = steps.peakStateBytes(deletionBytes());
+    update(steps.peakStateBytes(deletionBytes()));
+  }
+
+  /** Describes the quotas that a node's rows exceed, if any, before its first step. */
+  Optional<String> exceededByLoadedRows(RuleExecutorFactory executors) {
+    wal.ifPresent(this::measureDisk);
+    update(executors.loadedBytes(deletionBytes()));
+    return exceeded();
+  }
+
+  private void update(OptionalLong counted) {
     quota.updateMemory(
         counted.isPresent()
             ? Optional.of(Usage.ofMemory(counted.getAsLong(), heapBytes))

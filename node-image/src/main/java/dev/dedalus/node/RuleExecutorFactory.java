@@ -19,6 +19,7 @@ import dev.dedalus.wal.DurableRowSink;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -33,6 +34,9 @@ final class RuleExecutorFactory {
   private final DurabilityBarrier barrier;
   private final Consumer<String> log;
   private boolean recovering;
+
+  /** The shards whose rows are being loaded. */
+  private List<CompiledNode> loading = List.of();
 
   /**
    * Creates the factory for a node.
@@ -71,9 +75,14 @@ final class RuleExecutorFactory {
     }
     counters.interpreted.set(0);
     if (barrier.schema().isPresent()) {
-      load(
-          kept,
-          (at, relations, first, changes) -> compiled.get(at).keep(relations, first, changes));
+      loading = compiled;
+      try {
+        load(
+            kept,
+            (at, relations, first, changes) -> compiled.get(at).keep(relations, first, changes));
+      } finally {
+        loading = List.of();
+      }
     }
     int[] requests =
         settings.placement().program().requests().stream()
@@ -81,6 +90,16 @@ final class RuleExecutorFactory {
             .mapToInt(relations::number)
             .toArray();
     return perShard(at -> new CompiledExecutor(compiled.get(at), counters, context(at), requests));
+  }
+
+  /**
+   * Returns the memory that the rows loaded so far will need, without the indexes and derived rows
+   * of the first step. Empty if the rules are interpreted.
+   */
+  OptionalLong loadedBytes(long bufferBytes) {
+    return loading.stream()
+        .mapToLong(shard -> shard.peakStateBytes(Math.ceilDiv(bufferBytes, loading.size())))
+        .reduce(Long::sum);
   }
 
   private NetworkContext context(int position) {

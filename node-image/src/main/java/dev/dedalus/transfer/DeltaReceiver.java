@@ -15,7 +15,9 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Receives the changes that the source nodes made after the bulk copy of a live migration. The
@@ -83,6 +85,23 @@ public final class DeltaReceiver implements Closeable {
   void end() throws IOException {
     isEnded = true;
     connection.close();
+  }
+
+  /**
+   * Fails the migration if it has combined more rows from several nodes than this node can hold. A
+   * node with one source holds no more than that source, so even a full protocol can migrate.
+   *
+   * @param exceededQuota describes the quotas that the loaded rows exceed
+   */
+  public void requireFit(Supplier<Optional<String>> exceededQuota) throws IOException {
+    Optional<String> exceeded = copies > 1 ? exceededQuota.get() : Optional.empty();
+    if (exceeded.isPresent()) {
+      String reason =
+          "the data of %d nodes does not fit into one: %s; allow more pods, raise the limit, or delete data"
+              .formatted(copies, exceeded.get());
+      connection.writeLine(TransferProtocol.FAILED + reason);
+      throw new IOException(reason);
+    }
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.dedalus.cli.Outcome;
 import dev.dedalus.client.ClientOptions;
 import dev.dedalus.client.DedalusClient;
 import dev.dedalus.client.RefusalReason;
@@ -117,6 +118,61 @@ class QuotaIT {
       }
       assertFalse(running.command().errors().contains("waits for disk"), running.toString());
     }
+  }
+
+  @Test
+  void aMigrationToFewerNodesIsRefusedUntilTheDataFits() throws Exception {
+    String sharded =
+        STORE
+            .replace(" -> ", " sharded by key -> ")
+            .replace("until gone(key)", "until gone(key) sharded by key");
+    String program = program(sharded);
+    IntFunction<Value> value = key -> Value.of(String.format("%08d", key).repeat(12_500));
+    List<String> run =
+        List.of(
+            "run",
+            "--output",
+            "json",
+            "--data",
+            temporary.resolve("data").toString(),
+            "--steps",
+            steps(2),
+            program);
+    try (Running running =
+        Running.of(
+            CliProcess.startBy(List.of("env", SMALL_HEAP), temporary, run.toArray(String[]::new)),
+            temporary)) {
+      List<Integer> stored;
+      try (DedalusClient client = connect(running)) {
+        stored = fill(client, value, 10);
+      }
+      Outcome refused = InProcess.run(temporary, "apply", "--steps", steps(1), program);
+      assertEquals(3, refused.status(), refused.toString());
+      String reason = "failed on shelf-0-0: the data of 2 nodes does not fit into one: the memory";
+      assertTrue(running.command().errors().contains(reason), running.command().errors());
+
+      List<Integer> remaining = stored.subList(0, stored.size() / 4);
+      try (DedalusClient client = connect(running)) {
+        for (int key : stored.subList(remaining.size(), stored.size())) {
+          assertEquals(value.apply(key), get(client, key));
+          var _ = client.send("delete", key(key)).join();
+        }
+      }
+      Outcome applied = InProcess.run(temporary, "apply", "--steps", steps(1), program);
+      assertEquals(0, applied.status(), applied.toString());
+      try (DedalusClient client = connect(running)) {
+        remaining.forEach(key -> assertEquals(value.apply(key), get(client, key)));
+      }
+    }
+  }
+
+  /** Writes the steps for two shards on a number of partitions. */
+  private String steps(int partitions) throws IOException {
+    String split =
+        ", {\"rewrite\": \"shard-partitioning\", \"component\": \"shelf\", \"partitions\": 2}";
+    String steps =
+        "[{\"rewrite\": \"sharding\", \"shards\": 2}" + (partitions > 1 ? split : "") + "]";
+    return Files.writeString(temporary.resolve(partitions + ".json"), steps).toString();
   }
 
   private static boolean works(List<String> launcher) throws InterruptedException {

@@ -99,6 +99,16 @@ public final class DurableState implements DurableRowSink {
     return recovered == null ? 0 : recovered.size();
   }
 
+  /** Returns the heap space of the recovered rows, without their blobs; 0 after the first step. */
+  public long recoveredBytes() {
+    long bytes = 0;
+    for (DurableRows of : rows) {
+      Table recovered = of.recovered();
+      bytes += recovered == null ? 0 : recovered.usedBytes(0);
+    }
+    return bytes;
+  }
+
   /** Feeds the recovered rows to the first tick, where {@code new} does not match them. */
   public void begin(StepRules given, DeltaWiring wiring) {
     for (int i = 0; i < numbers.length; i++) {
