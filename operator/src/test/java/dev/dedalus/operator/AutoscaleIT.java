@@ -65,7 +65,7 @@ class AutoscaleIT {
   }
 
   private static PodLoad share(double share) {
-    return new PodLoad("store-replica-0-0", share, 1_000, false);
+    return new PodLoad("store-replica-0-0", share, 1_000, false, 0);
   }
 
   private static int pods(ProtocolResource protocol) {

@@ -24,6 +24,12 @@ final class DemandEstimator {
 
   private static final double BUSY = 0.9;
 
+  /**
+   * A plan for a fraction of the throughput has about that fraction of the partitions, or half as
+   * many after rounding. Their data should then use at most 80% of the storage quota.
+   */
+  private static final double DATA_MARGIN = 2 / 0.8;
+
   /** How long less must be needed. */
   static final Duration QUIET = Duration.ofMinutes(10);
 
@@ -34,6 +40,9 @@ final class DemandEstimator {
   static final int POINTS_MAX = 120;
 
   private final Deque<Point> points = new ArrayDeque<>();
+
+  /** The lowest throughput whose plan is expected to hold the stored data. */
+  private double dataFloor;
 
   private record Point(Instant time, double perSecond) {}
 
@@ -46,6 +55,7 @@ final class DemandEstimator {
     if (!points.isEmpty() && points.getLast().time().isBefore(now.minus(GAP))) {
       points.clear();
     }
+    dataFloor = predicted * load.fullness() * DATA_MARGIN;
     boolean isFull = load.overloaded() || load.share() > BUSY;
     points.addLast(new Point(now, predicted * load.share() * (isFull ? OVERLOADED : 1)));
     while (points.size() > POINTS_MAX
@@ -78,7 +88,7 @@ final class DemandEstimator {
             .mapToDouble(Point::perSecond)
             .max()
             .orElse(0);
-    double enough = step(most * ROOM);
+    double enough = step(Math.max(most * ROOM, dataFloor));
     // Two steps: what wavers at the edge of one changes nothing.
     return enough * STEP < planned * 0.99 ? enough : planned;
   }

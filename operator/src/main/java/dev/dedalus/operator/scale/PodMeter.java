@@ -89,7 +89,17 @@ final class PodMeter {
           grown(from, to, "dedalus_router_requests_refused_total")
               + grown(from, to, "dedalus_router_requests_timed_out_total");
     }
-    return new PodLoad(busiest, Math.min(1, most), replies, lost > 0);
+    double fullness = now.values().stream().mapToDouble(PodMeter::fullness).max().orElse(0);
+    return new PodLoad(busiest, Math.min(1, most), replies, lost > 0, fullness);
+  }
+
+  /** Returns the highest fraction of a storage quota that a pod uses; 0 if it has no quota. */
+  static double fullness(HealthReading reading) {
+    Map<String, Double> limits = reading.page().sums("dedalus_quota_limit_bytes", "resource");
+    return reading.page().sums("dedalus_quota_used_bytes", "resource").entrySet().stream()
+        .mapToDouble(used -> used.getValue() / Math.max(1, limits.getOrDefault(used.getKey(), 0.0)))
+        .max()
+        .orElse(0);
   }
 
   /**

@@ -12,13 +12,14 @@ class DemandEstimatorTest {
 
   private final DemandEstimator demand = new DemandEstimator();
   private Instant now = Instant.parse("2026-01-01T00:00:00Z");
+  private double fullness;
 
   /** A load for a time, looked at four times a minute; what is planned for then. */
   private double after(Duration time, double share, double planned) {
     double next = planned;
     for (long i = 0; i < time.toSeconds() / 15; i++) {
       now = now.plusSeconds(15);
-      demand.add(now, PREDICTED, new PodLoad("leader-0-0", share, 100, false));
+      demand.add(now, PREDICTED, new PodLoad("leader-0-0", share, 100, false, fullness));
       next = demand.next(next);
     }
     return next;
@@ -37,6 +38,18 @@ class DemandEstimatorTest {
     assertEquals(planned, after(Duration.ofMinutes(9), 0.1, planned));
     double less = after(Duration.ofMinutes(2), 0.1, planned);
     assertTrue(less >= 1_300 && less < 1_300 * 1.25, "planned " + less);
+  }
+
+  @Test
+  void storedDataLimitsScalingDownAndNeverScalesUp() {
+    double planned = after(Duration.ofMinutes(20), 0.8, 0);
+    for (double full : new double[] {1.2, 0.4}) {
+      fullness = full;
+      assertEquals(planned, after(Duration.ofMinutes(30), 0.01, planned));
+    }
+    fullness = 0.1;
+    double less = after(Duration.ofMinutes(1), 0.01, planned);
+    assertTrue(less >= 2_500 && less < 2_500 * 1.25, "planned " + less);
   }
 
   @Test
@@ -69,7 +82,7 @@ class DemandEstimatorTest {
     double busy = after(Duration.ofSeconds(15), 0.95, 0);
     assertTrue(busy > PREDICTED * 0.95 * 1.5, "planned " + busy);
     DemandEstimator refused = new DemandEstimator();
-    refused.add(now, PREDICTED, new PodLoad("router-0", 0.4, 100, true));
+    refused.add(now, PREDICTED, new PodLoad("router-0", 0.4, 100, true, 0));
     assertTrue(refused.next(0) > PREDICTED * 0.4 * 1.5);
   }
 

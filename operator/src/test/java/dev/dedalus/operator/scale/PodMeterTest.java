@@ -8,6 +8,7 @@ import dev.dedalus.admin.health.Readiness;
 import dev.dedalus.admin.watch.HealthReading;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -20,9 +21,26 @@ class PodMeterTest {
         dedalus_work_seconds_total %s
         """
             .formatted(cpu, compile, work);
+    return reading(seconds, page);
+  }
+
+  private static HealthReading reading(int seconds, String page) {
     return new HealthReading(
         TimeUnit.SECONDS.toNanos(seconds),
         new ProcessHealth(new Readiness(true, Optional.empty()), MetricsText.read(page)));
+  }
+
+  @Test
+  void fullnessIsThatOfTheFullerResource() {
+    String page =
+        """
+        dedalus_quota_used_bytes{resource="memory"} 100
+        dedalus_quota_limit_bytes{resource="memory"} 1000
+        dedalus_quota_used_bytes{resource="disk"} 50
+        dedalus_quota_limit_bytes{resource="disk"} 200
+        """;
+    assertEquals(0.25, PodMeter.fullness(reading(0, page)));
+    assertEquals(0, PodMeter.fullness(reading(0, 1, 1, 1)));
   }
 
   @ParameterizedTest(name = "{0}")
