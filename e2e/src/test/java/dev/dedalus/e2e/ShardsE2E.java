@@ -3,12 +3,15 @@ package dev.dedalus.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
+import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The durable {@code kv} gains shards by a change of {@code maxPods}, and keeps them afterwards.
@@ -43,7 +46,7 @@ class ShardsE2E {
   }
 
   @Test
-  void everyKeySurvivesASplitAndItsRevert() throws Exception {
+  void everyKeySurvivesASplitItsRevertAndARestore(@TempDir Path temporary) throws Exception {
     store.run(NAME, KV.formatted(8));
     assertEquals(1, shards());
     store.fill(NAME);
@@ -57,6 +60,22 @@ class ShardsE2E {
     assertEquals(shards, shards());
     assertEquals("8/8", store.field(PROTOCOL, "{.status.pods}"));
     store.requireAll(NAME);
+
+    restoreBackup(temporary.resolve("store.backup"));
+    assertEquals(String.valueOf(shards), store.field("ded/copy", "{.status.shards}").strip());
+    store.requireAll("copy");
+  }
+
+  /** Restores into a manifest that would have one shard by itself. */
+  private void restoreBackup(Path file) throws Exception {
+    Plugin plugin = new Plugin(cluster, NAMESPACE);
+    String taken = plugin.run("backup", NAME, "-o", file.toString(), "--output", "json");
+    String id = new ObjectMapper().readTree(taken).path("id").asText();
+    store.kubectl("delete", PROTOCOL);
+    store.apply("copy", KV.formatted(8) + "\n  restore: {backup: " + id + "}");
+    store.await("ded/copy", "{.status.activePlan}");
+    plugin.run("restore", "copy", file.toString());
+    store.awaitReady("copy");
   }
 
   private int shards() {
