@@ -34,6 +34,7 @@ enum ProductModule {
       List.of(VALUES, CLIENT, OPTIMIZER, ADMIN),
       "process",
       "health",
+      "transport.tls",
       "wal transport",
       "storage",
       "engine.storage quota",

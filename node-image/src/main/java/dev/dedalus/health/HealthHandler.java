@@ -1,6 +1,7 @@
 package dev.dedalus.health;
 
 import dev.dedalus.admin.health.StorageStatus;
+import dev.dedalus.admin.health.TlsStatus;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.ChannelFutureListener;
@@ -28,13 +29,16 @@ final class HealthHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private final BooleanSupplier alive;
   private final Supplier<Optional<String>> waitsFor;
   private final Supplier<Optional<StorageStatus>> storage;
+  private final Supplier<TlsStatus> tls;
   private final PrometheusMeterRegistry registry;
 
   HealthHandler(
       BooleanSupplier alive,
       Supplier<Optional<String>> waitsFor,
       Supplier<Optional<StorageStatus>> storage,
+      Supplier<TlsStatus> tls,
       PrometheusMeterRegistry registry) {
+    this.tls = tls;
     this.storage = storage;
     this.alive = alive;
     this.waitsFor = waitsFor;
@@ -81,6 +85,7 @@ final class HealthHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
               .map(status -> text(context, HttpResponseStatus.OK, JSON, status.toJson() + "\n"))
               .orElseGet(() ->
                   text(context, HttpResponseStatus.NOT_FOUND, TEXT, "this process has no WAL\n"));
+      case TlsStatus.PATH -> text(context, HttpResponseStatus.OK, JSON, tls.get().toJson() + "\n");
       case "/metrics" -> text(context, HttpResponseStatus.OK, PROMETHEUS, registry.scrape());
       default ->
           text(context, HttpResponseStatus.NOT_FOUND, TEXT, "/healthz, /readyz or /metrics\n");

@@ -1,6 +1,7 @@
 package dev.dedalus.health;
 
 import dev.dedalus.admin.health.StorageStatus;
+import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.process.ListenAddress;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.bootstrap.ServerBootstrap;
@@ -20,8 +21,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * {@code GET /healthz}, {@code /readyz} and {@code /metrics} on a port of their own. Requests of
- * more than 8 KiB are refused; a connection that sends nothing for 30 s is closed.
+ * {@code GET /healthz}, {@code /readyz}, {@code /storage}, {@code /tls} and {@code /metrics} on a
+ * port of their own, which never uses TLS. Requests of more than 8 KiB are refused; a connection
+ * that sends nothing for 30 s is closed.
  */
 public final class HealthServer implements AutoCloseable {
   private static final int REQUEST_BYTES_MAX = 8 * 1024;
@@ -41,6 +43,8 @@ public final class HealthServer implements AutoCloseable {
    * @param alive what {@code /healthz} answers: 200 or 503
    * @param waitsFor why {@code /readyz} answers 503, as the end of a sentence about the process;
    *     empty: it answers 200
+   * @param storage the state of the node's disk; if it is empty, {@code /storage} answers 404
+   * @param tls what {@code /tls} answers
    * @throws IOException if the port is in use
    */
   public static HealthServer start(
@@ -48,22 +52,8 @@ public final class HealthServer implements AutoCloseable {
       int port,
       BooleanSupplier alive,
       Supplier<Optional<String>> waitsFor,
-      PrometheusMeterRegistry registry)
-      throws IOException {
-    return start(group, port, alive, waitsFor, Optional::empty, registry);
-  }
-
-  /**
-   * Starts a server that also answers {@code GET /storage}.
-   *
-   * @param storage the state of the node's disk; if it is empty, the path answers 404
-   */
-  public static HealthServer start(
-      EventLoopGroup group,
-      int port,
-      BooleanSupplier alive,
-      Supplier<Optional<String>> waitsFor,
       Supplier<Optional<StorageStatus>> storage,
+      Supplier<TlsStatus> tls,
       PrometheusMeterRegistry registry)
       throws IOException {
     ServerBootstrap bootstrap =
@@ -79,7 +69,7 @@ public final class HealthServer implements AutoCloseable {
                         .addLast(new ReadTimeoutHandler(IDLE_SECONDS_MAX, TimeUnit.SECONDS))
                         .addLast(new HttpServerCodec())
                         .addLast(new HttpObjectAggregator(REQUEST_BYTES_MAX))
-                        .addLast(new HealthHandler(alive, waitsFor, storage, registry));
+                        .addLast(new HealthHandler(alive, waitsFor, storage, tls, registry));
                   }
                 });
     var bound = bootstrap.bind(ListenAddress.INTERNAL.withPort(port)).awaitUninterruptibly();

@@ -6,6 +6,7 @@ import dev.dedalus.health.Metric;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.process.ListenAddress;
 import dev.dedalus.process.PortAnnouncement;
+import dev.dedalus.transport.tls.PeerTls;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -29,11 +30,12 @@ final class LossPhase implements Closeable {
   private final HealthServer health;
   private final PortAnnouncement ports;
 
-  LossPhase(NodeOptions options, StorageStatus lost) throws IOException {
+  LossPhase(NodeOptions options, StorageStatus lost, Optional<PeerTls> tls) throws IOException {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ProcessMetrics.register(registry);
     Metric.NODE_READY.gauge(registry, () -> 0);
     StorageMetrics.register(registry, () -> lost);
+    tls.ifPresent(own -> own.register(registry));
     health =
         HealthServer.start(
             group,
@@ -41,6 +43,7 @@ final class LossPhase implements Closeable {
             () -> true,
             () -> Optional.of("waits for a decision: " + lost.message()),
             () -> Optional.of(lost),
+            () -> PeerTls.nodeStatus(tls),
             registry);
     ports =
         new PortAnnouncement(

@@ -10,6 +10,7 @@ import dev.dedalus.process.NodeName;
 import dev.dedalus.transport.AddressFile;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.NameLookup;
+import dev.dedalus.transport.tls.PeerTls;
 import dev.dedalus.wal.UnreadableWalException;
 import java.io.IOException;
 import java.security.SecureRandom;
@@ -53,9 +54,22 @@ public final class NodeMain {
               .formatted(options.node(), NodeOptions.USAGE));
       return ExitStatus.WRONG_USAGE;
     }
+    String name = options.node();
+    Optional<PeerTls> tls;
+    try {
+      tls =
+          PeerTls.start(
+              System.getenv(),
+              plan.placement(),
+              name,
+              line -> System.err.println(name + ": " + line));
+    } catch (IOException e) {
+      System.err.println(name + ": " + e.getMessage());
+      return ExitStatus.WRONG_INPUT;
+    }
     NodeShutdown shutdown = NodeShutdown.install(options.parent());
     while (true) {
-      switch (start(options, plan, node.get(), shutdown)) {
+      switch (start(options, plan, node.get(), tls, shutdown)) {
         case NodeLifecycle.Exit(int status) -> {
           return status;
         }
@@ -65,7 +79,11 @@ public final class NodeMain {
   }
 
   private static NodeLifecycle.Outcome start(
-      NodeOptions given, Plan plan, PhysicalNode node, NodeShutdown shutdown) {
+      NodeOptions given,
+      Plan plan,
+      PhysicalNode node,
+      Optional<PeerTls> tls,
+      NodeShutdown shutdown) {
     NodeOptions options = given;
     Optional<NodeWal> wal = Optional.empty();
     long now = System.currentTimeMillis();
@@ -76,6 +94,7 @@ public final class NodeMain {
                 options,
                 options.data().orElseThrow(),
                 System.getenv(),
+                tls,
                 System.out,
                 line -> System.err.println(node.name() + ": " + line));
         wal = Optional.of(startup.open(plan, node));
@@ -95,7 +114,8 @@ public final class NodeMain {
             node,
             Epoch.starting(now, new SecureRandom()),
             options.port(),
-            options.healthPort());
+            options.healthPort(),
+            tls);
     return new NodeLifecycle(options, settings, wal, shutdown, System.out, System.err)
         .run(AddressFile.patience());
   }

@@ -21,6 +21,7 @@ import dev.dedalus.transport.RepairRequest;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.transport.WireMessage;
 import dev.dedalus.transport.WireRelations;
+import dev.dedalus.transport.tls.PeerTls;
 import dev.dedalus.value.Fact;
 import dev.dedalus.wal.DurableRowSink;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -128,6 +129,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
             watchdog::isAlive,
             () -> barrier.waitsFor().or(this::waitsFor),
             () -> guard.status().map(status -> status.withQuotaExceeded(quota.exceeded())),
+            () -> PeerTls.nodeStatus(settings.tls()),
             registry);
     var _ =
         healthGroup.scheduleWithFixedDelay(

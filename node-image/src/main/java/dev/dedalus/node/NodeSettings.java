@@ -6,6 +6,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.ShardRange;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.NetworkSettings;
+import dev.dedalus.transport.tls.PeerTls;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -17,6 +18,7 @@ import java.util.stream.Collectors;
  * @param routers the plan's initial number of routers; more may have been added
  * @param port the peer port, or 0 for any free port
  * @param healthPort the health and metrics port, or 0 for any free port
+ * @param tls the credentials of the peer port, or empty for plaintext; the caller closes them
  */
 public record NodeSettings(
     String plan,
@@ -25,7 +27,20 @@ public record NodeSettings(
     PhysicalNode node,
     Epoch epoch,
     int port,
-    int healthPort) {
+    int healthPort,
+    Optional<PeerTls> tls) {
+
+  /** Creates the settings of a node without TLS. */
+  public NodeSettings(
+      String plan,
+      Placement placement,
+      int routers,
+      PhysicalNode node,
+      Epoch epoch,
+      int port,
+      int healthPort) {
+    this(plan, placement, routers, node, epoch, port, healthPort, Optional.empty());
+  }
 
   /** Returns the physical node with this name. */
   public static Optional<PhysicalNode> find(Placement placement, String name) {
@@ -45,6 +60,7 @@ public record NodeSettings(
   /** Partitions that host different shards never exchange messages, so they are not siblings. */
   NetworkSettings network() {
     return NetworkSettings.of(plan, node.name(), epoch, port)
+        .withTls(tls)
         .withGroup(
             CarryingParts.othersOf(placement, node).stream()
                 .map(PhysicalNode::name)

@@ -13,6 +13,7 @@ import dev.dedalus.transfer.DeltaReceiver;
 import dev.dedalus.transfer.RestoreDirectory;
 import dev.dedalus.transfer.RestoreReceiver;
 import dev.dedalus.transfer.RowAssignment;
+import dev.dedalus.transport.tls.PeerTls;
 import dev.dedalus.wal.DirectoryDisk;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -39,6 +40,7 @@ final class NodeStartup implements StorageEnvironment {
   private final Path directory;
   private final Optional<Path> records;
   private final boolean restoreIsComplete;
+  private final Optional<PeerTls> tls;
   private final PrintStream out;
   private final Consumer<String> log;
   private NodeOptions options;
@@ -47,12 +49,14 @@ final class NodeStartup implements StorageEnvironment {
    * Prepares a start.
    *
    * @param directory the node's directory
+   * @param tls the credentials, which the health port reports while the node waits
    * @param out receives the announcements
    */
   NodeStartup(
       NodeOptions options,
       Path directory,
       Map<String, String> environment,
+      Optional<PeerTls> tls,
       PrintStream out,
       Consumer<String> log) {
     this.options = options;
@@ -60,6 +64,7 @@ final class NodeStartup implements StorageEnvironment {
     this.records = Optional.ofNullable(environment.get(StorageRecords.VARIABLE)).map(Path::of);
     this.restoreIsComplete =
         options.restore().filter(backup -> backup.equals(environment.get(RESTORED))).isPresent();
+    this.tls = tls;
     this.out = out;
     this.log = log;
   }
@@ -98,6 +103,7 @@ final class NodeStartup implements StorageEnvironment {
           options,
           new RestorePhase.Folder(directory, assignment),
           options.restore().orElseThrow(),
+          tls,
           out);
     }
     return Optional.empty();
@@ -119,7 +125,7 @@ final class NodeStartup implements StorageEnvironment {
     if (isAccepted(decision)) {
       return;
     }
-    try (LossPhase phase = new LossPhase(options, lost)) {
+    try (LossPhase phase = new LossPhase(options, lost, tls)) {
       PortAnnouncement ports = phase.ports();
       options = options.withPorts(ports);
       log.accept("waiting for a decision: " + lost.message());

@@ -7,6 +7,7 @@ import dev.dedalus.process.RestoreAnnouncement;
 import dev.dedalus.transfer.DeltaReceiver;
 import dev.dedalus.transfer.RestoreReceiver;
 import dev.dedalus.transfer.RowAssignment;
+import dev.dedalus.transport.tls.PeerTls;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -28,9 +29,11 @@ final class RestorePhase implements Closeable {
   private final RestoreReceiver receiver;
   private final HealthServer health;
 
-  private RestorePhase(NodeOptions options, Folder folder, String backup) throws IOException {
+  private RestorePhase(NodeOptions options, Folder folder, String backup, Optional<PeerTls> tls)
+      throws IOException {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ProcessMetrics.register(registry);
+    tls.ifPresent(own -> own.register(registry));
     health =
         HealthServer.start(
             group,
@@ -41,6 +44,7 @@ final class RestorePhase implements Closeable {
                 Optional.of(
                     new StorageStatus(
                         StorageStatus.State.NEW, Optional.empty(), "the node " + waitsFor(backup))),
+            () -> PeerTls.nodeStatus(tls),
             registry);
     try {
       receiver = RestoreReceiver.open(options.copyPort(), folder.path(), folder.share(), backup);
@@ -65,9 +69,10 @@ final class RestorePhase implements Closeable {
    * @return the receiver of a live migration's deltas, or empty if no deltas follow
    */
   static Optional<DeltaReceiver> await(
-      NodeOptions options, Folder folder, String backup, PrintStream out) throws IOException {
+      NodeOptions options, Folder folder, String backup, Optional<PeerTls> tls, PrintStream out)
+      throws IOException {
     System.err.println(options.node() + ": " + waitsFor(backup));
-    RestorePhase rows = new RestorePhase(options, folder, backup);
+    RestorePhase rows = new RestorePhase(options, folder, backup, tls);
     Optional<DeltaReceiver> late = Optional.empty();
     try {
       out.println(new RestoreAnnouncement(options.node(), rows.receiver.port()).write());

@@ -5,7 +5,9 @@ import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.transport.AddressBook;
+import dev.dedalus.transport.tls.PeerTls;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A router that runs as a thread of another process, on ephemeral ports. */
@@ -20,11 +22,12 @@ public final class InProcessRouter implements AutoCloseable {
    * Starts a router of a plan.
    *
    * @param number the router's number, from 0
+   * @param peerTls the credentials of the peer port, or empty for plaintext; the caller closes them
    * @param log receives log messages
    * @throws IOException if a port cannot be bound
    */
-  public static InProcessRouter start(Plan plan, int number, Consumer<String> log)
-      throws IOException {
+  public static InProcessRouter start(
+      Plan plan, int number, Optional<PeerTls> peerTls, Consumer<String> log) throws IOException {
     RouterSettings settings =
         new RouterSettings(
             plan.placement(),
@@ -36,7 +39,7 @@ public final class InProcessRouter implements AutoCloseable {
             0,
             RouterLimits.standard(),
             CorsPolicy.NONE);
-    return new InProcessRouter(RouterProcess.start(settings, log));
+    return new InProcessRouter(RouterProcess.start(settings, peerTls, log));
   }
 
   /** Returns the router's name and ports. */

@@ -2,10 +2,13 @@ package dev.dedalus.router;
 
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.transport.AddressFile;
+import dev.dedalus.transport.tls.PeerTls;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The lifecycle of a router process: bind, announce the ports, wait for the addresses, and run
@@ -39,8 +42,15 @@ final class RouterLifecycle {
   /** Runs the router. Returns only if it fails, with the exit status. */
   int run() {
     String name = settings.name();
-    try (RouterProcess router =
-        RouterProcess.start(settings, line -> errors.println(name + ": " + line))) {
+    Consumer<String> log = line -> errors.println(name + ": " + line);
+    Optional<PeerTls> peerTls;
+    try {
+      peerTls = PeerTls.start(System.getenv(), settings.placement(), name, log);
+    } catch (IOException invalid) {
+      log.accept(String.valueOf(invalid.getMessage()));
+      return ExitStatus.WRONG_INPUT;
+    }
+    try (RouterProcess router = RouterProcess.start(settings, peerTls, log)) {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(router), "stop"));
       out.println(router.announcement().write());
       out.flush();

@@ -1,5 +1,6 @@
 package dev.dedalus.router;
 
+import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.frame.MalformedFrameException;
@@ -33,6 +34,7 @@ import dev.dedalus.transport.RouterRelations;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.transport.WireMessage;
 import dev.dedalus.transport.WireRelations;
+import dev.dedalus.transport.tls.PeerTls;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -75,7 +77,8 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
   private volatile Optional<String> waitsFor =
       Optional.of("is waiting for the addresses of its peers");
 
-  private RouterProcess(RouterSettings settings, Consumer<String> log) throws IOException {
+  private RouterProcess(RouterSettings settings, Optional<PeerTls> peerTls, Consumer<String> log)
+      throws IOException {
     this.settings = settings;
     this.log = log;
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
@@ -84,7 +87,8 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
     SecureRandom random = new SecureRandom();
     Epoch epoch = Epoch.starting(System.currentTimeMillis(), random);
     NetworkSettings peering =
-        NetworkSettings.of(settings.planHash(), settings.name(), epoch, settings.port());
+        NetworkSettings.of(settings.planHash(), settings.name(), epoch, settings.port())
+            .withTls(peerTls);
     this.network = new PeerNetwork(loop, peering, relations, this, registry, log);
     this.peers = new PeerLinks(network, relations, pass);
     Catalogue catalogue = ProgramCatalogue.of(settings.placement().program());
@@ -117,7 +121,14 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
             limits.connections());
     // Health checks share the router's thread, so a stuck router fails them.
     this.health =
-        HealthServer.start(group, settings.healthPort(), () -> true, () -> waitsFor, registry);
+        HealthServer.start(
+            group,
+            settings.healthPort(),
+            () -> true,
+            () -> waitsFor,
+            Optional::empty,
+            () -> new TlsStatus(peerTls.map(PeerTls::status), Optional.empty()),
+            registry);
     var _ =
         loop.scheduleAtFixedRate(
             () -> advance(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)),
@@ -129,11 +140,13 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
   /**
    * Starts a router. Its ports are bound when this method returns.
    *
+   * @param peerTls the credentials of the peer port, or empty for plaintext
    * @param log receives log messages
    * @throws IOException if a port is in use
    */
-  static RouterProcess start(RouterSettings settings, Consumer<String> log) throws IOException {
-    return new RouterProcess(settings, log);
+  static RouterProcess start(
+      RouterSettings settings, Optional<PeerTls> peerTls, Consumer<String> log) throws IOException {
+    return new RouterProcess(settings, peerTls, log);
   }
 
   private void advance(long nowMillis) {

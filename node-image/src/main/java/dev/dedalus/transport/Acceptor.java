@@ -2,6 +2,7 @@ package dev.dedalus.transport;
 
 import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.process.ListenAddress;
+import dev.dedalus.transport.tls.ConnectionGuard;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
@@ -15,6 +16,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +27,19 @@ final class Acceptor {
 
   private final EventLoop loop;
   private final NetworkCounters counters;
+  private final Optional<ConnectionGuard> guard;
   private final Supplier<IncomingConnection> handlers;
   private final ChannelGroup accepted;
   private @Nullable Channel server;
 
-  Acceptor(EventLoop loop, NetworkCounters counters, Supplier<IncomingConnection> handlers) {
+  Acceptor(
+      EventLoop loop,
+      NetworkCounters counters,
+      Optional<ConnectionGuard> guard,
+      Supplier<IncomingConnection> handlers) {
     this.loop = loop;
     this.counters = counters;
+    this.guard = guard;
     this.handlers = handlers;
     this.accepted = new DefaultChannelGroup(loop);
   }
@@ -71,9 +79,9 @@ final class Acceptor {
       return;
     }
     accepted.add(connection);
-    connection
-        .pipeline()
-        .addLast(new SocketReadCounter(counters), new FrameDecoder(), handlers.get());
+    connection.pipeline().addLast(new SocketReadCounter(counters));
+    guard.ifPresent(tls -> tls.accept(connection));
+    connection.pipeline().addLast(new FrameDecoder(), handlers.get());
   }
 
   /** The bound port, or 0 before {@link #listen}. */

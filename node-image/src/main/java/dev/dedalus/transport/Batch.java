@@ -72,12 +72,14 @@ record Batch(long first, int count, int bytes, Frame frame) {
    * Passes all messages to a sink as bytes and rejects trailing bytes. Must be called only once.
    *
    * @param in the reader to use for the frame's body
+   * @param fromRouter whether to reject the relations that only nodes send
    * @param before how many leading messages are duplicates
    * @param received counters of the new messages, by relation number
    */
   void read(
       WireInput in,
       WireRelations relations,
+      boolean fromRouter,
       int before,
       RowSink sink,
       SingleWriterCounter[] received)
@@ -89,6 +91,9 @@ record Batch(long first, int count, int bytes, Frame frame) {
       for (int i = 0; i < count; i++) {
         int tag = relations.checked(in.readUnsignedShortLe());
         int relation = relations.relationOf(tag);
+        if (fromRouter) {
+          relations.requireSentByRouters(relation);
+        }
         sink.read(relations.shardOf(tag), relation, in, i >= before);
         if (i >= before) {
           received[relation].increment();

@@ -2,6 +2,7 @@ package dev.dedalus.transport;
 
 import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.transport.AddressBook.Address;
+import dev.dedalus.transport.tls.ConnectionGuard;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
@@ -29,11 +30,13 @@ final class Connector {
 
   private final EventLoop loop;
   private final NetworkCounters counters;
+  private final Optional<ConnectionGuard> guard;
   private volatile @Nullable AddressBook addresses;
 
-  Connector(EventLoop loop, NetworkCounters counters) {
+  Connector(EventLoop loop, NetworkCounters counters, Optional<ConnectionGuard> guard) {
     this.loop = loop;
     this.counters = counters;
+    this.guard = guard;
   }
 
   /** Sets the address book. Connection attempts fail until it is set. */
@@ -59,7 +62,7 @@ final class Connector {
     byte[] number = NetUtil.createByteArrayFromIpAddressString(host);
     if (number != null) {
       try {
-        open(InetAddress.getByAddress(number), port, handler, failed);
+        open(peer, InetAddress.getByAddress(number), port, handler, failed);
       } catch (UnknownHostException impossible) {
         failed.run();
       }
@@ -70,14 +73,15 @@ final class Connector {
         .start(() -> {
           try {
             InetAddress found = NameLookup.now(host);
-            loop.execute(() -> open(found, port, handler, failed));
+            loop.execute(() -> open(peer, found, port, handler, failed));
           } catch (UnknownHostException unknown) {
             loop.execute(failed);
           }
         });
   }
 
-  private void open(InetAddress host, int port, ChannelHandler handler, Runnable failed) {
+  private void open(
+      String peer, InetAddress host, int port, ChannelHandler handler, Runnable failed) {
     ChannelFuture connected =
         new Bootstrap()
             .group(loop)
@@ -90,9 +94,9 @@ final class Connector {
                 new ChannelInitializer<SocketChannel>() {
                   @Override
                   protected void initChannel(SocketChannel channel) {
-                    channel
-                        .pipeline()
-                        .addLast(new SocketReadCounter(counters), new FrameDecoder(), handler);
+                    channel.pipeline().addLast(new SocketReadCounter(counters));
+                    guard.ifPresent(tls -> tls.connect(channel, peer));
+                    channel.pipeline().addLast(new FrameDecoder(), handler);
                   }
                 })
             .connect(new InetSocketAddress(host, port));

@@ -3,10 +3,13 @@ package dev.dedalus.transport;
 import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.transport.tls.ConnectionGuard;
+import dev.dedalus.transport.tls.PeerNames;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,13 +17,17 @@ import org.jspecify.annotations.Nullable;
  * frames.
  */
 final class IncomingConnection extends PeerConnection {
+  private static final String MISADDRESSED = "its address belongs to another process or plan";
+
   private final PeerNetwork network;
+  private final Optional<ConnectionGuard> guard;
   private @Nullable Peer peer;
   private boolean repairing;
 
-  IncomingConnection(PeerNetwork network) {
+  IncomingConnection(PeerNetwork network, Optional<ConnectionGuard> guard) {
     super(network);
     this.network = network;
+    this.guard = guard;
   }
 
   @Override
@@ -85,31 +92,46 @@ final class IncomingConnection extends PeerConnection {
     } else if (frame.type() == FrameType.HELLO) {
       greet(channel, Hello.read(frame));
     } else if (frame.type() == FrameType.REPAIR) {
-      repair(RepairRequest.read(frame), new RepairOutput(channel));
+      repair(channel, RepairRequest.read(frame));
     } else {
       throw new MalformedFrameException("a " + frame.type() + " frame before HELLO");
     }
   }
 
-  private void repair(RepairRequest request, RepairOutput out) {
+  private boolean authorizes(Channel channel, String claimed) {
+    return guard.isEmpty() || guard.get().authorizes(channel, claimed);
+  }
+
+  private void repair(Channel channel, RepairRequest request) {
     repairing = true;
     NetworkSettings settings = network.settings();
-    if (request.plan().equals(settings.plan()) && request.to().equals(settings.self())) {
+    RepairOutput out = new RepairOutput(channel);
+    if (!authorizes(channel, request.from()) || PeerNames.isRouter(request.from())) {
+      network.counters().connectionsRefused.increment();
+      out.refuse("the sender may not ask for a repair");
+    } else if (request.plan().equals(settings.plan()) && request.to().equals(settings.self())) {
       network.repairRequested(request, out);
     } else {
       network.counters().connectionsRefused.increment();
-      out.refuse("its address belongs to another process or plan");
+      out.refuse(MISADDRESSED);
     }
   }
 
+  /** The name is checked first, so that a HELLO under a false name changes and reveals nothing. */
   private void greet(Channel channel, Hello hello) {
     NetworkSettings settings = network.settings();
-    if (!hello.plan().equals(settings.plan())) {
+    if (!authorizes(channel, hello.from())) {
+      refuse(
+          channel,
+          new Refuse(
+              Refuse.Reason.NAME, Epoch.NONE, "the certificate does not have the sender's name"));
+    } else if (!hello.plan().equals(settings.plan())) {
       String plans = settings.self() + " runs plan " + settings.plan() + ", ";
-      refuse(channel, hello, Refuse.Reason.PLAN, plans + hello.from() + " runs " + hello.plan());
+      logRefusal(hello, Refuse.Reason.PLAN, plans + hello.from() + " runs " + hello.plan());
+      refuse(channel, new Refuse(Refuse.Reason.PLAN, Epoch.NONE, "it runs another plan"));
     } else if (!hello.to().equals(settings.self())) {
-      String text = "this is " + settings.self() + ", not " + hello.to();
-      refuse(channel, hello, Refuse.Reason.NAME, text);
+      logRefusal(hello, Refuse.Reason.NAME, "this is " + settings.self() + ", not " + hello.to());
+      refuse(channel, new Refuse(Refuse.Reason.NAME, Epoch.NONE, MISADDRESSED));
     } else if (!network.mayKnow(hello.from())) {
       refuse(channel, hello, Refuse.Reason.NAME, "too many peers");
     } else if (network.group().handleKnownEpoch(network.peer(hello.from()), hello.known())) {
@@ -147,13 +169,21 @@ final class IncomingConnection extends PeerConnection {
   }
 
   private void refuse(Channel channel, Hello hello, Refuse.Reason reason, String text) {
+    logRefusal(hello, reason, text);
+    Epoch known = reason == Refuse.Reason.EPOCH ? network.peer(hello.from()).epoch() : Epoch.NONE;
+    refuse(channel, new Refuse(reason, known, text));
+  }
+
+  private void refuse(Channel channel, Refuse refusal) {
     network.counters().connectionsRefused.increment();
+    ByteBuf out = channel.alloc().ioBuffer();
+    refusal.write(out);
+    var _ = channel.writeAndFlush(out).addListener(ChannelFutureListener.CLOSE);
+  }
+
+  private void logRefusal(Hello hello, Refuse.Reason reason, String text) {
     network.logOnce(
         "refused " + hello.from() + reason,
         "connection from " + hello.from() + " refused: " + text);
-    ByteBuf out = channel.alloc().ioBuffer();
-    Epoch known = reason == Refuse.Reason.EPOCH ? network.peer(hello.from()).epoch() : Epoch.NONE;
-    new Refuse(reason, known, text).write(out);
-    var _ = channel.writeAndFlush(out).addListener(ChannelFutureListener.CLOSE);
   }
 }

@@ -1,5 +1,7 @@
 package dev.dedalus.transport;
 
+import dev.dedalus.transport.tls.PeerTls;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -13,6 +15,7 @@ import java.util.Set;
  * @param group the other parts that lose their volatile state together with this part
  * @param unconfirmedBytesMax the limit of unacknowledged bytes per channel (docs/wire.md)
  * @param silenceMillisMax how long a peer may acknowledge nothing before the connection is reopened
+ * @param tls the credentials for mutual TLS, or empty for plaintext only
  */
 public record NetworkSettings(
     String plan,
@@ -22,7 +25,8 @@ public record NetworkSettings(
     Set<String> siblings,
     Set<String> group,
     long unconfirmedBytesMax,
-    int silenceMillisMax) {
+    int silenceMillisMax,
+    Optional<PeerTls> tls) {
   /** The default acknowledgement timeout. */
   public static final int SILENCE_MILLIS_MAX = 3_000;
 
@@ -55,29 +59,52 @@ public record NetworkSettings(
   /** Creates settings with the default limits, no siblings and no restart group. */
   public static NetworkSettings of(String plan, String self, Epoch epoch, int port) {
     return new NetworkSettings(
-        plan, self, epoch, port, Set.of(), Set.of(), UNCONFIRMED_BYTES_MAX, SILENCE_MILLIS_MAX);
+        plan,
+        self,
+        epoch,
+        port,
+        Set.of(),
+        Set.of(),
+        UNCONFIRMED_BYTES_MAX,
+        SILENCE_MILLIS_MAX,
+        Optional.empty());
   }
 
   /** Returns a copy with the given siblings. */
   public NetworkSettings withSiblings(Set<String> names) {
     return new NetworkSettings(
-        plan, self, epoch, port, names, group, unconfirmedBytesMax, silenceMillisMax);
+        plan, self, epoch, port, names, group, unconfirmedBytesMax, silenceMillisMax, tls);
   }
 
   /** Returns a copy with the given restart group. */
   public NetworkSettings withGroup(Set<String> names) {
     return new NetworkSettings(
-        plan, self, epoch, port, siblings, names, unconfirmedBytesMax, silenceMillisMax);
+        plan, self, epoch, port, siblings, names, unconfirmedBytesMax, silenceMillisMax, tls);
   }
 
   /** Returns a copy with another limit of unacknowledged bytes per channel. */
   public NetworkSettings withUnconfirmedBytesMax(long bytes) {
-    return new NetworkSettings(plan, self, epoch, port, siblings, group, bytes, silenceMillisMax);
+    return new NetworkSettings(
+        plan, self, epoch, port, siblings, group, bytes, silenceMillisMax, tls);
   }
 
   /** Returns a copy with another acknowledgement timeout. */
   public NetworkSettings withSilenceMillisMax(int millis) {
     return new NetworkSettings(
-        plan, self, epoch, port, siblings, group, unconfirmedBytesMax, millis);
+        plan, self, epoch, port, siblings, group, unconfirmedBytesMax, millis, tls);
+  }
+
+  /** Returns a copy with the given TLS credentials. */
+  public NetworkSettings withTls(Optional<PeerTls> credentials) {
+    return new NetworkSettings(
+        plan,
+        self,
+        epoch,
+        port,
+        siblings,
+        group,
+        unconfirmedBytesMax,
+        silenceMillisMax,
+        credentials);
   }
 }

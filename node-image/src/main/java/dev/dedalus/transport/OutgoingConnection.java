@@ -2,6 +2,7 @@ package dev.dedalus.transport;
 
 import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.transport.tls.ConnectionGuard;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 
@@ -21,6 +22,17 @@ final class OutgoingConnection extends PeerConnection {
   @Override
   void opened(Channel channel) {
     link.connected(channel);
+    if (!ConnectionGuard.usesTls(channel)) {
+      link.greet(channel);
+    }
+  }
+
+  /** HELLO contains the plan's hash, so it waits until the peer has proved its name. */
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event == ConnectionGuard.Event.AUTHENTICATED) {
+      link.greet(context.channel());
+    }
   }
 
   @Override

@@ -141,13 +141,20 @@ final class OutgoingLink {
             });
   }
 
-  /** Starts the handshake on a newly established connection. */
+  /** Adopts a newly established connection. */
   void connected(Channel opened) {
     if (state != State.OPENING) {
       var _ = opened.close();
       return;
     }
     connection = opened;
+  }
+
+  /** Starts the handshake, unless the connection has been given up. */
+  void greet(Channel opened) {
+    if (!opened.equals(connection) || state != State.OPENING) {
+      return;
+    }
     ByteBuf out = opened.alloc().ioBuffer();
     NetworkSettings settings = network.settings();
     new Hello(

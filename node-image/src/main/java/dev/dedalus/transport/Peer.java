@@ -2,6 +2,7 @@ package dev.dedalus.transport;
 
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.transport.tls.PeerNames;
 import io.netty.channel.Channel;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,12 @@ final class Peer {
   private final Outbox outbox;
   private final OutgoingLink link;
   private final InboundSequence incoming = new InboundSequence();
+
+  /**
+   * Whether the peer may send only what routers send. Without TLS, its name would prove nothing.
+   */
+  private final boolean restrictedToRouter;
+
   private @Nullable Channel incomingConnection;
   private Epoch epoch = Epoch.NONE;
   private boolean accepted;
@@ -27,6 +34,7 @@ final class Peer {
     this.network = network;
     this.outbox = outbox;
     this.counters = network.counters().peer(name);
+    this.restrictedToRouter = network.settings().tls().isPresent() && PeerNames.isRouter(name);
     this.link = new OutgoingLink(this, network);
   }
 
@@ -164,6 +172,12 @@ final class Peer {
     }
     accepted = true;
     List<WireMessage> messages = batch.messages(network.relations());
+    if (restrictedToRouter) {
+      WireRelations relations = network.relations();
+      for (WireMessage message : messages) {
+        relations.requireSentByRouters(relations.number(message.relation().name()));
+      }
+    }
     int before = incoming.receive(batch);
     counters.messagesReceived.add(messages.size() - before);
     counters.bytesReceived.add(batch.bytes());
@@ -175,7 +189,13 @@ final class Peer {
     if (connection.equals(incomingConnection)) {
       accepted = true;
       int before = incoming.before(batch);
-      batch.read(network.input(), network.relations(), before, sink, network.counters().received);
+      batch.read(
+          network.input(),
+          network.relations(),
+          restrictedToRouter,
+          before,
+          sink,
+          network.counters().received);
       incoming.receive(batch);
       counters.messagesReceived.add(batch.count() - before);
       counters.bytesReceived.add(batch.bytes());

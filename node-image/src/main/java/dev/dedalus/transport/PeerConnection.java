@@ -7,6 +7,8 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.handler.codec.DecoderException;
 import java.io.IOException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A connection between two processes, which dispatches incoming frames. A malformed frame closes
@@ -39,13 +41,19 @@ abstract sealed class PeerConnection extends SimpleChannelInboundHandler<Frame>
   @Override
   public final void channelActive(ChannelHandlerContext context) {
     Channel channel = context.channel();
-    network.later(
-        NetworkSettings.GREETING_MILLIS_MAX,
+    Runnable closeUnlessGreeted =
         () -> {
           if (!isGreeted()) {
             var _ = channel.close();
           }
-        });
+        };
+    Future<?> timeout =
+        channel
+            .eventLoop()
+            .schedule(
+                closeUnlessGreeted, NetworkSettings.GREETING_MILLIS_MAX, TimeUnit.MILLISECONDS);
+    // Otherwise the timers of a flood of short connections would fill the heap.
+    var _ = channel.closeFuture().addListener(_ -> timeout.cancel(false));
     opened(channel);
   }
 

@@ -2,6 +2,7 @@ package dev.dedalus.transport;
 
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.transport.tls.ConnectionGuard;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -39,6 +40,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   private final Receiver receiver;
   private final Consumer<String> log;
   private final NetworkCounters counters;
+  private final Optional<ConnectionGuard> guard;
   private final Connector connector;
   private final Acceptor acceptor;
   private final Map<String, Peer> peers = new HashMap<>();
@@ -92,10 +94,11 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     this.receiver = receiver;
     this.log = log;
     this.counters = new NetworkCounters(registry, relations);
-    this.connector = new Connector(loop, counters);
+    this.guard = settings.tls().map(tls -> new ConnectionGuard(tls, loop, registry));
+    this.connector = new Connector(loop, counters, guard);
     this.group = new RestartGroupLinks(this, settings);
     this.flowControl = new FlowControl(settings.siblings(), group, witnesses);
-    this.acceptor = new Acceptor(loop, counters, () -> new IncomingConnection(this));
+    this.acceptor = new Acceptor(loop, counters, guard, () -> new IncomingConnection(this, guard));
   }
 
   /**
@@ -352,6 +355,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   @Override
   public void close() {
     acceptor.close();
+    guard.ifPresent(ConnectionGuard::close);
     loop.execute(() -> peers.values().forEach(Peer::close));
   }
 

@@ -4,6 +4,7 @@ import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.transport.tls.PeerTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.EOFException;
@@ -13,6 +14,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 
 /**
  * Reads the response to a {@link RepairRequest} from a blocking socket. The stream ends only if the
@@ -23,16 +25,21 @@ public final class RepairInput extends InputStream {
   private static final int READ_BYTES = 64 * 1024;
 
   private final Socket socket;
+  private final String peer;
+  private final Optional<PeerTls> tls;
   private final ByteBuf received = Unpooled.buffer();
   private ByteBuf data = Unpooled.EMPTY_BUFFER;
   private boolean complete;
 
-  private RepairInput(Socket socket) {
+  private RepairInput(Socket socket, String peer, Optional<PeerTls> tls) {
+    this.peer = peer;
+    this.tls = tls;
     this.socket = socket;
   }
 
   /** Connects to the request's receiver and sends the request. */
-  public static RepairInput open(AddressBook addresses, RepairRequest request) throws IOException {
+  public static RepairInput open(
+      AddressBook addresses, RepairRequest request, Optional<PeerTls> tls) throws IOException {
     AddressBook.Address address =
         addresses.find(request.to()).orElseThrow(() -> new IOException("its address is unknown"));
     Socket socket = new Socket();
@@ -40,10 +47,13 @@ public final class RepairInput extends InputStream {
       InetAddress host = InetAddress.getAllByName(address.host())[0];
       socket.connect(new InetSocketAddress(host, address.port()), CONNECT_MILLIS_MAX);
       socket.setSoTimeout(RepairOutput.SILENCE_MILLIS_MAX);
+      if (tls.isPresent()) {
+        socket = tls.get().secure(socket, request.to());
+      }
       ByteBuf frame = Unpooled.buffer();
       request.write(frame);
       frame.readBytes(socket.getOutputStream(), frame.readableBytes());
-      return new RepairInput(socket);
+      return new RepairInput(socket, request.to(), tls);
     } catch (IOException unreachable) {
       socket.close();
       throw unreachable;
@@ -81,6 +91,9 @@ public final class RepairInput extends InputStream {
   }
 
   private Frame nextFrame() throws IOException, MalformedFrameException {
+    if (tls.isPresent()) {
+      tls.get().verify(socket, peer);
+    }
     received.discardReadBytes();
     while (received.readableBytes() < FrameLayout.HEADER_BYTES || !FrameLayout.isWhole(received)) {
       if (received.writeBytes(socket.getInputStream(), READ_BYTES) < 0) {

@@ -185,6 +185,19 @@ public final class WireRelations {
     }
   }
 
+  /**
+   * Rejects a message that only nodes send. A row names its sender in ordinary columns, so a router
+   * that could send any relation could speak for any node.
+   */
+  void requireSentByRouters(int number) throws MalformedFrameException {
+    Relation relation = relations[number];
+    if (relation.kind() != Kind.REQUEST
+        && !relation.name().equals(RouterRelations.REQUEST.name())
+        && !relation.name().equals(RouterRelations.ANSWER.name())) {
+      throw new MalformedFrameException("routers do not send " + relation.name());
+    }
+  }
+
   /** Validates and returns the tag of a received message. */
   int checked(int tag) throws MalformedFrameException {
     int number = relationOf(tag);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.admin.health.MetricsText;
 import dev.dedalus.admin.health.ProcessHealth;
 import dev.dedalus.admin.health.Readiness;
+import dev.dedalus.admin.health.TlsStatus;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -41,7 +42,9 @@ class HealthServerIT {
 
   @BeforeEach
   void start() throws IOException {
-    server = HealthServer.start(group, 0, alive::get, waitsFor::get, registry);
+    server =
+        HealthServer.start(
+            group, 0, alive::get, waitsFor::get, Optional::empty, () -> TlsStatus.OFF, registry);
   }
 
   @AfterEach
@@ -123,7 +126,15 @@ class HealthServerIT {
     IOException used =
         assertThrows(
             IOException.class,
-            () -> HealthServer.start(group, server.port(), alive::get, waitsFor::get, registry));
+            () ->
+                HealthServer.start(
+                    group,
+                    server.port(),
+                    alive::get,
+                    waitsFor::get,
+                    Optional::empty,
+                    () -> TlsStatus.OFF,
+                    registry));
     String sentence = String.valueOf(used.getMessage());
     assertTrue(sentence.startsWith("cannot listen on port " + server.port() + ": "), sentence);
   }

@@ -1,6 +1,7 @@
 package dev.dedalus.node;
 
 import dev.dedalus.admin.health.StorageStatus;
+import dev.dedalus.certificates.TestAuthority;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
@@ -10,6 +11,8 @@ import dev.dedalus.storage.StorageRole;
 import dev.dedalus.transport.AddressBook;
 import dev.dedalus.transport.AddressBook.Address;
 import dev.dedalus.transport.Epoch;
+import dev.dedalus.transport.tls.PeerTls;
+import dev.dedalus.transport.tls.TestCredentials;
 import dev.dedalus.wal.DirectoryDisk;
 import dev.dedalus.wal.WalSummary;
 import java.io.IOException;
@@ -39,6 +42,7 @@ final class LoopbackNodes {
   private final List<AutoCloseable> opened = new ArrayList<>();
   private final Optional<Path> data;
   private final Set<String> started = new HashSet<>();
+  private Optional<TestAuthority> authority = Optional.empty();
   private boolean tracksLosses;
   private volatile boolean lossesAccepted;
 
@@ -57,6 +61,19 @@ final class LoopbackNodes {
     LoopbackNodes nodes = new LoopbackNodes(data);
     nodes.tracksLosses = true;
     return nodes;
+  }
+
+  /** Makes the processes that start from now on require mutual TLS. */
+  void requireTls() {
+    authority = Optional.of(TestAuthority.create("ca"));
+  }
+
+  private Optional<PeerTls> tls(Placement placement, String process) throws IOException {
+    return authority.isEmpty()
+        ? Optional.empty()
+        : new TestCredentials(
+                data.orElseThrow(), placement, process, authority.get(), TestCredentials.DOMAIN)
+            .tls();
   }
 
   private NodeWal openWal(Placement placement, PhysicalNode node, Consumer<String> log)
@@ -131,7 +148,8 @@ final class LoopbackNodes {
       start = wal.get().begin(tracksLosses ? System.currentTimeMillis() : epoch);
     }
     Epoch life = tracksLosses ? Epoch.starting(start, new SecureRandom()) : new Epoch(start, 1);
-    NodeSettings settings = new NodeSettings("plan", placement, 1, node, life, 0, 0);
+    NodeSettings settings =
+        new NodeSettings("plan", placement, 1, node, life, 0, 0, tls(placement, node.name()));
     NodeProcess process = NodeProcess.start(settings, wal, log);
     opened.add(process);
     nodes.put(node.name(), process);
@@ -144,7 +162,7 @@ final class LoopbackNodes {
     for (PhysicalNode node : placement.nodes()) {
       start(placement, node, 1);
     }
-    TestRouter router = new TestRouter("plan", placement, book);
+    TestRouter router = new TestRouter("plan", placement, book, tls(placement, "router-0"));
     opened.add(router);
     addresses.put("router-0", new Address("127.0.0.1", router.port()));
     nodes.values().forEach(this::run);

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.admin.health.PeerTlsMode;
+import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
@@ -14,6 +16,8 @@ import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;
@@ -50,6 +54,29 @@ class QuorumWriteRepairIT {
   @Test
   void everyItemSurvivesTheLossOfEachDiskUnderLoad() throws Exception {
     replaceEachDiskUnderLoad(placement(1, 1), 1, 2_000, 4_000);
+  }
+
+  /** The health port stays plain, because probes and Prometheus have no certificate. */
+  @Test
+  void aReplicaRepairsItselfOverMutualTls() throws Exception {
+    nodes.requireTls();
+    Placement placement = placement(1, 1);
+    VersionedClient client = start(placement, 4_000);
+    client.put(0, 200, 1);
+    nodes.replaceDisks(placement, List.of(replica(0)));
+    nodes.awaitReady(replica(0));
+    nodes.stop(replica(1));
+    client.assertVersions(0, 200, 1);
+
+    int port = nodes.node(replica(0).name()).healthPort();
+    TlsStatus.Answer answer =
+        TlsStatus.ask(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 20_000);
+    TlsStatus.Peers peers = ((TlsStatus.Reported) answer).status().peers().orElseThrow();
+    assertEquals(PeerTlsMode.REQUIRE, peers.mode());
+    assertEquals(0, peers.plaintextConnections());
+    assertTrue(
+        HealthPortClient.get(port, "/metrics")
+            .contains("dedalus_tls_certificate_expiry_timestamp_seconds{port=\"peer\"}"));
   }
 
   @Test

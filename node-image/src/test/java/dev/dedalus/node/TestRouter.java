@@ -11,6 +11,7 @@ import dev.dedalus.transport.PeerNetwork;
 import dev.dedalus.transport.Receiver;
 import dev.dedalus.transport.WireMessage;
 import dev.dedalus.transport.WireRelations;
+import dev.dedalus.transport.tls.PeerTls;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -42,10 +43,16 @@ final class TestRouter implements Receiver, AutoCloseable {
   private final PeerNetwork network;
 
   TestRouter(String plan, Placement placement, AddressBook addresses) throws IOException {
+    this(plan, placement, addresses, Optional.empty());
+  }
+
+  TestRouter(String plan, Placement placement, AddressBook addresses, Optional<PeerTls> tls)
+      throws IOException {
     isSharded = placement.shards() > 1;
     routing = new Routing(placement);
     relations = new WireRelations(placement);
-    NetworkSettings settings = NetworkSettings.of(plan, "router-0", new Epoch(1, 1), 0);
+    NetworkSettings settings =
+        NetworkSettings.of(plan, "router-0", new Epoch(1, 1), 0).withTls(tls);
     network =
         new PeerNetwork(
             loop, settings, relations, this, new SimpleMeterRegistry(), System.err::println);

@@ -61,7 +61,7 @@ class RouterProcessIT {
               0,
               RouterLimits.standard(),
               CorsPolicy.NONE);
-      RouterProcess router = RouterProcess.start(settings, logged::add);
+      RouterProcess router = RouterProcess.start(settings, Optional.empty(), logged::add);
       routers.add(router);
       addresses.put(
           "router-" + i, new AddressBook.Address("127.0.0.1", router.announcement().port()));
@@ -147,7 +147,7 @@ class RouterProcessIT {
             0,
             RouterLimits.standard(),
             CorsPolicy.NONE);
-    RouterProcess router = RouterProcess.start(settings, logged::add);
+    RouterProcess router = RouterProcess.start(settings, Optional.empty(), logged::add);
     routers.add(router);
     CountDownLatch sending = new CountDownLatch(1);
     router.connect(name -> {

@@ -93,6 +93,7 @@ class ShardedRouterIT {
           RouterProcess.start(
               new RouterSettings(
                   PLACEMENT, PLAN, i, 2, 0, 0, 0, RouterLimits.standard(), CorsPolicy.NONE),
+              Optional.empty(),
               line -> {});
       routers.add(router);
       addresses.put(

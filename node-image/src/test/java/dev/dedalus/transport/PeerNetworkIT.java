@@ -186,7 +186,7 @@ class PeerNetworkIT {
     TestPeer b = start(TestPeer.settings("b"));
     a.send("b", 1, 1, 10);
     assertEquals("connection from a refused: b runs plan plan, a runs other", b.awaitLog());
-    assertEquals("b refuses the connection: b runs plan plan, a runs other", a.awaitLog());
+    assertEquals("b refuses the connection: it runs another plan", a.awaitLog());
     assertEquals(0, b.unexpected());
   }
 

@@ -117,7 +117,21 @@ class ShardTagsTest {
     assertEquals(notice, OversizedReply.of(relations, tag, encoded).orElseThrow());
   }
 
+  @Test
+  void aReplyFromARouterDropsTheWholeBatch() {
+    List<String> calls = new ArrayList<>();
+    MalformedFrameException rejected =
+        assertThrows(MalformedFrameException.class, () -> read(relations, true, calls));
+    assertEquals("routers do not send done", rejected.getMessage());
+    assertEquals(List.of("begin", "0/1", "5/1", "drop"), calls);
+  }
+
   private static void read(WireRelations receiver, List<String> calls)
+      throws MalformedFrameException {
+    read(receiver, false, calls);
+  }
+
+  private static void read(WireRelations receiver, boolean fromRouter, List<String> calls)
       throws MalformedFrameException {
     RowSink sink =
         new RowSink() {
@@ -145,6 +159,6 @@ class ShardTagsTest {
           }
         };
     SingleWriterCounter[] received = {new SingleWriterCounter(), new SingleWriterCounter()};
-    vector().read(new WireInput(), receiver, 0, sink, received);
+    vector().read(new WireInput(), receiver, fromRouter, 0, sink, received);
   }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** The program of the test vectors (wire/README.md): every type, every kind that travels. */
-final class WireProgram {
+public final class WireProgram {
   static final Relation DONE = relation("done", Kind.REPLY, Type.Basic.INT);
   static final Relation PING = relation("ping", Kind.CHANNEL);
   static final Relation PUT =
@@ -34,7 +34,12 @@ final class WireProgram {
   private WireProgram() {}
 
   static WireRelations relations() {
-    return new WireRelations(Placement.asWritten(program()));
+    return new WireRelations(placement());
+  }
+
+  /** Two nodes of the component {@code alpha}, and three of {@code beta}. */
+  public static Placement placement() {
+    return Placement.asWritten(program());
   }
 
   private static CheckedProgram program() {

@@ -12,6 +12,7 @@ import dev.dedalus.router.InProcessRouter;
 import dev.dedalus.transport.AddressBook;
 import dev.dedalus.transport.AddressBook.Address;
 import dev.dedalus.transport.Epoch;
+import dev.dedalus.transport.tls.PeerTls;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -76,7 +77,8 @@ public final class InProcessCluster implements AutoCloseable {
     }
     List<InProcessRouter> routers = new ArrayList<>();
     for (int number = 0; number < plan.routers(); number++) {
-      InProcessRouter router = InProcessRouter.start(plan, number, line -> {});
+      InProcessRouter router =
+          InProcessRouter.start(plan, number, peerTls(plan, "router-" + number), line -> {});
       opened.add(router);
       routers.add(router);
       var ports = router.announcement();
@@ -89,6 +91,7 @@ public final class InProcessCluster implements AutoCloseable {
   }
 
   private NodeProcess open(Plan plan, PhysicalNode node, Path data) throws IOException {
+    Optional<PeerTls> tls = peerTls(plan, node.name());
     long now = System.currentTimeMillis();
     Optional<NodeWal> kept = Optional.empty();
     if (WalSchema.isLogged(plan.placement(), node)) {
@@ -100,12 +103,19 @@ public final class InProcessCluster implements AutoCloseable {
     }
     Epoch life = Epoch.starting(now, new SplittableRandom());
     NodeSettings settings =
-        new NodeSettings(plan.hash(), plan.placement(), plan.routers(), node, life, 0, 0);
+        new NodeSettings(plan.hash(), plan.placement(), plan.routers(), node, life, 0, 0, tls);
     NodeProcess process = NodeProcess.start(settings, kept, line -> {});
     opened.add(process);
     failures.put(node.name(), process.failed());
     add(node.name(), node.part(), process.port(), process.healthPort());
     return process;
+  }
+
+  /** Reads the same variables as a child process, which would inherit them from this one. */
+  private Optional<PeerTls> peerTls(Plan plan, String process) throws IOException {
+    Optional<PeerTls> tls = PeerTls.start(System.getenv(), plan.placement(), process, line -> {});
+    tls.ifPresent(opened::add);
+    return tls;
   }
 
   /** It has just started: the threads that are new are its own. */
