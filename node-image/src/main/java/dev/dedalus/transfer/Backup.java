@@ -12,6 +12,7 @@ import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.ShardScheme;
 import dev.dedalus.wal.DirectoryDisk;
 import dev.dedalus.wal.Disk;
+import dev.dedalus.wal.OwnerOnly;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -99,7 +100,7 @@ public final class Backup {
     Path part = file.resolveSibling(file.getFileName() + "." + manifest.id() + ".part");
     try {
       try (FileChannel channel =
-              FileChannel.open(part, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+              FileChannel.open(OwnerOnly.createFile(part), StandardOpenOption.WRITE);
           OutputStream bytes = new BufferedOutputStream(Channels.newOutputStream(channel));
           ZipOutputStream zip = new ZipOutputStream(bytes)) {
         zip.setLevel(Deflater.BEST_SPEED);

@@ -12,7 +12,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -114,8 +113,10 @@ public final class BackupFile implements SnapshotSource, StoredState, Closeable 
   public void read(String node, Reader reader) throws IOException {
     Path unpacked = Files.createTempFile("dedalus-" + node, ".snapshot");
     try {
-      try (InputStream packed = entry(snapshot(node))) {
-        Files.copy(packed, unpacked, StandardCopyOption.REPLACE_EXISTING);
+      // Writing into the temporary file retains its owner-only permissions; replacing it would not.
+      try (InputStream packed = entry(snapshot(node));
+          OutputStream to = Files.newOutputStream(unpacked)) {
+        packed.transferTo(to);
       }
       try (SnapshotFile rows = SnapshotFile.open(unpacked)) {
         reader.read(rows);

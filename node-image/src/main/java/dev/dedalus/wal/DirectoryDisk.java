@@ -68,7 +68,7 @@ public final class DirectoryDisk implements Disk {
     while (existing != null && !Files.exists(existing)) {
       existing = existing.getParent();
     }
-    Files.createDirectories(absolute);
+    OwnerOnly.createDirectory(absolute);
     for (Path parent = absolute.getParent(); parent != null; parent = parent.getParent()) {
       try {
         force(parent);

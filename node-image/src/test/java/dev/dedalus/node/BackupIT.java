@@ -25,6 +25,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -194,6 +195,7 @@ class BackupIT {
       }
       Backup.Taken taken = Backup.take("test", plan, Endpoint.at(addresses), file);
       assertEquals(addresses.keySet(), taken.contents().nodes().keySet());
+      assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     } finally {
       servers.forEach(SnapshotServer::close);
     }

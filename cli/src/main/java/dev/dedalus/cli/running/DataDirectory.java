@@ -17,6 +17,7 @@ import dev.dedalus.transfer.StoppedNodeState;
 import dev.dedalus.value.Sha256;
 import dev.dedalus.wal.DirectoryDisk;
 import dev.dedalus.wal.Disk;
+import dev.dedalus.wal.OwnerOnly;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -307,8 +308,10 @@ public final class DataDirectory {
     }
   }
 
-  private static void write(String plan, Disk disk) throws IOException {
+  /** Replaces the plan file. The program's parameters in it may be cryptographic keys. */
+  private void write(String plan, Disk disk) throws IOException {
     disk.delete(HALF);
+    OwnerOnly.createFile(folder.resolve(HALF));
     try (Disk.DiskFile half = disk.open(HALF)) {
       half.write(ByteBuffer.wrap(plan.getBytes(StandardCharsets.UTF_8)), 0);
       half.force();

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,19 @@ class DataDirectoryTest {
       assertThrows(IOException.class, () -> data.delete(next.nodes()));
       data.delete(live);
     }
+  }
+
+  @Test
+  void aNewDirectoryAndItsPlanAreClosedToOtherUsers() throws Exception {
+    Path created = folder.resolve("data");
+    DataDirectory data = new DataDirectory(created);
+    data.prepare(plan(), List.of(), TERMINAL);
+    assertEquals("rwx------", permissions(created));
+    assertEquals("rw-------", permissions(data.planFile()));
+  }
+
+  private static String permissions(Path path) throws IOException {
+    return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
   }
 
   @Test
