@@ -1,17 +1,14 @@
 package dev.dedalus.cli;
 
 import dev.dedalus.admin.plan.PlanFile;
-import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.cli.local.TransferPorts;
 import dev.dedalus.cli.running.BackupTarget;
 import dev.dedalus.cli.running.RunningProtocol;
 import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.util.Map;
-import java.util.TreeMap;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -59,13 +56,10 @@ final class BackupCommand implements Callable<Integer> {
     if (reach.copyPorts().isEmpty()) {
       throw CommandException.input(name + " has no durable state to back up");
     }
-    Map<String, InetSocketAddress> nodes = new TreeMap<>();
-    reach
-        .copyPorts()
-        .forEach((node, port) ->
-            nodes.put(node, new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
     try {
-      return target.take(name, PlanFile.read(reach.plan().get()), Endpoint.at(nodes), terminal);
+      Path plan = reach.plan().get();
+      return target.take(
+          name, PlanFile.read(plan), TransferPorts.of(plan, reach.copyPorts()), terminal);
     } catch (IOException ended) {
       throw CommandException.failed(name + " has stopped: " + ended.getMessage());
     }

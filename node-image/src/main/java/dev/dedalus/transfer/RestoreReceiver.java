@@ -3,6 +3,7 @@ package dev.dedalus.transfer;
 import dev.dedalus.admin.transfer.Listener;
 import dev.dedalus.admin.transfer.TransferConnection;
 import dev.dedalus.admin.transfer.TransferProtocol;
+import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.storage.PeerPositionsFile;
 import dev.dedalus.storage.StorageFile;
 import dev.dedalus.wal.Disk;
@@ -104,15 +105,16 @@ public final class RestoreReceiver implements Closeable {
   }
 
   /**
-   * Listens on the state transfer port, which later serves the node's snapshots.
+   * Listens on the state transfer port, which later serves the node's snapshots. Coordinators need
+   * the process's {@link TransferSecret}, if any.
    *
    * @param backup the id of the expected backup
-   * @throws IOException if the port is in use
+   * @throws IOException if the port is in use, or the secret is unreadable
    */
   public static RestoreReceiver open(int port, Path folder, RowAssignment assignment, String backup)
       throws IOException {
     return new RestoreReceiver(
-        Listener.onLoopback(port),
+        Listener.onLoopback(port, TransferSecret.of(System.getenv())),
         RestoreDirectory.at(folder),
         assignment,
         backup,

@@ -4,6 +4,7 @@ import dev.dedalus.admin.transfer.ByteStream;
 import dev.dedalus.admin.transfer.Listener;
 import dev.dedalus.admin.transfer.TransferConnection;
 import dev.dedalus.admin.transfer.TransferProtocol;
+import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.wal.Disk;
 import java.io.Closeable;
 import java.io.IOException;
@@ -42,18 +43,18 @@ public final class SnapshotServer implements AutoCloseable {
   }
 
   /**
-   * Starts listening, on loopback only.
+   * Starts listening, on loopback only. Clients need the process's {@link TransferSecret}, if any.
    *
    * @param port the port, or 0 for any free port
    * @param node the node to copy; if it is empty, the server does not listen
-   * @throws IOException if the port is in use
+   * @throws IOException if the port is in use, or the secret is unreadable
    */
   public static SnapshotServer start(int port, Optional<? extends PausableNode> node)
       throws IOException {
     if (node.isEmpty()) {
       return new SnapshotServer(Optional.empty());
     }
-    Listener socket = Listener.onLoopback(port);
+    Listener socket = Listener.onLoopback(port, TransferSecret.of(System.getenv()));
     Thread.ofPlatform().daemon().name("copies").start(() -> listen(socket, node.get()));
     return new SnapshotServer(Optional.of(socket));
   }

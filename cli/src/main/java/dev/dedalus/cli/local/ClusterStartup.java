@@ -3,8 +3,6 @@ package dev.dedalus.cli.local;
 import dev.dedalus.admin.health.Readiness;
 import dev.dedalus.process.PortAnnouncement;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Collection;
 import java.util.List;
@@ -127,13 +125,9 @@ final class ClusterStartup {
     List<String> routers = options.routers();
     start(waiting::contains);
     awaitAll("open its state transfer port", child -> child.waiting().isDone());
-    SortedMap<String, InetSocketAddress> ports = new TreeMap<>();
-    for (ChildProcess child : children.values()) {
-      ports.put(
-          child.name(),
-          new InetSocketAddress(InetAddress.getLoopbackAddress(), child.waiting().join()));
-    }
-    migration.prepare(ports);
+    SortedMap<String, Integer> ports = new TreeMap<>();
+    children.forEach((name, child) -> ports.put(name, child.waiting().join()));
+    migration.prepare(TransferPorts.of(directory.plan(), ports));
     Predicate<ChildProcess> isThere =
         child -> waiting.contains(child.name()) || child.announced().isDone();
     start(name -> !waiting.contains(name) && !routers.contains(name));

@@ -1,9 +1,9 @@
 package dev.dedalus.cli.local;
 
+import dev.dedalus.admin.transfer.Endpoint;
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 
 /** Transfers the state of another running cluster to the nodes of a cluster that is starting. */
 public interface MigrationSource {
@@ -17,10 +17,10 @@ public interface MigrationSource {
    * Copies the bulk of the state to the waiting nodes, before any other process of the new cluster
    * runs. Afterwards the nodes lack only the changes made since the copy began.
    *
-   * @param waiting the state transfer address of each node, by name
+   * @param waiting the state transfer port of each node, by name
    * @throws IOException if the copy failed; the new cluster then stops
    */
-  void prepare(SortedMap<String, InetSocketAddress> waiting) throws IOException;
+  void prepare(Map<String, Endpoint> waiting) throws IOException;
 
   /**
    * Transfers the changes made so far, while the old cluster still serves clients.

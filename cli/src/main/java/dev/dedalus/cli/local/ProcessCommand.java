@@ -1,6 +1,7 @@
 package dev.dedalus.cli.local;
 
 import dev.dedalus.admin.health.StorageRecords;
+import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.process.PortAnnouncement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -55,6 +56,7 @@ final class ProcessCommand {
   private ChildProcess start(ProcessSpec spec, List<String> ports) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(command(spec, ports));
     builder.environment().put(StorageRecords.VARIABLE, records().directory().toString());
+    builder.environment().put(TransferSecret.VARIABLE, directory.transferSecret().toString());
     String name = spec.name();
     return ChildProcess.start(
         name,

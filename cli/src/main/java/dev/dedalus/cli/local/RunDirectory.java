@@ -2,6 +2,7 @@ package dev.dedalus.cli.local;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.admin.transfer.TransferSecret;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** The files of one run: the plan, the addresses, a log per process. */
+/** The files of one run: the plan, the addresses, the state transfer secret and the logs. */
 final class RunDirectory {
   private static final String PREFIX = "dedalus-run-";
 
@@ -22,10 +23,11 @@ final class RunDirectory {
     this.root = root;
   }
 
-  /** Makes a new directory under the system's temporary directory. */
+  /** Makes a new directory, which only its owner can enter, in the temporary directory. */
   static RunDirectory create(String planJson) throws IOException {
     RunDirectory directory = new RunDirectory(Files.createTempDirectory(PREFIX));
     Files.writeString(directory.plan(), planJson, StandardCharsets.UTF_8);
+    TransferSecret.random().write(directory.transferSecret());
     return directory;
   }
 
@@ -52,6 +54,10 @@ final class RunDirectory {
 
   Path addresses() {
     return root.resolve("addresses.json");
+  }
+
+  Path transferSecret() {
+    return root.resolve("transfer.secret");
   }
 
   Path log(String name) {

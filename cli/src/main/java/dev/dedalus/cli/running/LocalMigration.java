@@ -4,19 +4,16 @@ import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.cli.local.MigrationSource;
+import dev.dedalus.cli.local.TransferPorts;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.transfer.Backup;
 import dev.dedalus.value.Sha256;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * Migrates a locally running protocol from one plan to another, in the same way as on Kubernetes.
@@ -72,18 +69,14 @@ final class LocalMigration implements MigrationSource, AutoCloseable {
   }
 
   @Override
-  public void prepare(SortedMap<String, InetSocketAddress> waiting) throws IOException {
-    Map<String, InetSocketAddress> addresses = new TreeMap<>();
-    from.reach()
-        .copyPorts()
-        .forEach((name, port) ->
-            addresses.put(name, new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+  public void prepare(Map<String, Endpoint> waiting) throws IOException {
     PreCopyTransfer early =
         new PreCopyTransfer(
-            new RestoreCoordinator(
-                id(), Backup.hosts(to.placement()), Endpoint.at(waiting), discard));
+            new RestoreCoordinator(id(), Backup.hosts(to.placement()), waiting, discard));
     handover = Optional.of(early);
-    early.begin(Backup.hosts(from.plan().placement()), Endpoint.at(addresses));
+    early.begin(
+        Backup.hosts(from.plan().placement()),
+        TransferPorts.of(from.planFile(), from.reach().copyPorts()));
   }
 
   @Override

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.cli.Outcome;
+import dev.dedalus.cli.running.RunningProtocols;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The interfaces on which the processes of {@code dedalus run} listen. */
+/** Where the processes of {@code dedalus run} listen, and who can use their ports. */
 class BindIT {
   private static final String LOOPBACK = "127.0.0.1";
   private static final String OTHER = "127.0.0.2";
@@ -43,6 +44,22 @@ class BindIT {
       assertOnlyTheClientPortIsOnOther(running);
       Outcome found = running.call("shelf", "get", "pear");
       assertTrue(found.out().startsWith("found("), found::toString);
+    }
+  }
+
+  @Test
+  @Tag("slow-kills")
+  void loopbackAloneGivesNoAccessToTheDurableState(@TempDir Path temporary, @TempDir Path files)
+      throws Exception {
+    String data = files.resolve("data").toString();
+    try (Running running = Running.start(temporary, "--data", data, shelf(files, ""))) {
+      RunningProtocols all = new RunningProtocols(temporary.resolve("dedalus"));
+      int port = all.find("shelf").orElseThrow().reach().copyPorts().firstEntry().getValue();
+      String reply = Running.sendBytes(port, "copy 1\n");
+      assertTrue(reply.startsWith("failed: the state transfer secret is missing"), reply);
+
+      Outcome backup = InProcess.run(temporary, "backup", "shelf", "-o", data + ".backup");
+      assertEquals(0, backup.status(), backup + running.command().errors());
     }
   }
 

@@ -9,6 +9,9 @@ public final class TransferProtocol {
   /** The port that a node serves in a pod. The image sets it with {@code -Ddedalus.copy.port}. */
   public static final int POD_PORT = 9401;
 
+  /** Coordinator: the first line, if the node has a {@link TransferSecret}. The secret follows. */
+  static final String SECRET = "secret ";
+
   /** Coordinator: pause, and copy all durable rows. */
   public static final String COPY = "copy 1";
 

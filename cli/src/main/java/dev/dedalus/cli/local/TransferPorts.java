@@ -1,0 +1,32 @@
+package dev.dedalus.cli.local;
+
+import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.TransferSecret;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** Connects to the state transfer ports of a local cluster, with the cluster's secret. */
+public final class TransferPorts {
+  private TransferPorts() {}
+
+  /**
+   * Returns the endpoint of each node, by name.
+   *
+   * @param plan the plan file in the cluster's run directory
+   */
+  public static Map<String, Endpoint> of(Path plan, Map<String, Integer> ports) throws IOException {
+    Map<String, InetSocketAddress> addresses = new TreeMap<>();
+    ports.forEach((node, port) ->
+        addresses.put(node, new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+    Path secret = RunDirectory.at(plan.resolveSibling(".")).transferSecret();
+    // A cluster that an earlier release started has no secret, and would not understand one.
+    return Files.notExists(secret)
+        ? Endpoint.at(addresses)
+        : TransferSecret.read(secret).presentTo(Endpoint.at(addresses));
+  }
+}
