@@ -38,6 +38,11 @@ resources:
 metrics:
   service: true
 
+# The dashboard shows the protocols of all watched namespaces and has no authentication. By default, it is served only
+# through kubectl port-forward. With expose, every client that can read the metrics can also read the dashboard.
+dashboard:
+  expose: false
+
 # A ConfigMap with the health check of protocols for Argo CD, to be merged into its argocd-cm.
 argocd:
   health: true

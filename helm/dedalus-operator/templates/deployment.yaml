@@ -47,6 +47,10 @@ spec:
           value: {{ join "," .Values.watchNamespaces | default "JOSDK_ALL_NAMESPACES" }}
         - name: DEDALUS_OPENSHIFT
           value: {{ include "dedalus.openshift" . | default "false" | quote }}
+        {{- if (.Values.dashboard).expose }}
+        - name: DEDALUS_EXPOSE_DASHBOARD
+          value: "true"
+        {{- end }}
         # Only pods of the same release can replace each other.
         - name: DEDALUS_LEASE_NAME
           value: {{ include "dedalus.name" . }}

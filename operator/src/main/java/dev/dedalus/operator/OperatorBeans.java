@@ -5,6 +5,7 @@ import dev.dedalus.operator.build.Platform;
 import dev.dedalus.operator.migrate.MigrationTasks;
 import dev.dedalus.operator.migrate.PortForwardStateTransfer;
 import dev.dedalus.operator.page.ClusterProtocols;
+import dev.dedalus.operator.page.DashboardAccess;
 import dev.dedalus.operator.page.StatusPoller;
 import dev.dedalus.operator.plan.AsyncPlanner;
 import dev.dedalus.operator.plan.OperatorSettings;
@@ -113,6 +114,12 @@ final class OperatorBeans {
     boolean everywhere = config.namespaces().contains(Constants.WATCH_ALL_NAMESPACES);
     List<String> namespaces = everywhere ? List.of() : config.namespaces();
     return new StatusPoller(new ClusterProtocols(client, namespaces), threads, clock);
+  }
+
+  @Produces
+  @Singleton
+  DashboardAccess dashboardAccess(OperatorConfig config) {
+    return new DashboardAccess(config.exposeDashboard());
   }
 
   @Produces

@@ -20,6 +20,10 @@ interface OperatorConfig {
   @WithDefault("false")
   boolean openshift();
 
+  /** Whether the dashboard is served to other pods, and not only through a port-forward. */
+  @WithDefault("false")
+  boolean exposeDashboard();
+
   /** The namespaces whose protocols it runs, as the Operator SDK is told them. */
   List<String> namespaces();
 

@@ -76,7 +76,16 @@ class ChartsIT {
 
   @Test
   void valuesOfAnEarlierChartAreEnough() {
-    assertEquals(render("a"), render("a", "--set=argocd=null,platform=null,nameOverride=null"));
+    assertEquals(
+        render("a"),
+        render("a", "--set=argocd=null,dashboard=null,platform=null,nameOverride=null"));
+  }
+
+  @Test
+  void theDashboardIsExposedOnlyOnRequest() {
+    String variable = "- name: DEDALUS_EXPOSE_DASHBOARD\n          value: \"true\"";
+    assertFalse(render("a").contains(variable));
+    assertTrue(render("a", "--set=dashboard.expose=true").contains(variable));
   }
 
   @Test

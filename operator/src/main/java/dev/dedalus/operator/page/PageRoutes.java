@@ -2,6 +2,9 @@ package dev.dedalus.operator.page;
 
 import dev.dedalus.admin.watch.StatusPage;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.net.HostAndPort;
+import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import jakarta.enterprise.event.Observes;
@@ -16,28 +19,52 @@ import java.util.concurrent.TimeUnit;
  */
 @Singleton
 public final class PageRoutes {
+  private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
   private static final String HOME = "/ui";
   private static final String ONE = HOME + "/:namespace/:name";
   private static final String PICTURE = "/picture.json";
 
   private final StatusPoller poller;
+  private final DashboardAccess access;
   private final StatusPage page = StatusPage.load();
   private final ScheduledExecutorService clock =
       Executors.newSingleThreadScheduledExecutor(
           Thread.ofPlatform().name("pictures").daemon().factory());
 
-  PageRoutes(StatusPoller poller) {
+  PageRoutes(StatusPoller poller, DashboardAccess access) {
+    this.access = access;
     this.poller = poller;
   }
 
   /** Adds the routes, and begins to look at protocols. */
   void add(@Observes Router router) {
-    router.get(HOME).handler(context -> send(context, "text/html", page.html()));
-    router.get(HOME + PICTURE).handler(context -> send(context, "application/json", poller.all()));
-    router.get(ONE).handler(context -> send(context, "text/html", page.html()));
-    router.get(ONE + PICTURE).handler(this::picture);
+    route(router, HOME).handler(context -> send(context, "text/html", page.html()));
+    route(router, HOME + PICTURE)
+        .handler(context -> send(context, "application/json", poller.all()));
+    route(router, ONE).handler(context -> send(context, "text/html", page.html()));
+    route(router, ONE + PICTURE).handler(this::picture);
     var _ = clock.scheduleWithFixedDelay(poller::tick, 0, 1, TimeUnit.SECONDS);
+  }
+
+  private Route route(Router router, String path) {
+    return router.get(path).handler(this::authorize);
+  }
+
+  private void authorize(RoutingContext context) {
+    HttpServerRequest request = context.request();
+    HostAndPort authority = request.authority();
+    if (access.permits(
+        request.localAddress().hostAddress(), authority == null ? null : authority.host())) {
+      context.next();
+      return;
+    }
+    context.response().setStatusCode(FORBIDDEN);
+    send(
+        context,
+        "text/plain",
+        "The dashboard is served only at localhost, through kubectl port-forward. To serve it to"
+            + " every client of this port, set the chart value dashboard.expose to true.");
   }
 
   private void picture(RoutingContext context) {

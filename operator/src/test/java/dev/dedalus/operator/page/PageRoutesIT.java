@@ -11,10 +11,13 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.ext.web.Router;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -62,7 +65,7 @@ class PageRoutesIT {
   void start() throws Exception {
     Router router = Router.router(vertx);
     poller.tick();
-    new PageRoutes(poller).add(router);
+    new PageRoutes(poller, new DashboardAccess(false)).add(router);
     server =
         vertx
             .createHttpServer()
@@ -94,6 +97,21 @@ class PageRoutesIT {
     }
     assertTrue(get("/ui/picture.json").body().contains("\"protocol\":\"kv\""));
     assertTrue(get("/ui/shop/kv/picture.json").body().startsWith("{\"protocol\":\"kv\""));
+  }
+
+  @Test
+  void everyPathRefusesAHostOtherThanLocalhost() throws Exception {
+    for (String path :
+        List.of("/ui", "/ui/picture.json", "/ui/shop/kv", "//ui/shop/./kv/picture.json")) {
+      try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.actualPort())) {
+        String request = "GET " + path + " HTTP/1.0\r\nHost: operator-metrics:8080\r\n\r\n";
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
+        String response =
+            new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertTrue(response.startsWith("HTTP/1.0 403"), response);
+        assertTrue(response.endsWith("dashboard.expose to true."), response);
+      }
+    }
   }
 
   @Test
