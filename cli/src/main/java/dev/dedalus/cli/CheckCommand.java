@@ -95,7 +95,23 @@ final class CheckCommand implements Callable<Integer> {
             .map(reason ->
                 name + ": the test of `sharded by` had no result, because " + reason + "\n")
             .orElse("")
-        + advice(reading.read());
+        + advice(reading.read())
+        + openNotice(reading.read());
+  }
+
+  /** A notice and not a warning, so that the diagnostics of existing manifests stay the same. */
+  private static String openNotice(ReadResult reading) {
+    boolean isOpen =
+        reading.inputs().isPresent()
+            && reading
+                .manifest()
+                .filter(manifest -> manifest.protocol().spec().access().admitsEverySource())
+                .isPresent();
+    return isOpen
+        ? reading.source().name()
+            + ": the protocol is open to every pod of a cluster; list its clients in"
+            + " spec.access.from\n"
+        : "";
   }
 
   /** Says only that there is advice, because finding it requires planning. */

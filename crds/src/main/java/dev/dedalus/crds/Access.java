@@ -41,6 +41,11 @@ public record Access(
     allowedOrigins = List.copyOf(allowedOrigins);
   }
 
+  /** Returns whether the spec lets every pod of the cluster send requests. */
+  public boolean admitsEverySource() {
+    return from == null || from.stream().anyMatch(ClientSource::selectsEverything);
+  }
+
   /** The most routers of a protocol. */
   public static final int ROUTERS_MAX = 100;
 

@@ -25,6 +25,15 @@ public record ClientSource(
                 + " `ipBlock` cannot have a selector.")
         @Nullable IpBlock ipBlock) {
 
+  /** Returns whether this entry selects all pods of all namespaces, or all addresses. */
+  public boolean selectsEverything() {
+    return ipBlock != null
+        ? ipBlock.cidr().endsWith("/0") && ipBlock.except().isEmpty()
+        : namespaceSelector != null
+            && namespaceSelector.selectsAll()
+            && (podSelector == null || podSelector.selectsAll());
+  }
+
   /** A Kubernetes label selector. */
   public record Selector(
       @JsonPropertyDescription("The labels that an object must have, with these values.")
@@ -36,6 +45,10 @@ public record ClientSource(
     public Selector {
       matchLabels = Collections.unmodifiableMap(new TreeMap<>(matchLabels));
       matchExpressions = List.copyOf(matchExpressions);
+    }
+
+    private boolean selectsAll() {
+      return matchLabels.isEmpty() && matchExpressions.isEmpty();
     }
   }
 

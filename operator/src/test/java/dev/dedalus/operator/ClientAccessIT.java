@@ -44,10 +44,12 @@ class ClientAccessIT {
     fixture.apply("store", OperatorFixture.ECHO);
     fixture.makeReady("store");
     assertEquals(List.of("[]"), clientRules("store"));
+    assertEquals("True", open("store"));
     List<Long> generations = setGenerations("store");
 
     change("store", "access: {from: " + SOURCES + "}");
     assertEquals(List.of(SOURCES), clientRules("store"));
+    assertEquals("False", open("store"));
     int before = fixture.writes().size();
     fixture.awaitReconcile(() -> fixture.touch("store-peers"));
     assertEquals(List.of(), fixture.writes().subList(before, fixture.writes().size()));
@@ -55,10 +57,17 @@ class ClientAccessIT {
     change("store", "access: {from: []}");
     assertEquals(List.of(), clientRules("store"));
 
+    change("store", "access: {from: [{namespaceSelector: {}}]}");
+    assertEquals("True", open("store"));
+
     assertEquals(generations, setGenerations("store"));
     assertEquals(
         1,
         fixture.plans().stream().filter(one -> one.getSpec().protocol().equals("store")).count());
+  }
+
+  private String open(String name) {
+    return OperatorFixture.condition(fixture.protocol(name), ConditionType.Open).status();
   }
 
   private void change(String name, String access) {

@@ -11,6 +11,7 @@ import dev.dedalus.operator.build.DesiredObjects;
 import dev.dedalus.operator.build.ObjectKey;
 import dev.dedalus.operator.decide.PlanSelector;
 import dev.dedalus.operator.decide.ReconcileAction;
+import dev.dedalus.operator.fetch.ClientExposure;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.ProgramText;
 import dev.dedalus.operator.plan.AsyncPlanner;
@@ -151,7 +152,12 @@ public final class InMemoryProtocol {
     Fetched fetched = fetch();
     return StatusBuilder.of(
         StatusInputs.of(
-            fetched, Validation.of(fetched), action, Applied.NOTHING, fetched.ownSets()),
+            fetched,
+            Validation.of(fetched),
+            action,
+            Applied.NOTHING,
+            fetched.ownSets(),
+            ClientExposure.of(protocol.getMetadata().getName(), objects)),
         Instant.EPOCH);
   }
 

@@ -72,7 +72,12 @@ public enum Reason {
           + " yet."),
   // Paused.
   PausedBySpec("`spec.paused` is true."),
-  NotPaused("`spec.paused` is false.");
+  NotPaused("`spec.paused` is false."),
+
+  // Open.
+  AnySourceAdmitted("The routers' NetworkPolicy admits every source, or is missing."),
+  SourcesRestricted("The routers' NetworkPolicy admits only the sources in `spec.access.from`."),
+  NotRunning("The protocol has no pods yet.");
 
   private final String meaning;
 

@@ -5,6 +5,7 @@ import dev.dedalus.crds.ClientSource;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorRequirement;
 import io.fabric8.kubernetes.api.model.networking.v1.IPBlock;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRule;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyIngressRuleBuilder;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicyPeer;
@@ -13,7 +14,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The rule of the routers' NetworkPolicy that admits clients, from {@code spec.access.from}. */
-final class ClientIngress {
+public final class ClientIngress {
   private ClientIngress() {}
 
   /** Returns no rule for an empty list, because a rule without peers admits every source. */
@@ -27,6 +28,29 @@ final class ClientIngress {
     return sources.isEmpty()
         ? List.of()
         : List.of(rule.withFrom(sources.stream().map(ClientIngress::peer).toList()).build());
+  }
+
+  /** The counterpart of {@link Access#admitsEverySource} for a policy that is in force. */
+  public static boolean admitsEverySource(NetworkPolicy policy) {
+    return policy.getSpec().getIngress().stream()
+        .filter(ClientIngress::coversClientPort)
+        .anyMatch(rule ->
+            rule.getFrom().isEmpty()
+                || rule.getFrom().stream().anyMatch(ClientIngress::selectsEverything));
+  }
+
+  private static boolean coversClientPort(NetworkPolicyIngressRule rule) {
+    return rule.getPorts().isEmpty()
+        || rule.getPorts().contains(NetworkPolicies.port("TCP", Ports.CLIENTS));
+  }
+
+  private static boolean selectsEverything(NetworkPolicyPeer peer) {
+    IPBlock block = peer.getIpBlock();
+    LabelSelector all = new LabelSelector();
+    return block != null
+        ? block.getCidr().endsWith("/0") && block.getExcept().isEmpty()
+        : all.equals(peer.getNamespaceSelector())
+            && (peer.getPodSelector() == null || all.equals(peer.getPodSelector()));
   }
 
   private static NetworkPolicyPeer peer(ClientSource source) {

@@ -12,15 +12,19 @@ import dev.dedalus.operator.apply.EventWriter;
 import dev.dedalus.operator.apply.Truncation;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.decide.Verdict;
+import dev.dedalus.operator.fetch.ClientExposure;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.scale.ScaledSpec;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -47,7 +51,7 @@ public final class ProtocolStatusWriter {
     Function<List<StatefulSet>, ProtocolStatus> build =
         sets ->
             StatusBuilder.of(
-                StatusInputs.of(fetched, scaled.validated(), action, applied, sets),
+                StatusInputs.of(fetched, scaled.validated(), action, applied, sets, exposure()),
                 clock.instant());
     ProtocolStatus status = build.apply(sets());
     if (isReady(status) && !isReady(protocol.getStatus())) {
@@ -98,7 +102,8 @@ public final class ProtocolStatusWriter {
                 ? Applied.NOTHING
                 : Applied.NOTHING.during(before.migration()),
             sets(),
-            List.of());
+            List.of(),
+            exposure());
     ProtocolStatus status = StatusBuilder.of(inputs, clock.instant());
     return hasChanged(status)
         ? ErrorStatusUpdateControl.patchStatus(patch(status))
@@ -128,6 +133,12 @@ public final class ProtocolStatusWriter {
 
   private List<StatefulSet> sets() {
     return context.getSecondaryResourcesAsStream(StatefulSet.class).toList();
+  }
+
+  private ClientExposure exposure() {
+    List<HasMetadata> objects = new ArrayList<>(sets());
+    objects.addAll(context.getSecondaryResources(NetworkPolicy.class));
+    return ClientExposure.of(protocol.getMetadata().getName(), objects);
   }
 
   /** Compares JSON, because numbers come back from the API server as different Java types. */

@@ -69,6 +69,7 @@ public final class StatusBuilder {
         paused,
         paused ? Reason.PausedBySpec : Reason.NotPaused,
         paused ? "spec.paused is true, so the operator changes nothing" : "spec.paused is false");
+    open();
     return new ProtocolStatus(
         inputs.generation(),
         conditions.all(),
@@ -89,6 +90,24 @@ public final class StatusBuilder {
         inputs.applied().migration().orElse(null),
         inputs.before().lastDataLoss(),
         content().map(RecordedState::shards).orElse(null));
+  }
+
+  private void open() {
+    Reason reason =
+        switch (inputs.exposure()) {
+          case EVERY_SOURCE, NO_POLICY -> Reason.AnySourceAdmitted;
+          case RESTRICTED -> Reason.SourcesRestricted;
+          case NOT_RUNNING -> Reason.NotRunning;
+        };
+    String message =
+        switch (inputs.exposure()) {
+          case EVERY_SOURCE ->
+              "every pod in the cluster can send requests; list the clients in spec.access.from";
+          case NO_POLICY -> "the routers have no NetworkPolicy, so every pod can send requests";
+          case RESTRICTED -> "the routers' NetworkPolicy restricts the sources of requests";
+          case NOT_RUNNING -> "the protocol has no pods yet";
+        };
+    conditions.add(ConditionType.Open, inputs.exposure().isOpen(), reason, message);
   }
 
   private void paused() {

@@ -7,6 +7,7 @@ import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.decide.Verdict;
+import dev.dedalus.operator.fetch.ClientExposure;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.PodProblem;
 import dev.dedalus.operator.validate.Validated;
@@ -27,6 +28,7 @@ import java.util.Optional;
  * @param effective values that the spec leaves out, as far as they are known
  * @param goal the goals in short form; empty if the spec is not usable
  * @param sets after the writes
+ * @param exposure after the writes
  */
 public record StatusInputs(
     ProtocolStatus before,
@@ -38,7 +40,8 @@ public record StatusInputs(
     Optional<String> goal,
     Applied applied,
     List<StatefulSet> sets,
-    List<PodProblem> problems) {
+    List<PodProblem> problems,
+    ClientExposure exposure) {
 
   /**
    * Collects the inputs after an action has been executed.
@@ -50,7 +53,8 @@ public record StatusInputs(
       Validated validated,
       ReconcileAction action,
       Applied applied,
-      List<StatefulSet> sets) {
+      List<StatefulSet> sets,
+      ClientExposure exposure) {
     Optional<PlanResource> active = action.activePlan();
     return new StatusInputs(
         fetched.protocol().getStatus(),
@@ -66,7 +70,8 @@ public record StatusInputs(
             : Optional.empty(),
         applied,
         active.map(plan -> setsToReport(plan, sets)).orElse(List.of()),
-        fetched.problems());
+        fetched.problems(),
+        exposure);
   }
 
   private static String goal(Goals goals) {

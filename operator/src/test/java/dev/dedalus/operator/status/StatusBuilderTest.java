@@ -18,6 +18,7 @@ import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.DesiredObjects;
 import dev.dedalus.operator.build.PlanObject;
 import dev.dedalus.operator.decide.Verdict;
+import dev.dedalus.operator.fetch.ClientExposure;
 import dev.dedalus.operator.fetch.PodProblem;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
@@ -229,7 +230,8 @@ class StatusBuilderTest {
         Optional.empty(),
         Applied.NOTHING,
         running.isPresent() ? sets(1) : List.of(),
-        List.of());
+        List.of(),
+        running.isPresent() ? ClientExposure.EVERY_SOURCE : ClientExposure.NOT_RUNNING);
   }
 
   private static Case running(
@@ -263,7 +265,8 @@ class StatusBuilderTest {
         Optional.empty(),
         applied,
         sets,
-        problems);
+        problems,
+        ClientExposure.RESTRICTED);
   }
 
   private static Applied wrote() {

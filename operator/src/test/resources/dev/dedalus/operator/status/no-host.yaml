@@ -41,6 +41,12 @@ conditions:
   lastTransitionTime: "2026-01-01T00:01:00Z"
   reason: "NotPaused"
   message: "spec.paused is false"
+- type: "Open"
+  status: "False"
+  observedGeneration: 2
+  lastTransitionTime: "2026-01-01T00:01:00Z"
+  reason: "SourcesRestricted"
+  message: "the routers' NetworkPolicy restricts the sources of requests"
 activePlan: "small-38516aeb34"
 pods: "0/2"
 components:

@@ -38,6 +38,12 @@ conditions:
   lastTransitionTime: "2026-01-01T00:00:00Z"
   reason: "NotPaused"
   message: "spec.paused is false"
+- type: "Open"
+  status: "False"
+  observedGeneration: 2
+  lastTransitionTime: "2026-01-01T00:00:00Z"
+  reason: "SourcesRestricted"
+  message: "the routers' NetworkPolicy restricts the sources of requests"
 activePlan: "small-38516aeb34"
 pods: "0/2"
 components:

@@ -38,4 +38,10 @@ conditions:
   lastTransitionTime: "2026-01-01T00:01:00Z"
   reason: "NotPaused"
   message: "spec.paused is false"
+- type: "Open"
+  status: "False"
+  observedGeneration: 2
+  lastTransitionTime: "2026-01-01T00:01:00Z"
+  reason: "NotRunning"
+  message: "the protocol has no pods yet"
 waitingFor: "a user to correct this: DED-0142: a sentence"

@@ -38,6 +38,12 @@ conditions:
   lastTransitionTime: "2026-01-01T00:01:00Z"
   reason: "NotPaused"
   message: "spec.paused is false"
+- type: "Open"
+  status: "True"
+  observedGeneration: 2
+  lastTransitionTime: "2026-01-01T00:01:00Z"
+  reason: "AnySourceAdmitted"
+  message: "every pod in the cluster can send requests; list the clients in spec.access.from"
 activePlan: "small-38516aeb34"
 pods: "2/2"
 components:
