@@ -18,6 +18,10 @@ imagePullSecrets: []
 # permissions only in the listed namespaces.
 watchNamespaces: []
 
+# If true, the operator starts no protocol that admits every pod of the cluster, and applies no change that would open a
+# protocol. Protocols that already run open are not affected.
+refuseOpenProtocols: false
+
 # OpenShift uses another DNS port, and assigns user IDs from the namespace's range. auto detects the platform from the
 # cluster. Set the platform explicitly if a tool, such as Argo CD, renders the chart without a cluster.
 platform: auto

@@ -51,6 +51,10 @@ spec:
         - name: DEDALUS_EXPOSE_DASHBOARD
           value: "true"
         {{- end }}
+        {{- if .Values.refuseOpenProtocols }}
+        - name: DEDALUS_REFUSE_OPEN_PROTOCOLS
+          value: "true"
+        {{- end }}
         # Only pods of the same release can replace each other.
         - name: DEDALUS_LEASE_NAME
           value: {{ include "dedalus.name" . }}

@@ -47,7 +47,8 @@ final class OperatorBeans {
         config.nodeImage(),
         config.planningBudget(),
         (config.openshift() ? Platform.OPENSHIFT : Platform.KUBERNETES)
-            .withOperatorIn(config.podNamespace()));
+            .withOperatorIn(config.podNamespace()),
+        config.refuseOpenProtocols());
   }
 
   @Produces

@@ -24,6 +24,10 @@ interface OperatorConfig {
   @WithDefault("false")
   boolean exposeDashboard();
 
+  /** Whether no protocol may start open to every pod, or become so. */
+  @WithDefault("false")
+  boolean refuseOpenProtocols();
+
   /** The namespaces whose protocols it runs, as the Operator SDK is told them. */
   List<String> namespaces();
 

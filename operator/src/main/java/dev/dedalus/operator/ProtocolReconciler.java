@@ -24,6 +24,7 @@ import dev.dedalus.operator.status.PlanStatusWriter;
 import dev.dedalus.operator.status.ProtocolStatusWriter;
 import dev.dedalus.operator.status.RequeuePolicy;
 import dev.dedalus.operator.validate.LibraryUpdates;
+import dev.dedalus.operator.validate.OpenAccessRefusal;
 import dev.dedalus.operator.validate.Validated;
 import dev.dedalus.operator.validate.Validation;
 import dev.dedalus.operator.volumes.ProtocolVolumes;
@@ -117,7 +118,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
       }
       ProtocolVolumes volumes =
           new ProtocolVolumes(context, fetched, planStore(context), storage, quotas, clock);
-      Validated validated = Validation.of(fetched, volumes.initialRevision(), libraryUpdates);
+      Validated validated = validate(fetched, volumes);
       ScaledSpec scaled = ScaledSpec.of(validated, fetched, autoscaler, context.getClient());
       ReconcileAction action = decide(fetched, scaled.validated(), volumes, context);
       volumes.prepare(action);
@@ -162,6 +163,13 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
   public ErrorStatusUpdateControl<ProtocolResource> updateErrorStatus(
       ProtocolResource protocol, Context<ProtocolResource> context, Exception failure) {
     return status(protocol, context).errorUpdate(failure);
+  }
+
+  private Validated validate(Fetched fetched, ProtocolVolumes volumes) {
+    Validated validated = Validation.of(fetched, volumes.initialRevision(), libraryUpdates);
+    return settings.refusesOpenProtocols()
+        ? OpenAccessRefusal.apply(validated, fetched)
+        : validated;
   }
 
   private ReconcileAction decide(

@@ -78,7 +78,10 @@ class ChartsIT {
   void valuesOfAnEarlierChartAreEnough() {
     assertEquals(
         render("a"),
-        render("a", "--set=argocd=null,dashboard=null,platform=null,nameOverride=null"));
+        render(
+            "a",
+            "--set=argocd=null,dashboard=null,platform=null,nameOverride=null",
+            "--set=refuseOpenProtocols=null"));
   }
 
   @Test
@@ -86,6 +89,13 @@ class ChartsIT {
     String variable = "- name: DEDALUS_EXPOSE_DASHBOARD\n          value: \"true\"";
     assertFalse(render("a").contains(variable));
     assertTrue(render("a", "--set=dashboard.expose=true").contains(variable));
+  }
+
+  @Test
+  void openProtocolsAreRefusedOnlyOnRequest() {
+    String variable = "- name: DEDALUS_REFUSE_OPEN_PROTOCOLS\n          value: \"true\"";
+    assertFalse(render("a").contains(variable));
+    assertTrue(render("a", "--set=refuseOpenProtocols=true").contains(variable));
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -64,6 +65,36 @@ class ClientAccessIT {
     assertEquals(
         1,
         fixture.plans().stream().filter(one -> one.getSpec().protocol().equals("store")).count());
+  }
+
+  @Test
+  @Tag("slow-operator")
+  void anOperatorThatRefusesOpenProtocolsStopsNone() {
+    fixture.apply("running", OperatorFixture.ECHO);
+    fixture.makeReady("running");
+    fixture.stopOperator();
+    fixture.refusesOpenProtocols = true;
+    fixture.startOperator();
+    try {
+      fixture.apply("new", OperatorFixture.ECHO);
+      fixture.await("new", ConditionType.Stalled, Reason.OpenAccessRefused);
+      assertEquals(List.of(), fixture.objects("new"));
+
+      change("running", "access: {service: {annotations: {still: managed}}}");
+      assertEquals("True", open("running"));
+
+      change("running", "access: {from: []}");
+      List<Long> generations = setGenerations("running");
+      fixture.apply("running", OperatorFixture.ECHO);
+      fixture.await("running", ConditionType.Stalled, Reason.OpenAccessRefused);
+      assertEquals(List.of(), clientRules("running"));
+      assertEquals("False", open("running"));
+      assertEquals(generations, setGenerations("running"));
+    } finally {
+      fixture.stopOperator();
+      fixture.refusesOpenProtocols = false;
+      fixture.startOperator();
+    }
   }
 
   private String open(String name) {

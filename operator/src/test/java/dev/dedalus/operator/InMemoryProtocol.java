@@ -42,7 +42,7 @@ import java.util.TreeMap;
  */
 public final class InMemoryProtocol {
   private static final OperatorSettings SETTINGS =
-      new OperatorSettings(Samples.IMAGE, Duration.ofMinutes(5), Samples.PLATFORM);
+      new OperatorSettings(Samples.IMAGE, Duration.ofMinutes(5), Samples.PLATFORM, false);
 
   private final Map<String, PlanResource> plans = new TreeMap<>();
   private final Map<String, ConfigMap> configMaps = new TreeMap<>();

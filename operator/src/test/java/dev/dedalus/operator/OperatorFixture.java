@@ -122,6 +122,9 @@ final class OperatorFixture implements AutoCloseable {
   /** The monitor of the running operator. It polls only when the test says so. */
   QuotaMonitor quotas = new QuotaMonitor(this::disk);
 
+  /** Whether later operators refuse open protocols. */
+  boolean refusesOpenProtocols;
+
   /** The user as which later operators act; null for the administrator. */
   @Nullable String user;
 
@@ -234,7 +237,8 @@ final class OperatorFixture implements AutoCloseable {
                 .withReconciliationTerminationTimeout(Duration.ofSeconds(SECONDS_MAX)));
     starting.register(
         new ProtocolReconciler(
-            new OperatorSettings(nodeImage, Duration.ofSeconds(60), Platform.KUBERNETES),
+            new OperatorSettings(
+                nodeImage, Duration.ofSeconds(60), Platform.KUBERNETES, refusesOpenProtocols),
             planner,
             PlanCache::plan,
             new MigrationTasks(workers, clock, transfer),

@@ -41,6 +41,9 @@ public enum Reason {
   NodeImageTooOld(
       "The nodes of a new plan exit because their image cannot read the plan, so the operator has"
           + " removed them. The active plan keeps serving."),
+  OpenAccessRefused(
+      "The spec would open the protocol to every pod, and the operator is configured to refuse"
+          + " that."),
   NameTaken(
       "The operator needs to create an object, but an object with that name has another owner."),
   WriteRefused("The API server rejected an object with an error that a retry cannot fix."),

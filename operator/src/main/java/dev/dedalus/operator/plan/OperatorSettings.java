@@ -9,5 +9,7 @@ import java.time.Duration;
  * @param nodeImage of nodes and routers of new plans; plans that run keep theirs
  * @param planningBudget after which a plan counts as too expensive
  * @param platform what the cluster is
+ * @param refusesOpenProtocols whether no protocol may start open or become open
  */
-public record OperatorSettings(String nodeImage, Duration planningBudget, Platform platform) {}
+public record OperatorSettings(
+    String nodeImage, Duration planningBudget, Platform platform, boolean refusesOpenProtocols) {}

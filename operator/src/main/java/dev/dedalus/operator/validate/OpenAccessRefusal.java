@@ -1,0 +1,28 @@
+package dev.dedalus.operator.validate;
+
+import dev.dedalus.crds.status.Reason;
+import dev.dedalus.operator.fetch.ClientExposure;
+import dev.dedalus.operator.fetch.Fetched;
+
+/**
+ * Enforces the chart value {@code refuseOpenProtocols}. No protocol may start open or become open.
+ * A protocol that already runs open is managed as usual, so enabling the value disrupts nothing.
+ */
+public final class OpenAccessRefusal {
+  private OpenAccessRefusal() {}
+
+  /** Turns a valid spec that would open the protocol into an invalid one. */
+  public static Validated apply(Validated validated, Fetched fetched) {
+    String name = fetched.protocol().getMetadata().getName();
+    if (validated instanceof Validated.Valid valid
+        && valid.spec().access().admitsEverySource()
+        && !ClientExposure.of(name, fetched.objects()).isOpen()) {
+      return new Validated.Invalid(
+          Reason.OpenAccessRefused,
+          "the spec lets every pod in the cluster send requests, and this operator refuses open"
+              + " protocols; list the clients in spec.access.from, such as [{podSelector: {}}] for"
+              + " the pods of this namespace");
+    }
+    return validated;
+  }
+}
