@@ -11,3 +11,5 @@ spec:
       - {name: get, share: 0.5, payloadBytes: 16}
   # Seven nodes and two routers. With more pods, the store is sharded (see kv-sharded.yaml).
   goals: {maxPods: 9}
+  # On Kubernetes, only pods in the protocol's namespace may connect.
+  access: {from: [{podSelector: {}}]}

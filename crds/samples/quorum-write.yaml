@@ -7,3 +7,5 @@ spec:
   parameters: {f: 1}
   workload: {requests: [{name: put, share: 0.5, payloadBytes: 16}, {name: get, share: 0.5, payloadBytes: 16}]}
   goals: {maxPods: 8}
+  # On Kubernetes, only pods in the protocol's namespace may connect.
+  access: {from: [{podSelector: {}}]}

@@ -11,3 +11,5 @@ spec:
       - {name: renew, share: 0.2}
       - {name: release, share: 0.4}
   goals: {maxPods: 11}
+  # On Kubernetes, only pods in the protocol's namespace may connect.
+  access: {from: [{podSelector: {}}]}

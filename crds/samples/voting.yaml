@@ -8,3 +8,5 @@ spec:
   workload: {requests: [{name: command, share: 1.0, payloadBytes: 16}]}
   goals: {maxPods: 26, entry: Routers}
   durability: {mode: Ephemeral}
+  # On Kubernetes, only pods in the protocol's namespace may connect.
+  access: {from: [{podSelector: {}}]}

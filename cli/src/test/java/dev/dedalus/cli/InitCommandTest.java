@@ -1,6 +1,7 @@
 package dev.dedalus.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -18,6 +19,7 @@ class InitCommandTest {
     assertTrue(outcome.out().contains("./dedalus run " + made + "/our-names.yaml"), outcome.out());
     Outcome check = Outcome.of("check", made + "/our-names.ded", made + "/our-names.yaml");
     assertTrue(check.out().contains("our-names.yaml: 0 errors, 0 warnings"), check.out());
+    assertFalse(check.out().contains("is open"), check.out());
     Outcome tests = Outcome.of("test", made + "/our-names.ded");
     assertEquals(0, tests.status(), tests.out());
     assertEquals(2, tests.out().lines().filter(line -> line.contains("ok")).count(), tests.out());

@@ -195,8 +195,11 @@ class ShardGrowthIT {
   }
 
   private String manifest(int pods) throws IOException {
+    // The released build also reads this manifest, and does not know spec.access.from.
     String text =
-        Files.readString(StoreSteps.sample()).replaceFirst("maxPods: \\d+", "maxPods: " + pods);
+        Files.readString(StoreSteps.sample())
+            .replaceFirst("maxPods: \\d+", "maxPods: " + pods)
+            .replaceFirst("  access: .*\n", "");
     return Files.writeString(work.resolve("kv-" + pods + ".yaml"), text).toString();
   }
 
