@@ -8,10 +8,12 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,6 +109,7 @@ public final class RunningProtocols {
       makeFolder();
       Path half = half(name, RunningProtocol.Reach.NONE);
       try {
+        requireTrustedOwner(Files.getOwner(half));
         Optional<RunningProtocol> other = find(name);
         if (other.isEmpty()) {
           // Fails if another process was faster; the file is whole from the start.
@@ -132,6 +135,21 @@ public final class RunningProtocols {
   private Path half(String name, RunningProtocol.Reach reach) throws IOException {
     RunningProtocol mine = RunningProtocol.ofThisProcess(name, reach);
     return Files.writeString(folder.resolve(name + "." + mine.process()), mine.write());
+  }
+
+  /**
+   * Refuses a directory that another user has created in the shared temporary directory. That user
+   * could replace the ports in it, and would then receive requests and the state transfer secret.
+   * Under {@code sudo}, the directory can belong to the owner of its parent.
+   */
+  private void requireTrustedOwner(UserPrincipal self) throws IOException, CommandException {
+    UserPrincipal owner = Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS);
+    if (!owner.equals(self) && !owner.equals(Files.getOwner(folder.resolveSibling(".")))) {
+      throw CommandException.failed(
+          "cannot record the running protocol in %s, because it belongs to the user %s; remove it,"
+                  .formatted(folder, owner.getName())
+              + " or set XDG_RUNTIME_DIR to a directory of your own");
+    }
   }
 
   private void makeFolder() throws IOException {

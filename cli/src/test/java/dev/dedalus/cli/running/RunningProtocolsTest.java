@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.dedalus.cli.terminal.CommandException;
 import java.io.IOException;
@@ -67,6 +68,15 @@ class RunningProtocolsTest {
     assertEquals(InetAddress.ofLiteral("127.0.0.1"), reach.clientHost());
     assertEquals(Map.of(), reach.healthPorts());
     assertEquals(Optional.empty(), reach.next());
+  }
+
+  @Test
+  void aDirectoryOfAnotherUserIsRefused() throws IOException {
+    assumeTrue(System.getProperty("user.name").equals("root"), "only root can change an owner");
+    Files.setAttribute(Files.createDirectories(folder()), "unix:uid", 65_534);
+    CommandException refused = assertThrows(CommandException.class, () -> running().claim("kv"));
+    assertTrue(String.valueOf(refused.getMessage()).contains("belongs to the user"));
+    assertEquals(List.of(), running().names());
   }
 
   @Test
