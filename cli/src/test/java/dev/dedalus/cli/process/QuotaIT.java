@@ -39,6 +39,9 @@ class QuotaIT {
           + System.getProperty("dedalus.test.heap", "64m")
           + " -XX:+ExitOnOutOfMemoryError";
 
+  /** How many large values {@code kv} can gain room for by trimming its log after it was full. */
+  private static final int UNTRIMMED_VALUES_MAX = 10;
+
   private static final String STORE =
       """
       program store;
@@ -213,7 +216,8 @@ class QuotaIT {
         DedalusClient client = connect(running)) {
       assertEquals(value.apply(stored.getLast()), get(client, stored.getLast()));
       int more = fill(client, value, concurrency, 2 * stored.size() + concurrency).size();
-      assertTrue(more <= stored.size() / 10, more + " more keys after the restart");
+      int moreMax = Math.max(stored.size() / 10, UNTRIMMED_VALUES_MAX);
+      assertTrue(more <= moreMax, more + " more keys after the restart");
       assertRejected(running, name, "memory");
       String backup = temporary.resolve("full.zip").toString();
       assertEquals(0, InProcess.run(temporary, "backup", "-o", backup, name).status());
