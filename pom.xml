@@ -44,6 +44,7 @@
     <antlr.version>4.13.2</antlr.version>
     <archunit.version>1.5.0</archunit.version>
     <bouncycastle.version>1.84</bouncycastle.version>
+    <nimbus.version>10.5</nimbus.version>
     <errorprone.version>2.52.0</errorprone.version>
     <fabric8.version>7.5.2</fabric8.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -112,6 +113,11 @@
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcpkix-jdk18on</artifactId>
         <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.nimbusds</groupId>
+        <artifactId>nimbus-jose-jwt</artifactId>
+        <version>${nimbus.version}</version>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>

@@ -43,7 +43,7 @@ enum ProductModule {
       "engine.codegen",
       "engine.io",
       "engine",
-      "transfer router.request",
+      "transfer router.request router.access",
       "router.http router.binary",
       "node router"),
   CRDS(

@@ -167,9 +167,15 @@ public enum Metric {
   CLIENT_MALFORMED("dedalus.client.malformed", "Connections closed because of malformed input"),
   /** Client requests that exceeded the payload limit. */
   CLIENT_TOO_LARGE("dedalus.client.too.large", "Requests that exceeded the payload limit"),
-  /** Client connections rejected or closed, by cause: too many, or not reading. */
+  /** Client connections rejected or closed, by cause. */
   CLIENT_CONNECTIONS_REFUSED(
       "dedalus.client.connections.refused", "Client connections rejected or closed"),
+  /** Failed authentications and authorizations, by cause. */
+  CLIENT_ACCESS_DENIED("dedalus.client.access.denied", "Failed authentications and authorizations"),
+  /** Tokens that were not in the cache. */
+  CLIENT_TOKEN_VERIFICATIONS(
+      "dedalus.client.token.verifications",
+      "Tokens that were verified because they were not cached"),
   /** Reads from client sockets. */
   CLIENT_READS("dedalus.client.socket.reads", "Reads from client sockets"),
   /** Writes to client sockets. */

@@ -3,13 +3,18 @@ package dev.dedalus.router;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.process.ListenAddress;
+import dev.dedalus.router.access.ClientPortSecurity;
+import dev.dedalus.router.access.ConnectionAccess;
 import dev.dedalus.router.binary.BinaryApi;
 import dev.dedalus.router.binary.BinaryConnection;
 import dev.dedalus.router.http.BodyAggregator;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.http.HttpApi;
+import dev.dedalus.router.http.HttpAuthentication;
 import dev.dedalus.router.http.HttpConnection;
+import dev.dedalus.router.http.OutputShutdown;
 import dev.dedalus.router.request.ClientCounters;
+import dev.dedalus.router.request.ConnectionLimits;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -32,22 +37,31 @@ import io.netty.handler.codec.http.HttpContentDecompressor;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.flow.FlowControlHandler;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
+import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The server for clients, which accepts HTTP/1.1 and binary frames on the same port. The first
  * bytes select the protocol: a frame begins with the magic number {@code DEDL}, and anything else
- * is treated as HTTP.
+ * is treated as HTTP. With TLS, these are the first bytes after the handshake.
  */
 final class ClientServer implements AutoCloseable {
-  private static final int HTTP_IDLE_SECONDS = 300;
+  private static final int REQUEST_LINE_BYTES_MAX = 4 * 1024;
+  private static final int HEADER_BYTES_MAX = 8 * 1024;
 
   /** Exceeds the pending requests plus the requests that one 64 KiB read can add. */
   private static final int PIPELINED_MAX = 8_192;
@@ -70,7 +84,16 @@ final class ClientServer implements AutoCloseable {
   private final BinaryApi binary;
   private final FlushPass pass;
   private final ClientCounters counters;
-  private final int connectionsMax;
+  private final ConnectionLimits limits;
+  private final ClientPortSecurity security;
+  private final UnauthenticatedConnections unauthenticated;
+
+  /** Starts its thread with the first handshake. */
+  private final ExecutorService handshakeThread =
+      Executors.newSingleThreadExecutor(
+          Thread.ofPlatform().name("tls-handshakes").daemon().factory());
+
+  private final HandshakeExecutor handshakes;
   private final ChannelGroup connections;
   private final Channel server;
 
@@ -104,14 +127,19 @@ final class ClientServer implements AutoCloseable {
       HttpApi http,
       BinaryApi binary,
       FlushPass pass,
-      int connectionsMax)
+      ClientPortSecurity security)
       throws IOException {
     this.cors = cors;
     this.http = http;
     this.binary = binary;
     this.pass = pass;
     this.counters = binary.counters();
-    this.connectionsMax = connectionsMax;
+    this.limits = http.limits().connections();
+    this.security = security;
+    this.unauthenticated = new UnauthenticatedConnections(limits, counters);
+    this.handshakes =
+        new HandshakeExecutor(
+            group.next(), handshakeThread, limits.handshakes(), this::setAccepting);
     this.connections = new DefaultChannelGroup(group.next());
     ServerBootstrap bootstrap =
         new ServerBootstrap()
@@ -156,13 +184,16 @@ final class ClientServer implements AutoCloseable {
     server.close().awaitUninterruptibly();
     ChannelGroupFuture closed = connections.newCloseFuture();
     for (Channel connection : connections) {
-      connection
-          .pipeline()
-          .firstContext()
-          .writeAndFlush(Unpooled.EMPTY_BUFFER)
-          .addListener(written -> {
-            var _ = ((SocketChannel) connection).shutdownOutput();
-          });
+      // Write below the HTTP encoder, but through TLS. A closed connection has no handlers.
+      ChannelHandlerContext bytes = connection.pipeline().context(TlsOutcome.class);
+      if (bytes == null) {
+        bytes = connection.pipeline().firstContext();
+      }
+      if (bytes != null) {
+        bytes
+            .writeAndFlush(Unpooled.EMPTY_BUFFER)
+            .addListener(_ -> OutputShutdown.of((SocketChannel) connection));
+      }
     }
     closed.awaitUninterruptibly(FINISH_MILLIS_MAX);
   }
@@ -170,24 +201,60 @@ final class ClientServer implements AutoCloseable {
   @Override
   public void close() {
     server.close().awaitUninterruptibly();
+    handshakeThread.shutdownNow();
+  }
+
+  private void setAccepting(boolean accepting) {
+    server.config().setAutoRead(accepting);
   }
 
   private void accept(SocketChannel channel) {
-    if (connections.size() >= connectionsMax) {
+    if (connections.size() >= limits.total()) {
+      unauthenticated.closeOldest();
+    }
+    if (connections.size() >= limits.total()) {
       counters.refusedConnections.increment();
       var _ = channel.close();
       return;
     }
     connections.add(channel);
+    channel.pipeline().addLast(new SocketCounter(counters));
+    Runnable authenticated = () -> unauthenticated.remove(channel);
+    Optional<ConnectionAccess> access =
+        security
+            .control()
+            .map(control -> new ConnectionAccess(control, channel.remoteAddress(), authenticated));
+    if (security.hasTls() || access.isPresent()) {
+      unauthenticated.add(channel);
+    }
+    if (security.hasTls()) {
+      addTls(
+          channel.pipeline(),
+          chain -> access.ifPresentOrElse(known -> known.presentCertificate(chain), authenticated));
+    }
     channel
         .pipeline()
-        .addLast(new SocketCounter(counters))
-        .addLast(new IdleStateHandler(0, 0, HTTP_IDLE_SECONDS, TimeUnit.SECONDS))
-        .addLast(new Sniffer());
+        .addLast(new IdleStateHandler(0, 0, limits.idleMillis(), TimeUnit.MILLISECONDS))
+        .addLast(new Sniffer(access));
+  }
+
+  private void addTls(ChannelPipeline pipeline, Consumer<List<X509Certificate>> established) {
+    HandshakePause pause = new HandshakePause(pipeline.channel(), handshakes);
+    SslHandler tls = new SslHandler(security.engine(), pause);
+    // The deadline for unauthenticated connections covers the handshake.
+    tls.setHandshakeTimeoutMillis(0);
+    pipeline.addLast(
+        pause, tls, new TlsOutcome(tls.engine(), counters, security.limitedLog(), established));
   }
 
   /** Detects the protocol from the first bytes and installs its handlers. */
   private final class Sniffer extends ByteToMessageDecoder {
+    private final Optional<ConnectionAccess> access;
+
+    Sniffer(Optional<ConnectionAccess> access) {
+      this.access = access;
+    }
+
     @Override
     protected void decode(ChannelHandlerContext ctx, ByteBuf in, List<Object> out) {
       int seen = Math.min(in.readableBytes(), MAGIC.length);
@@ -202,18 +269,33 @@ final class ClientServer implements AutoCloseable {
       }
     }
 
-    private void become(
-        ChannelHandlerContext ctx, java.util.function.Consumer<ChannelPipeline> kind) {
+    private void become(ChannelHandlerContext ctx, Consumer<ChannelPipeline> kind) {
       kind.accept(ctx.pipeline());
       ctx.pipeline().remove(this);
     }
 
-    /** Closes a connection whose input ends before its protocol is known. */
+    /** Closes a connection that is idle, or whose input ends, before its protocol is known. */
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
       super.userEventTriggered(ctx, event);
-      if (event instanceof ChannelInputShutdownEvent && !ctx.isRemoved()) {
+      boolean over =
+          event instanceof ChannelInputShutdownEvent
+              || event instanceof SslCloseCompletionEvent
+              || event instanceof IdleStateEvent;
+      if (over && !ctx.isRemoved()) {
         var _ = ctx.close();
+      }
+    }
+
+    /**
+     * Closes a connection that is reset, which any client can cause and is not worth a log line.
+     */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
+      if (cause instanceof IOException) {
+        var _ = ctx.close();
+      } else {
+        ctx.fireExceptionCaught(cause);
       }
     }
 
@@ -222,18 +304,23 @@ final class ClientServer implements AutoCloseable {
      */
     private void http(ChannelPipeline pipeline) {
       pipeline.channel().config().setWriteBufferWaterMark(HTTP_UNREAD);
+      HttpDecoderConfig sizes =
+          new HttpDecoderConfig()
+              .setMaxInitialLineLength(REQUEST_LINE_BYTES_MAX)
+              .setMaxHeaderSize(HEADER_BYTES_MAX);
+      pipeline.addLast(new HttpServerCodec(sizes, PIPELINED_MAX), new FlowControlHandler());
+      Optional<HttpAuthentication> authentication = access.map(HttpAuthentication::new);
+      authentication.ifPresent(pipeline::addLast);
       pipeline
-          .addLast(new HttpServerCodec(new HttpDecoderConfig(), PIPELINED_MAX))
-          .addLast(new FlowControlHandler())
           .addLast(new HttpContentDecompressor(true, UNPACKED * http.limits().payloadBytes()))
           .addLast(new BodyAggregator(http.limits().payloadBytes()));
       cors.handler().ifPresent(pipeline::addLast);
-      pipeline.addLast(new HttpConnection(http, cors, pass, counters));
+      pipeline.addLast(new HttpConnection(http, cors, authentication, pass, counters));
     }
 
     private void binary(ChannelPipeline pipeline) {
-      pipeline.remove(IdleStateHandler.class);
-      pipeline.addLast(new FrameDecoder()).addLast(new BinaryConnection(binary, pass));
+      FrameDecoder decoder = new FrameDecoder();
+      pipeline.addLast(decoder, new BinaryConnection(binary, pass, decoder, access));
     }
   }
 }

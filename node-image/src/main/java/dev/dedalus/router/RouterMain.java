@@ -5,8 +5,10 @@ import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.process.ListenAddress;
 import dev.dedalus.process.NodeName;
+import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.transport.NameLookup;
 import java.io.IOException;
+import java.time.InstantSource;
 
 /** The entry point of a router process. {@link RouterOptions#USAGE} lists its options. */
 public final class RouterMain {
@@ -28,7 +30,13 @@ public final class RouterMain {
       return ExitStatus.WRONG_USAGE;
     }
     Plan plan;
+    ClientPortSecurity security;
     try {
+      security =
+          ClientPortSecurity.load(
+              options.files().orFrom(System.getenv()),
+              InstantSource.system(),
+              line -> System.err.println("router-" + options.router() + ": " + line));
       plan = PlanFile.read(options.plan());
     } catch (IOException e) {
       System.err.println("router-" + options.router() + ": " + e.getMessage());
@@ -44,7 +52,8 @@ public final class RouterMain {
             options.clientPort(),
             options.healthPort(),
             options.limits(),
-            options.origins());
+            options.origins(),
+            security);
     return new RouterLifecycle(
             settings, options.addresses(), options.answersMax(), System.out, System.err)
         .run();

@@ -1,9 +1,12 @@
 package dev.dedalus.router;
 
+import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.health.SingleWriterCounter;
+import dev.dedalus.router.access.ClientPortSecurity;
+import dev.dedalus.router.access.Rejection;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.RequestCounters;
 import dev.dedalus.router.request.RequestTracker;
@@ -56,6 +59,40 @@ final class RouterMetrics {
     if (counters.shards.size() > 1) {
       registerShards(registry, counters);
     }
+  }
+
+  /** Registers the metrics of TLS and of access rules, if the client port has them. */
+  static void registerSecurity(
+      PrometheusMeterRegistry registry, ClientPortSecurity security, ClientCounters clients) {
+    if (security.status().isEmpty()) {
+      return;
+    }
+    String[] port = {"port", "client"};
+    Metric.TLS_RELOAD_FAILURES.count(registry, security::reloadFailures, port);
+    Metric.CLIENT_CONNECTIONS_REFUSED.count(
+        registry, clients.unauthenticated, "cause", "unauthenticated");
+    if (security.hasTls()) {
+      Metric.TLS_HANDSHAKE_FAILURES.count(registry, clients.handshakeFailures, port);
+      Metric.TLS_CERTIFICATE_EXPIRY.gauge(
+          registry,
+          () ->
+              security
+                  .status()
+                  .flatMap(TlsStatus.Clients::certificate)
+                  .orElseThrow()
+                  .notAfter()
+                  .getEpochSecond(),
+          port);
+    }
+    security
+        .control()
+        .ifPresent(control -> {
+          Metric.CLIENT_TOKEN_VERIFICATIONS.count(registry, control.verifications());
+          for (Rejection.Cause cause : Rejection.Cause.values()) {
+            Metric.CLIENT_ACCESS_DENIED.count(
+                registry, control.rejections(cause), "cause", cause.label());
+          }
+        });
   }
 
   private static void registerShards(PrometheusMeterRegistry registry, RequestCounters counters) {

@@ -1,5 +1,6 @@
 package dev.dedalus.router;
 
+import dev.dedalus.router.access.ClientPortFiles;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.transport.HomeRouter;
@@ -8,12 +9,14 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * The command-line options of a router.
  *
  * @param origins the origins whose web pages may send requests
+ * @param files the files that the options name; pods use environment variables instead
  * @param answersMax how long in-flight requests may take during a graceful shutdown
  */
 record RouterOptions(
@@ -25,6 +28,7 @@ record RouterOptions(
     int healthPort,
     RouterLimits limits,
     CorsPolicy origins,
+    ClientPortFiles files,
     Duration answersMax) {
   private static final int DRAIN_SECONDS = 10;
   private static final String NAME = "router-";
@@ -38,13 +42,18 @@ record RouterOptions(
           "--health-port",
           "--window",
           "--allowed-origins",
+          "--tls-cert",
+          "--tls-key",
+          "--client-ca",
+          "--access",
           "--drain-seconds");
 
   /** The usage message. */
   static final String USAGE =
       "usage: dedalus-router --plan FILE --node router-N --addresses FILE [--port P]"
           + " [--client-port P] [--health-port P] [--window REQUESTS]"
-          + " [--allowed-origins ORIGIN,..] [--drain-seconds S]";
+          + " [--allowed-origins ORIGIN,..] [--drain-seconds S]"
+          + " [--tls-cert FILE --tls-key FILE [--client-ca FILE]] [--access FILE]";
 
   /**
    * Parses the command line.
@@ -88,7 +97,16 @@ record RouterOptions(
         given.containsKey("--allowed-origins")
             ? CorsPolicy.parse(given.getOrDefault("--allowed-origins", ""))
             : CorsPolicy.NONE,
+        ClientPortFiles.ofOptions(
+            path(given, "--tls-cert"),
+            path(given, "--tls-key"),
+            path(given, "--client-ca"),
+            path(given, "--access")),
         Duration.ofSeconds(number(given, "--drain-seconds", DRAIN_SECONDS, 0, 300)));
+  }
+
+  private static Optional<Path> path(Map<String, String> given, String name) {
+    return Optional.ofNullable(given.get(name)).map(Path::of);
   }
 
   private static int number(

@@ -106,6 +106,7 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
         new RequestForwarder(settings.router(), tracker, entries, replies, peers, limits);
     ClientCounters counters = new ClientCounters();
     RouterMetrics.register(registry, tracker, counters, peers.passes());
+    RouterMetrics.registerSecurity(registry, settings.security(), counters);
     Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, loop).join();
     ProcessMetrics.registerWork(registry, List.of(thread));
     RequestSink sink = new RoutingRequestSink(tracker, numbers, forwarder);
@@ -118,7 +119,8 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
             new HttpApi(title, catalogue, entries, sink, limits),
             new BinaryApi(catalogue, entries, tracker, numbers, sink, limits, counters),
             pass,
-            limits.connections());
+            settings.security());
+    settings.security().start(catalogue.requestNames());
     // Health checks share the router's thread, so a stuck router fails them.
     this.health =
         HealthServer.start(
@@ -127,7 +129,7 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
             () -> true,
             () -> waitsFor,
             Optional::empty,
-            () -> new TlsStatus(peerTls.map(PeerTls::status), Optional.empty()),
+            () -> new TlsStatus(peerTls.map(PeerTls::status), settings.security().status()),
             registry);
     var _ =
         loop.scheduleAtFixedRate(
@@ -230,6 +232,7 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
   public void close() {
     waitsFor = STOPPING;
     clients.close();
+    settings.security().close();
     health.close();
     network.close();
     group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();

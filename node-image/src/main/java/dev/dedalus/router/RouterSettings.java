@@ -1,6 +1,7 @@
 package dev.dedalus.router;
 
 import dev.dedalus.placement.Placement;
+import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.request.RouterLimits;
 
@@ -15,6 +16,7 @@ import dev.dedalus.router.request.RouterLimits;
  * @param clientPort the client port, or 0 for any free port
  * @param healthPort the health and metrics port, or 0 for any free port
  * @param origins the origins whose web pages may send requests
+ * @param security the loaded files of the client port, which the router reloads and closes
  */
 record RouterSettings(
     Placement placement,
@@ -25,7 +27,32 @@ record RouterSettings(
     int clientPort,
     int healthPort,
     RouterLimits limits,
-    CorsPolicy origins) {
+    CorsPolicy origins,
+    ClientPortSecurity security) {
+  /** Creates the settings of a router whose client port has neither TLS nor rules. */
+  RouterSettings(
+      Placement placement,
+      String planHash,
+      int router,
+      int routers,
+      int port,
+      int clientPort,
+      int healthPort,
+      RouterLimits limits,
+      CorsPolicy origins) {
+    this(
+        placement,
+        planHash,
+        router,
+        routers,
+        port,
+        clientPort,
+        healthPort,
+        limits,
+        origins,
+        ClientPortSecurity.none());
+  }
+
   /** Returns the process name, such as {@code router-0}. */
   String name() {
     return "router-" + router;

@@ -77,6 +77,7 @@ final class IncomingConnection extends PeerConnection {
           REFUSE,
           OPEN,
           OPENED,
+          AUTHENTICATE,
           REQUESTS,
           REPLIES,
           REFUSED,

@@ -72,6 +72,7 @@ final class OutgoingConnection extends PeerConnection {
           STORAGE,
           OPEN,
           OPENED,
+          AUTHENTICATE,
           REQUESTS,
           REPLIES,
           REFUSED,

@@ -3,6 +3,7 @@ package dev.dedalus.router;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.frame.FrameLayout;
+import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.router.binary.BinaryApi;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.http.HttpApi;
@@ -26,7 +27,9 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
 import java.util.List;
+import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -41,9 +44,17 @@ final class EchoRouter implements AutoCloseable {
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   final ClientCounters counters = new ClientCounters();
   final RequestTracker tracker;
+
+  /** The session of each {@code command} that has reached the nodes, in order. */
+  final Queue<ClientValue> sessions = new ConcurrentLinkedQueue<>();
+
   private final ClientServer port;
 
   EchoRouter(RouterLimits limits) throws IOException {
+    this(limits, ClientPortSecurity.none());
+  }
+
+  EchoRouter(RouterLimits limits, ClientPortSecurity security) throws IOException {
     EventLoop loop = group.next();
     Catalogue catalogue = SampleProgram.catalogue();
     List<RequestType> entries = SampleProgram.entries();
@@ -53,6 +64,7 @@ final class EchoRouter implements AutoCloseable {
             (node, relation, row) -> {
               if (relation.equals("command") && !row.get(2).equals(Value.bytes("silence"))) {
                 ClientValue client = (ClientValue) row.get(0);
+                sessions.add(client);
                 Value payload = row.get(2).equals(Value.bytes("largest")) ? largest() : row.get(2);
                 for (int i = 0; i < 2; i++) {
                   loop.execute(() ->
@@ -84,12 +96,19 @@ final class EchoRouter implements AutoCloseable {
     FlushPass pass = new FlushPass(loop);
     HttpApi http = new HttpApi("sample", catalogue, entries, sink, limits);
     BinaryApi binary = new BinaryApi(catalogue, entries, tracker, numbers, sink, limits, counters);
-    port = new ClientServer(group, 0, ORIGINS, http, binary, pass, limits.connections());
+    port = new ClientServer(group, 0, ORIGINS, http, binary, pass, security);
   }
 
   private static Value largest() {
     // The batch's prefix, the relation, the session, the id and the length take 42 bytes.
     return Value.BytesValue.wrap(new byte[FrameLayout.BODY_BYTES_MAX - 42]);
+  }
+
+  /** Sends a session the reply {@code news}, which answers no request. */
+  void announce(ClientValue session, String text) {
+    group
+        .submit(() -> SampleProgram.reply(tracker, "news", session, Value.of(text)))
+        .syncUninterruptibly();
   }
 
   int port() {

@@ -13,7 +13,11 @@ final class RawSocket implements AutoCloseable {
   private final Socket socket;
 
   RawSocket(int port) throws IOException {
-    socket = new Socket(InetAddress.getLoopbackAddress(), port);
+    this(new Socket(InetAddress.getLoopbackAddress(), port));
+  }
+
+  RawSocket(Socket connected) throws IOException {
+    socket = connected;
     socket.setSoTimeout(READ_MILLIS_MAX);
   }
 

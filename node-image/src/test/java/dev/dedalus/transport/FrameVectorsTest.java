@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.dedalus.client.Authenticate;
+import dev.dedalus.client.RefusalReason;
+import dev.dedalus.client.Refused;
 import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.frame.FrameType;
@@ -81,6 +84,20 @@ class FrameVectorsTest {
   void refuseIsAsDescribed() throws Exception {
     assertArrayEquals(Vectors.read("frames/refuse").bytes(), written(REFUSE::write));
     assertEquals(REFUSE, Refuse.read(frame("frames/refuse")));
+  }
+
+  @Test
+  void clientAuthenticationIsAsDescribed() throws Exception {
+    assertArrayEquals(
+        Vectors.read("frames/authenticate").bytes(),
+        written(out -> Authenticate.write(out, "a.b.c")));
+    assertEquals("a.b.c", Authenticate.read(frame("frames/authenticate")));
+    for (RefusalReason reason : List.of(RefusalReason.UNAUTHENTICATED, RefusalReason.FORBIDDEN)) {
+      String vector = "frames/refused-" + reason.code();
+      Refused refused = new Refused(7, reason, "no");
+      assertArrayEquals(Vectors.read(vector).bytes(), written(refused::write));
+      assertEquals(refused, Refused.read(frame(vector)));
+    }
   }
 
   @Test
@@ -201,7 +218,7 @@ class FrameVectorsTest {
       case REPAIR -> RepairRequest.read(frame);
       case REPAIR_DATA -> frame.read(in -> in.skipBytes(1).skipBytes(in.readableBytes()));
       case BATCH -> Batch.open(frame).messages(relations);
-      case OPEN, OPENED, REQUESTS, REPLIES, REFUSED ->
+      case OPEN, OPENED, REQUESTS, REPLIES, REFUSED, AUTHENTICATE ->
           throw new AssertionError("no vector of type " + frame.type());
     }
   }

@@ -132,7 +132,9 @@ final class BenchSession implements Link.Listener {
           INVALID,
           KEY_REUSED,
           FAILED,
-          REPLY_TOO_LARGE ->
+          REPLY_TOO_LARGE,
+          UNAUTHENTICATED,
+          FORBIDDEN ->
           counters.countFailure(reason.message(detail));
     }
     if (reason == RefusalReason.BUSY && rejected != null) {

@@ -26,6 +26,11 @@ public final class CatalogueJson {
 
   /** Writes a catalogue. */
   public static String write(Catalogue catalogue) {
+    return write(catalogue, List.of());
+  }
+
+  /** Writes a catalogue in which some requests have the member {@code "forbidden": true}. */
+  static String write(Catalogue catalogue, List<String> forbidden) {
     ObjectNode root = MAPPER.createObjectNode();
     ArrayNode requests = root.putArray("requests");
     for (RequestForm form : catalogue.requests()) {
@@ -33,6 +38,9 @@ public final class CatalogueJson {
       writeFields(request, form.fields());
       ArrayNode replies = request.putArray("replies");
       form.replies().forEach(replies::add);
+      if (forbidden.contains(form.name())) {
+        request.put("forbidden", true);
+      }
     }
     ArrayNode replies = root.putArray("replies");
     for (ReplyForm form : catalogue.replies()) {
@@ -51,23 +59,37 @@ public final class CatalogueJson {
    * @throws IllegalArgumentException if the text is not a catalogue
    */
   public static Catalogue read(String json) {
+    JsonNode root = tree(json);
+    List<RequestForm> requests = new ArrayList<>();
+    for (JsonNode request : root.path("requests")) {
+      List<String> replies = new ArrayList<>();
+      request.path("replies").forEach(reply -> replies.add(reply.asText()));
+      requests.add(new RequestForm(request.path("name").asText(), readFields(request), replies));
+    }
+    List<ReplyForm> replies = new ArrayList<>();
+    for (JsonNode reply : root.path("replies")) {
+      replies.add(new ReplyForm(reply.path("name").asText(), readFields(reply)));
+    }
+    SequencedMap<String, Integer> instances = new LinkedHashMap<>();
+    for (JsonNode component : root.path("components")) {
+      instances.put(component.path("name").asText(), component.path("instances").asInt());
+    }
+    return new Catalogue(requests, replies, instances);
+  }
+
+  /** Returns the names of the requests that are marked as forbidden. */
+  static List<String> forbidden(String json) {
+    return tree(json)
+        .path("requests")
+        .valueStream()
+        .filter(request -> request.path("forbidden").asBoolean())
+        .map(request -> request.path("name").asText())
+        .toList();
+  }
+
+  private static JsonNode tree(String json) {
     try {
-      JsonNode root = MAPPER.readTree(json);
-      List<RequestForm> requests = new ArrayList<>();
-      for (JsonNode request : root.path("requests")) {
-        List<String> replies = new ArrayList<>();
-        request.path("replies").forEach(reply -> replies.add(reply.asText()));
-        requests.add(new RequestForm(request.path("name").asText(), readFields(request), replies));
-      }
-      List<ReplyForm> replies = new ArrayList<>();
-      for (JsonNode reply : root.path("replies")) {
-        replies.add(new ReplyForm(reply.path("name").asText(), readFields(reply)));
-      }
-      SequencedMap<String, Integer> instances = new LinkedHashMap<>();
-      for (JsonNode component : root.path("components")) {
-        instances.put(component.path("name").asText(), component.path("instances").asInt());
-      }
-      return new Catalogue(requests, replies, instances);
+      return MAPPER.readTree(json);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException(
           "the catalogue is not valid JSON: " + e.getOriginalMessage());

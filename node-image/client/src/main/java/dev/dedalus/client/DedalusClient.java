@@ -8,6 +8,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.net.SocketAddress;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -41,12 +42,23 @@ public final class DedalusClient implements AutoCloseable {
    * @throws RequestException if the router is unreachable or rejects the session
    */
   public static DedalusClient connect(SocketAddress router, ClientOptions options) {
+    return connect(router, options, ClientSecurity.NONE);
+  }
+
+  /**
+   * Connects to a router with TLS or credentials, and blocks until the session is open.
+   *
+   * @throws RequestException if a file of the security settings is invalid, or the router is
+   *     unreachable, is not trusted, or rejects the credentials or the session
+   */
+  public static DedalusClient connect(
+      SocketAddress router, ClientOptions options, ClientSecurity security) {
     EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     try {
       EventLoop loop = group.next();
       Outstanding outstanding = new Outstanding(options.firstId());
       Open open = new Open(options.session(), false, Math.toIntExact(options.timeout().toMillis()));
-      Link link = Link.open(loop, router, open, outstanding).join();
+      Link link = Link.open(loop, router, security, open, outstanding).join();
       return new DedalusClient(group, loop, options, link, outstanding);
     } catch (CompletionException e) {
       var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
@@ -65,6 +77,14 @@ public final class DedalusClient implements AutoCloseable {
   /** Returns the protocol's requests and replies. */
   public Catalogue catalogue() {
     return link.catalogue();
+  }
+
+  /**
+   * Returns the requests that the caller was not allowed to send when it connected. This is the
+   * only way to learn that the router will reject a {@link #post}.
+   */
+  public List<String> forbiddenRequests() {
+    return link.forbiddenRequests();
   }
 
   /**

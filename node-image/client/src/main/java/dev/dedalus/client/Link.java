@@ -4,11 +4,13 @@ import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.tls.TlsFailures;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
@@ -16,9 +18,14 @@ import io.netty.channel.EventLoop;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.ssl.SslHandler;
+import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import java.io.IOException;
 import java.net.SocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +37,7 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
   private static final int CONNECT_MILLIS_MAX = 5_000;
   private static final int BATCH_BYTES = 256 * 1024;
   private static final int FIRST_BYTES = 4 * 1024;
+  private static final String CLOSED = "the router closed the connection";
 
   /** Receives the router's messages on the loop's thread. */
   public interface Listener {
@@ -53,7 +61,7 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
   private @Nullable ByteBuf staged;
   private @Nullable RequestBatch batch;
   private long low;
-  private String why = "the router closed the connection";
+  private String why = CLOSED;
 
   private Link(Open open, Listener listener, EventLoop loop) {
     this.open = open;
@@ -67,7 +75,26 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
    */
   public static CompletableFuture<Link> open(
       EventLoop loop, SocketAddress router, Open open, Listener listener) {
+    return open(loop, router, ClientSecurity.NONE, open, listener);
+  }
+
+  /**
+   * Connects with TLS or credentials. The future also fails if a file of the security settings is
+   * invalid, with the reason {@link RefusalReason#UNAUTHENTICATED}.
+   */
+  public static CompletableFuture<Link> open(
+      EventLoop loop, SocketAddress router, ClientSecurity security, Open open, Listener listener) {
     Link link = new Link(open, listener, loop);
+    List<ChannelHandler> handlers = new ArrayList<>();
+    try {
+      security.engine(router).map(SslHandler::new).ifPresent(handlers::add);
+      if (security.tokens().isPresent()) {
+        handlers.add(new TokenRenewal(security.tokens().get()));
+      }
+    } catch (IOException e) {
+      return CompletableFuture.failedFuture(
+          new RequestException(RefusalReason.UNAUTHENTICATED, String.valueOf(e.getMessage())));
+    }
     ChannelFuture connecting =
         new Bootstrap()
             .group(loop)
@@ -78,6 +105,7 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
                 new ChannelInitializer<SocketChannel>() {
                   @Override
                   protected void initChannel(SocketChannel channel) {
+                    handlers.forEach(channel.pipeline()::addLast);
                     channel.pipeline().addLast(new FrameDecoder(), link);
                   }
                 })
@@ -106,6 +134,11 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
   /** Returns the router's limit on the encoded size of one request's fields. */
   public int payloadBytesMax() {
     return requireOpened().payloadBytesMax();
+  }
+
+  /** Returns the requests that the caller was not allowed to send when the session was opened. */
+  public List<String> forbiddenRequests() {
+    return requireOpened().forbidden();
   }
 
   /**
@@ -168,13 +201,13 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
   protected void channelRead0(ChannelHandlerContext ctx, Frame frame)
       throws MalformedFrameException {
     try {
-      take(frame);
+      take(ctx, frame);
     } finally {
       frame.body().release();
     }
   }
 
-  private void take(Frame frame) throws MalformedFrameException {
+  private void take(ChannelHandlerContext ctx, Frame frame) throws MalformedFrameException {
     switch (frame.type()) {
       case OPENED -> {
         Opened read = Opened.read(frame);
@@ -195,6 +228,9 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
           why = refused.detail();
           opening.completeExceptionally(new RequestException(refused.reason(), refused.detail()));
         } else {
+          if (refused.reason() == RefusalReason.UNAUTHENTICATED) {
+            ctx.pipeline().fireUserEventTriggered(new TokenRenewal.Rejected());
+          }
           listener.refused(refused.id(), refused.reason(), refused.detail());
         }
       }
@@ -210,13 +246,28 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
       staged = null;
       batch = null;
     }
+    if (opened == null && why.equals(CLOSED)) {
+      why += " without a response; it may require TLS, or have too many connections";
+    }
     opening.completeExceptionally(new RequestException(RefusalReason.UNREACHABLE, why));
     listener.closed(why);
   }
 
   @Override
+  public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
+    if (event instanceof SslHandshakeCompletionEvent handshake && !handshake.isSuccess()) {
+      why = "the TLS handshake failed: " + TlsFailures.describe(handshake.cause());
+    }
+  }
+
+  @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-    why = "the connection failed: " + cause.getMessage();
+    if (why.equals(CLOSED)) {
+      why =
+          cause.getCause() instanceof SSLException tls
+              ? "TLS failed: " + TlsFailures.describe(tls)
+              : "the connection failed: " + cause.getMessage();
+    }
     var _ = ctx.close();
   }
 

@@ -7,18 +7,29 @@ import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.value.Value.ClientValue;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 
 /**
  * The router's response to {@link Open}. The body contains the session (16 bytes), the payload
  * limit (4 bytes), the catalogue's length (4 bytes), and the catalogue as JSON in UTF-8.
  *
  * @param payloadBytesMax the maximum encoded size of one request's fields
+ * @param forbidden the requests that the caller may not send at present
  */
-public record Opened(ClientValue session, int payloadBytesMax, Catalogue catalogue) {
+public record Opened(
+    ClientValue session, int payloadBytesMax, Catalogue catalogue, List<String> forbidden) {
+  public Opened {
+    forbidden = List.copyOf(forbidden);
+  }
+
+  /** Creates the response for a caller that may send every request. */
+  public Opened(ClientValue session, int payloadBytesMax, Catalogue catalogue) {
+    this(session, payloadBytesMax, catalogue, List.of());
+  }
 
   /** Appends the frame. */
   public void write(ByteBuf out) {
-    byte[] json = CatalogueJson.write(catalogue).getBytes(StandardCharsets.UTF_8);
+    byte[] json = CatalogueJson.write(catalogue, forbidden).getBytes(StandardCharsets.UTF_8);
     int start = FrameLayout.begin(out, FrameType.OPENED);
     out.writeLong(session.high());
     out.writeLong(session.low());
@@ -39,7 +50,8 @@ public record Opened(ClientValue session, int payloadBytesMax, Catalogue catalog
       }
       String json = in.readCharSequence(length, StandardCharsets.UTF_8).toString();
       try {
-        return new Opened(session, payloadBytesMax, CatalogueJson.read(json));
+        return new Opened(
+            session, payloadBytesMax, CatalogueJson.read(json), CatalogueJson.forbidden(json));
       } catch (IllegalArgumentException e) {
         throw new MalformedFrameException("the catalogue is invalid");
       }

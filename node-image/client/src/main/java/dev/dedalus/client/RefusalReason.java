@@ -41,7 +41,11 @@ public enum RefusalReason {
   /** The program could not complete the request. The request may have taken effect. */
   FAILED("failed", TIME_OUT),
   /** The program replied, but the reply does not fit a frame. The request may have taken effect. */
-  REPLY_TOO_LARGE("reply-too-large", TIME_OUT);
+  REPLY_TOO_LARGE("reply-too-large", TIME_OUT),
+  /** The client's credentials are missing, invalid or expired. This attempt was not sent. */
+  UNAUTHENTICATED("unauthenticated", MALFORMED),
+  /** No rule allows the caller to send the request. This attempt was not sent. */
+  FORBIDDEN("forbidden", MALFORMED);
 
   private static final RefusalReason[] REASONS = values();
 

@@ -12,6 +12,12 @@ import java.util.List;
  */
 public final class FrameDecoder extends ByteToMessageDecoder {
   private boolean failed;
+  private int bodyBytesMax = FrameLayout.BODY_BYTES_MAX;
+
+  /** Sets the size of the largest body that is accepted, starting with the next frame. */
+  public void limit(int bytes) {
+    bodyBytesMax = bytes;
+  }
 
   @Override
   protected void decode(ChannelHandlerContext context, ByteBuf in, List<Object> out)
@@ -25,7 +31,7 @@ public final class FrameDecoder extends ByteToMessageDecoder {
     }
     boolean taken = false;
     try {
-      if (FrameLayout.isWhole(in)) {
+      if (FrameLayout.isWhole(in, bodyBytesMax)) {
         out.add(FrameLayout.take(in));
       }
       taken = true;

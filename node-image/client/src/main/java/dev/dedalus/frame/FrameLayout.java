@@ -64,6 +64,11 @@ public final class FrameLayout {
 
   /** Whether the bytes at the reader index hold a whole frame; at least a header must be there. */
   public static boolean isWhole(ByteBuf in) throws MalformedFrameException {
+    return isWhole(in, BODY_BYTES_MAX);
+  }
+
+  /** The same check with a lower limit on the body. */
+  static boolean isWhole(ByteBuf in, int bodyBytesMax) throws MalformedFrameException {
     int start = in.readerIndex();
     check(in.getIntLE(start) == MAGIC, "the magic number is missing");
     int version = in.getUnsignedByte(start + 4);
@@ -73,9 +78,9 @@ public final class FrameLayout {
     }
     check(in.getUnsignedShortLE(start + 6) == 0, "bytes 6 and 7 are not zero");
     long length = in.getUnsignedIntLE(start + BODY_LENGTH_AT);
-    if (length > BODY_BYTES_MAX) {
+    if (length > bodyBytesMax) {
       throw new MalformedFrameException(
-          "a frame body of " + length + " bytes exceeds the limit of " + BODY_BYTES_MAX + " bytes");
+          "a frame body of " + length + " bytes exceeds the limit of " + bodyBytesMax + " bytes");
     }
     return in.readableBytes() >= HEADER_BYTES + length;
   }

@@ -37,7 +37,9 @@ public enum FrameType {
   /** Replies to a client. */
   REPLIES(19),
   /** The router refuses one request, or the connection. */
-  REFUSED(20);
+  REFUSED(20),
+  /** A client presents or replaces its token. */
+  AUTHENTICATE(21);
 
   private static final FrameType[] BY_NUMBER = new FrameType[32];
 

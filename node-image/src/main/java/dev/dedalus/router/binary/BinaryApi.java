@@ -34,9 +34,10 @@ public final class BinaryApi {
   /**
    * The result of an attempt to open a session.
    *
-   * @param session the session, which is meaningless if there is a refusal
+   * @param number the number that the client uses for the session
+   * @param session the session as the program sees it; both are meaningless if there is a refusal
    */
-  record Admission(ClientValue session, Optional<Refused> refusal) {}
+  record Admission(ClientValue number, ClientValue session, Optional<Refused> refusal) {}
 
   public BinaryApi(
       Catalogue catalogue,
@@ -83,21 +84,31 @@ public final class BinaryApi {
         : Math.min(open.timeoutMillis(), limits.timeoutMillisMax());
   }
 
-  /** Opens a new session or resumes an existing one, whose home may be another router. */
-  Admission open(Open open, Session.Listener listener) {
+  /** Returns the interval at which the credentials of a connection are checked. */
+  long authenticationMillis() {
+    return limits.connections().authenticationMillis();
+  }
+
+  /**
+   * Opens a new session or resumes an existing one, whose home may be another router.
+   *
+   * @param caller the name of the authenticated caller, if the router has rules
+   */
+  Admission open(Open open, Optional<String> caller, Session.Listener listener) {
     if (tracker.isStopping()) {
       return refused(
           RefusalReason.STOPPING, "this router is shutting down; connect to another router");
     }
-    ClientValue client =
+    ClientValue number =
         open.session().equals(ClientValue.NOBODY) ? numbers.draw() : open.session();
+    ClientValue client = caller.map(name -> SessionNumbers.ofCaller(name, number)).orElse(number);
     if (!numbers.isHome(client)) {
       return open.allReplies()
           ? refused(
               RefusalReason.SESSION,
               "to receive all replies, connect to the session's home router, router-"
                   + numbers.home(client))
-          : new Admission(client, Optional.empty());
+          : new Admission(number, client, Optional.empty());
     }
     Optional<Session> session = tracker.session(client);
     if (session.isEmpty()) {
@@ -105,11 +116,12 @@ public final class BinaryApi {
           RefusalReason.SESSION, "the router has too many sessions in use; connect again later");
     }
     session.get().connect(listener, open.allReplies());
-    return new Admission(client, Optional.empty());
+    return new Admission(number, client, Optional.empty());
   }
 
   private static Admission refused(RefusalReason reason, String detail) {
-    return new Admission(ClientValue.NOBODY, Optional.of(new Refused(0, reason, detail)));
+    return new Admission(
+        ClientValue.NOBODY, ClientValue.NOBODY, Optional.of(new Refused(0, reason, detail)));
   }
 
   /**

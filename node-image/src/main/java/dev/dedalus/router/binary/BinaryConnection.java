@@ -1,5 +1,6 @@
 package dev.dedalus.router.binary;
 
+import dev.dedalus.client.Authenticate;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.Open;
 import dev.dedalus.client.Opened;
@@ -8,7 +9,12 @@ import dev.dedalus.client.Refused;
 import dev.dedalus.client.ReplyBatch;
 import dev.dedalus.client.RequestBatch;
 import dev.dedalus.frame.Frame;
+import dev.dedalus.frame.FrameDecoder;
+import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.router.access.Caller;
+import dev.dedalus.router.access.ConnectionAccess;
+import dev.dedalus.router.access.Rejection;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.Session;
 import dev.dedalus.router.request.Waiter;
@@ -18,7 +24,14 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
+import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** A client connection that carries one session over the binary protocol (docs/wire-clients.md). */
@@ -32,13 +45,29 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
 
   private final BinaryApi requests;
   private final FlushPass pass;
+  private final FrameDecoder decoder;
+
+  /** Null on a router without rules. */
+  private final @Nullable BinaryAuthentication authentication;
+
+  private boolean ended;
   private @Nullable ChannelHandlerContext context;
   private @Nullable ClientValue session;
   private long timeoutMillis;
   private @Nullable ByteBuf staged;
   private @Nullable ReplyBatch batch;
 
-  public BinaryConnection(BinaryApi requests, FlushPass pass) {
+  /**
+   * Creates the handler of a connection.
+   *
+   * @param decoder the connection's decoder, which accepts only small frames until a session opens
+   * @param access the connection's credentials, if the router has rules
+   */
+  public BinaryConnection(
+      BinaryApi requests, FlushPass pass, FrameDecoder decoder, Optional<ConnectionAccess> access) {
+    this.decoder = decoder;
+    this.authentication = access.map(BinaryAuthentication::new).orElse(null);
+    decoder.limit(Authenticate.TOKEN_BYTES_MAX);
     this.requests = requests;
     this.pass = pass;
   }
@@ -52,7 +81,11 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
   protected void channelRead0(ChannelHandlerContext ctx, Frame frame)
       throws MalformedFrameException {
     try {
+      if (ended) {
+        return;
+      }
       switch (frame.type()) {
+        case AUTHENTICATE -> authenticate(ctx, Authenticate.read(frame));
         case OPEN -> open(ctx, Open.read(frame));
         case REQUESTS -> take(frame);
         default ->
@@ -64,21 +97,62 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     }
   }
 
+  /** A router without rules ignores tokens, so that clients can send them before rules exist. */
+  private void authenticate(ChannelHandlerContext ctx, String token) {
+    if (authentication != null) {
+      authentication.present(token).ifPresent(rejection -> end(ctx, rejection));
+    }
+  }
+
   private void open(ChannelHandlerContext ctx, Open open) throws MalformedFrameException {
     if (session != null) {
       throw new MalformedFrameException("received a second OPEN frame on one connection");
     }
-    BinaryApi.Admission admission = requests.open(open, this);
+    Optional<String> caller = Optional.empty();
+    List<String> forbidden = List.of();
+    if (authentication != null) {
+      switch (authentication.open()) {
+        case Caller known -> caller = Optional.of(known.name());
+        case Rejection rejection -> {
+          end(ctx, rejection);
+          return;
+        }
+      }
+      forbidden = authentication.forbidden(requests.catalogue());
+      checkPeriodically(ctx, authentication);
+    }
+    BinaryApi.Admission admission = requests.open(open, caller, this);
     if (admission.refusal().isPresent()) {
       end(ctx, admission.refusal().get());
       return;
     }
     session = admission.session();
     timeoutMillis = requests.timeoutMillis(open);
+    decoder.limit(FrameLayout.BODY_BYTES_MAX);
+    // A session may stay idle for any time.
+    ctx.pipeline().remove(IdleStateHandler.class);
     ByteBuf out = ctx.alloc().ioBuffer();
-    new Opened(admission.session(), requests.payloadBytesMax(), requests.catalogue()).write(out);
+    new Opened(admission.number(), requests.payloadBytesMax(), requests.catalogue(), forbidden)
+        .write(out);
     var _ = ctx.write(out);
     pass.add(this);
+  }
+
+  /** Closes the connection once its caller has had no valid credentials or no rule for a while. */
+  private void checkPeriodically(ChannelHandlerContext ctx, BinaryAuthentication credentials) {
+    long millis = requests.authenticationMillis();
+    Runnable check =
+        () -> {
+          if (ended) {
+            // The client has not read the final frame.
+            var _ = ctx.close();
+          } else {
+            credentials.check().ifPresent(rejection -> end(ctx, rejection));
+          }
+        };
+    Future<?> timer =
+        ctx.executor().scheduleWithFixedDelay(check, millis, millis, TimeUnit.MILLISECONDS);
+    ctx.channel().closeFuture().addListener(_ -> timer.cancel(false));
   }
 
   private void take(Frame frame) throws MalformedFrameException {
@@ -90,8 +164,22 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
         frame,
         requests.input(),
         requests.count(),
-        (number, id, low, fields) ->
-            requests.submit(client, number, id, low, fields, timeoutMillis, this));
+        (number, id, low, fields) -> {
+          if (authentication == null || passes(authentication, number, id)) {
+            requests.submit(client, number, id, low, fields, timeoutMillis, this);
+          }
+        });
+  }
+
+  /** Rejects a request that the caller may not send, and returns false in that case. */
+  private boolean passes(BinaryAuthentication credentials, int number, long id) {
+    Optional<Rejection> rejection =
+        credentials.authorize(requests.catalogue().requests().get(number).name());
+    if (rejection.isPresent()) {
+      requests.counters().binaryRequests.increment();
+      refuse(new Refused(id, rejection.get().reason(), rejection.get().detail()));
+    }
+    return rejection.isEmpty();
   }
 
   @Override
@@ -104,7 +192,9 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
 
   @Override
   public void further(Answer.Replied reply) {
-    reply(reply);
+    if (authentication == null || authentication.isValid()) {
+      reply(reply);
+    }
   }
 
   private void reply(Answer.Replied answer) {
@@ -180,10 +270,15 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     }
   }
 
-  /** Closes a half-closed connection, because the binary protocol needs both directions. */
+  /**
+   * Closes a connection that is idle without a session, or that is half-closed, because the binary
+   * protocol needs both directions.
+   */
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
-    if (event instanceof ChannelInputShutdownEvent) {
+    if (event instanceof ChannelInputShutdownEvent
+        || event instanceof SslCloseCompletionEvent
+        || event instanceof IdleStateEvent) {
       var _ = ctx.close();
     } else {
       super.userEventTriggered(ctx, event);
@@ -213,7 +308,12 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     end(ctx, new Refused(0, RefusalReason.MALFORMED, String.valueOf(reason.getMessage())));
   }
 
+  private void end(ChannelHandlerContext ctx, Rejection rejection) {
+    end(ctx, new Refused(0, rejection.reason(), rejection.detail()));
+  }
+
   private void end(ChannelHandlerContext ctx, Refused refused) {
+    ended = true;
     write(ctx);
     ByteBuf out = ctx.alloc().ioBuffer();
     refused.write(out);

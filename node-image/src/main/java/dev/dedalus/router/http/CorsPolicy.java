@@ -99,8 +99,11 @@ public record CorsPolicy(List<String> allowed) {
             builder
                 .allowedRequestMethods(HttpMethod.GET, HttpMethod.POST)
                 .allowedRequestHeaders(
-                    HttpHeaderNames.CONTENT_TYPE.toString(), "idempotency-key", "prefer")
-                .exposeHeaders(HttpHeaderNames.RETRY_AFTER)
+                    HttpHeaderNames.CONTENT_TYPE.toString(),
+                    "idempotency-key",
+                    "prefer",
+                    "authorization")
+                .exposeHeaders(HttpHeaderNames.RETRY_AFTER, HttpHeaderNames.WWW_AUTHENTICATE)
                 .maxAge(REMEMBERED_SECONDS)
                 .build()));
   }

@@ -9,6 +9,7 @@ import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
 import dev.dedalus.value.Row;
+import dev.dedalus.value.Value.ClientValue;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -17,6 +18,7 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Routes HTTP paths to the protocol's requests and to their description. */
@@ -36,6 +38,7 @@ public final class HttpApi {
   private final RequestSink sink;
   private final RouterLimits limits;
   private final String openApi;
+  private final String openApiWithSecurity;
   private final HttpFields fields = new HttpFields();
 
   public HttpApi(
@@ -49,6 +52,7 @@ public final class HttpApi {
     this.sink = sink;
     this.limits = limits;
     this.openApi = OpenApi.describe(title, catalogue, limits);
+    this.openApiWithSecurity = OpenApi.describeWithSecurity(title, catalogue, limits);
   }
 
   public RouterLimits limits() {
@@ -60,8 +64,13 @@ public final class HttpApi {
     return sink.isStopping();
   }
 
-  /** Handles a request. The same thread completes the exchange, immediately or later. */
-  void handle(FullHttpRequest request, HttpExchange exchange) {
+  /**
+   * Handles a request. The same thread completes the exchange, immediately or later.
+   *
+   * @param authentication has accepted the request's caller; empty on a router without rules
+   */
+  void handle(
+      FullHttpRequest request, Optional<HttpAuthentication> authentication, HttpExchange exchange) {
     try {
       QueryStringDecoder uri = new QueryStringDecoder(target(request.uri()));
       String path = path(uri);
@@ -70,9 +79,12 @@ public final class HttpApi {
       if (request.method().equals(HttpMethod.OPTIONS)) {
         exchange.allowed(methods);
       } else if (methods == PathMethods.TAKES) {
-        submit(path.substring(PREFIX.length()), uri, request, exchange);
+        submit(path.substring(PREFIX.length()), uri, request, authentication, exchange);
       } else if (methods == PathMethods.TELLS) {
-        exchange.complete(HttpResponseStatus.OK, "application/json", openApi);
+        exchange.complete(
+            HttpResponseStatus.OK,
+            "application/json",
+            authentication.isPresent() ? openApiWithSecurity : openApi);
       } else {
         throw new ProblemException(Problem.noPath(path));
       }
@@ -103,12 +115,17 @@ public final class HttpApi {
   }
 
   private void submit(
-      String name, QueryStringDecoder uri, FullHttpRequest request, HttpExchange exchange)
+      String name,
+      QueryStringDecoder uri,
+      FullHttpRequest request,
+      Optional<HttpAuthentication> authentication,
+      HttpExchange exchange)
       throws ProblemException {
     int number = catalogue.requestNumber(name);
     if (number < 0) {
       throw new ProblemException(Problem.noRequest(name, catalogue.requestNames()));
     }
+    String caller = authentication.isPresent() ? authentication.get().authorize(name) : null;
     String encoding = header(request, HttpHeaderNames.CONTENT_ENCODING.toString());
     if (!encoding.isEmpty() && !encoding.equalsIgnoreCase("identity")) {
       throw new ProblemException(Problem.encoding(encoding));
@@ -128,14 +145,17 @@ public final class HttpApi {
               IDEMPOTENCY_KEY,
               "the key exceeds the limit of " + HttpExchange.KEY_LENGTH_MAX + " characters"));
     }
-    if (key.isEmpty()) {
-      sink.submit(entry, values, timeoutMillis, exchange);
-    } else {
+    if (!key.isEmpty()) {
       long id = SessionNumbers.IDEMPOTENCY_KEY_ID;
+      ClientValue session = SessionNumbers.ofIdempotencyKey(key);
       sink.submit(
-          SessionNumbers.ofIdempotencyKey(key),
+          caller == null ? session : SessionNumbers.ofCaller(caller, session),
           entry,
           new Submission(id, id, values, timeoutMillis, exchange));
+    } else if (caller == null) {
+      sink.submit(entry, values, timeoutMillis, exchange);
+    } else {
+      sink.submitFor(caller, entry, values, timeoutMillis, exchange);
     }
     if (!entry.form().answered()) {
       exchange.accepted();

@@ -11,6 +11,7 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.timeout.IdleStateEvent;
 import java.util.ArrayDeque;
 import java.util.Optional;
@@ -30,17 +31,26 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
 
   private final HttpApi requests;
   private final CorsPolicy cors;
+  private final Optional<HttpAuthentication> authentication;
   private final FlushPass pass;
   private final ClientCounters counters;
   private final ArrayDeque<HttpExchange> exchanges = new ArrayDeque<>();
   private @Nullable ChannelHandlerContext context;
   private boolean closing;
 
+  /** Whether the client has ended its output with a TLS close_notify alert. */
+  private boolean closeNotified;
+
   /** Counts the changes of writability, so that a scheduled check can detect that it is stale. */
   private int turns;
 
   public HttpConnection(
-      HttpApi requests, CorsPolicy cors, FlushPass pass, ClientCounters counters) {
+      HttpApi requests,
+      CorsPolicy cors,
+      Optional<HttpAuthentication> authentication,
+      FlushPass pass,
+      ClientCounters counters) {
+    this.authentication = authentication;
     this.requests = requests;
     this.cors = cors;
     this.pass = pass;
@@ -62,9 +72,15 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
       malformed(request.decoderResult().cause().getMessage());
       return;
     }
+    Optional<Problem> unauthenticated = authentication.flatMap(HttpAuthentication::problem);
+    if (unauthenticated.isPresent()) {
+      closing = true;
+      begin(KeepAlive.ENDS).refuse(unauthenticated.get());
+      return;
+    }
     HttpExchange exchange = begin(KeepAlive.of(request));
     if (cors.permits(request.headers(), ctx.channel().localAddress())) {
-      requests.handle(request, exchange);
+      requests.handle(request, authentication, exchange);
     } else {
       exchange.refuse(Problem.origin(request.headers().get(HttpHeaderNames.ORIGIN)));
     }
@@ -110,16 +126,21 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
 
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
-    if (event instanceof IdleStateEvent && exchanges.isEmpty()) {
-      var _ = ctx.close();
-    } else if (event instanceof ChannelInputShutdownEvent) {
-      endIfAnswered(ctx);
-    } else if (event instanceof BodyAggregator.Exceeded) {
-      counters.tooLarge.increment();
-      closing = true;
-      begin(KeepAlive.ENDS).refuse(Problem.tooLarge(requests.limits().payloadBytes()));
-    } else {
-      super.userEventTriggered(ctx, event);
+    switch (event) {
+      case IdleStateEvent _ when exchanges.isEmpty() -> {
+        var _ = ctx.close();
+      }
+      case ChannelInputShutdownEvent _ -> endIfAnswered(ctx);
+      case SslCloseCompletionEvent _ -> {
+        closeNotified = true;
+        endIfAnswered(ctx);
+      }
+      case BodyAggregator.Exceeded _ -> {
+        counters.tooLarge.increment();
+        closing = true;
+        begin(KeepAlive.ENDS).refuse(Problem.tooLarge(requests.limits().payloadBytes()));
+      }
+      default -> super.userEventTriggered(ctx, event);
     }
   }
 
@@ -183,7 +204,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   private void endIfAnswered(ChannelHandlerContext ctx) {
     if (exchanges.isEmpty()
         && ctx.channel().isWritable()
-        && ((SocketChannel) ctx.channel()).isInputShutdown()) {
+        && (closeNotified || ((SocketChannel) ctx.channel()).isInputShutdown())) {
       ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
   }
@@ -194,7 +215,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
    * therefore reads and drops input for a while.
    */
   private static void linger(ChannelHandlerContext ctx) {
-    var _ = ((SocketChannel) ctx.channel()).shutdownOutput();
+    OutputShutdown.of((SocketChannel) ctx.channel());
     Runnable close =
         () -> {
           var _ = ctx.close();

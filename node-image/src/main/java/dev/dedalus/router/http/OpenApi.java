@@ -1,5 +1,6 @@
 package dev.dedalus.router.http;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -28,6 +29,27 @@ final class OpenApi {
   /** Returns the description as JSON. */
   static String describe(String title, Catalogue catalogue, RouterLimits limits) {
     return new OpenApi(title, catalogue, limits).document().toString();
+  }
+
+  /** Returns the description for a router that requires a token or a client certificate. */
+  static String describeWithSecurity(String title, Catalogue catalogue, RouterLimits limits) {
+    ObjectNode root = new OpenApi(title, catalogue, limits).document();
+    ObjectNode schemes = root.withObjectProperty("components").putObject("securitySchemes");
+    schemes
+        .putObject("token")
+        .put("type", "http")
+        .put("scheme", "bearer")
+        .put("bearerFormat", "JWT");
+    schemes.putObject("certificate").put("type", "mutualTLS");
+    ArrayNode alternatives = root.putArray("security");
+    alternatives.addObject().putArray("token");
+    alternatives.addObject().putArray("certificate");
+    for (JsonNode path : root.path("paths")) {
+      ObjectNode responses = path.withObject("/post/responses");
+      problem(responses, "401", "The credentials are missing, invalid or expired");
+      problem(responses, "403", "No rule allows the caller to send this request");
+    }
+    return root.toString();
   }
 
   private ObjectNode document() {

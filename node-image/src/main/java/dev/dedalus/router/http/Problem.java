@@ -2,6 +2,7 @@ package dev.dedalus.router.http;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.router.access.Rejection;
 import dev.dedalus.router.request.Answer;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import java.util.List;
@@ -132,7 +133,25 @@ record Problem(
       case KEY_REUSED -> of(422, "key-reused", "Idempotency key reused", refused.detail());
       case REPLY_TOO_LARGE -> of(500, "reply-too-large", "Reply too large", refused.detail());
       case FAILED -> of(500, "failed", "Request failed", refused.detail());
+      case UNAUTHENTICATED -> unauthenticated(refused.detail(), "Bearer");
+      case FORBIDDEN -> of(403, "forbidden", "Forbidden", refused.detail());
     };
+  }
+
+  /** Maps a failed authentication or authorization to its HTTP problem. */
+  static Problem of(Rejection rejection) {
+    return switch (rejection.cause()) {
+      case INVALID_TOKEN, UNKNOWN_KEY, WRONG_AUDIENCE, EXPIRED ->
+          unauthenticated(rejection.detail(), "Bearer error=\"invalid_token\"");
+      case NO_CREDENTIALS, INVALID_CERTIFICATE, FORBIDDEN ->
+          of(new Answer.Refused(rejection.reason(), rejection.detail()));
+    };
+  }
+
+  /** Creates a 401 problem with a challenge as in RFC 6750. */
+  private static Problem unauthenticated(String detail, String challenge) {
+    return of(401, "unauthenticated", "Authentication required", detail)
+        .withHeader(HttpHeaderNames.WWW_AUTHENTICATE.toString(), challenge);
   }
 
   /** Returns the document as JSON. */

@@ -30,4 +30,10 @@ public final class ClientCounters {
 
   /** Connections refused because there were too many. */
   public final SingleWriterCounter refusedConnections = new SingleWriterCounter();
+
+  /** Connections closed because they stayed unauthenticated, or to make space for newer ones. */
+  public final SingleWriterCounter unauthenticated = new SingleWriterCounter();
+
+  /** TLS handshakes that failed. */
+  public final SingleWriterCounter handshakeFailures = new SingleWriterCounter();
 }

@@ -12,6 +12,10 @@ public interface RequestSink {
    */
   void submit(RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter);
 
+  /** Sends a request in the session that this router holds for an authenticated caller. */
+  void submitFor(
+      String caller, RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter);
+
   /** Sends a request in a given session, directly or through the session's home router. */
   void submit(ClientValue client, RequestType entry, Submission request);
 

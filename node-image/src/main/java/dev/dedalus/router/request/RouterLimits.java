@@ -9,7 +9,7 @@ package dev.dedalus.router.request;
  * @param sessions the maximum of sessions that are connected or have a request in flight
  * @param waitersPerRequest the maximum of waiters for one request, such as retries with the same
  *     idempotency key
- * @param connections the maximum of concurrent client connections
+ * @param connections the limits on client connections
  * @param unreadMillis how long an HTTP client with a full output buffer may read nothing before it
  *     is disconnected
  * @param timeoutMillisDefault the default request timeout
@@ -20,7 +20,7 @@ public record RouterLimits(
     int payloadBytes,
     int sessions,
     int waitersPerRequest,
-    int connections,
+    ConnectionLimits connections,
     long unreadMillis,
     long timeoutMillisDefault,
     long timeoutMillisMax) {
@@ -38,7 +38,8 @@ public record RouterLimits(
 
   /** Returns the default limits. */
   public static RouterLimits standard() {
-    return new RouterLimits(4096, 1 << 20, 100_000, 64, 10_000, 30_000, 10_000, 300_000);
+    return new RouterLimits(
+        4096, 1 << 20, 100_000, 64, ConnectionLimits.STANDARD, 30_000, 10_000, 300_000);
   }
 
   /** Returns a copy with a different {@code window}. */
@@ -49,6 +50,19 @@ public record RouterLimits(
         sessions,
         waitersPerRequest,
         connections,
+        unreadMillis,
+        timeoutMillisDefault,
+        timeoutMillisMax);
+  }
+
+  /** Returns a copy with different limits on connections. */
+  public RouterLimits withConnections(ConnectionLimits limits) {
+    return new RouterLimits(
+        window,
+        payloadBytes,
+        sessions,
+        waitersPerRequest,
+        limits,
         unreadMillis,
         timeoutMillisDefault,
         timeoutMillisMax);

@@ -2,6 +2,7 @@ package dev.dedalus.router.request;
 
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.value.Value.ClientValue;
+import java.util.LinkedHashMap;
 import java.util.Optional;
 
 /**
@@ -9,6 +10,15 @@ import java.util.Optional;
  * router.
  */
 public final class RoutingRequestSink implements RequestSink {
+  /**
+   * The number of authenticated callers for which the router holds a session. The least recently
+   * active caller gets a new session with its next request.
+   */
+  static final int CALLERS_MAX = 1_024;
+
+  private static final Session.Listener NO_RECIPIENT = RoutingRequestSink::ignore;
+
+  private final LinkedHashMap<String, Session> byCaller = new LinkedHashMap<>(16, 0.75f, true);
   private final RequestTracker tracker;
   private final SessionNumbers numbers;
   private final RequestForwarder forwarder;
@@ -20,12 +30,31 @@ public final class RoutingRequestSink implements RequestSink {
     this.numbers = numbers;
     this.forwarder = forwarder;
     this.own = tracker.session(numbers.draw()).orElseThrow();
-    own.connect(RoutingRequestSink::ignore, false);
+    own.connect(NO_RECIPIENT, false);
   }
 
   @Override
   public void submit(RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter) {
     tracker.submitNext(own, entry, fields, timeoutMillis, waiter);
+  }
+
+  @Override
+  public void submitFor(
+      String caller, RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter) {
+    Session session = byCaller.get(caller);
+    if (session == null) {
+      if (byCaller.size() == CALLERS_MAX) {
+        tracker.disconnect(byCaller.pollFirstEntry().getValue(), NO_RECIPIENT);
+      }
+      session = tracker.session(numbers.draw()).orElse(null);
+      if (session == null) {
+        waiter.ended(0, RequestTracker.TOO_MANY_SESSIONS);
+        return;
+      }
+      session.connect(NO_RECIPIENT, false);
+      byCaller.put(caller, session);
+    }
+    tracker.submitNext(session, entry, fields, timeoutMillis, waiter);
   }
 
   @Override
@@ -48,6 +77,6 @@ public final class RoutingRequestSink implements RequestSink {
     return tracker.isStopping();
   }
 
-  /** Drops unmatched replies to the router's own session, which have no recipient. */
+  /** Drops unmatched replies to the router's own sessions, which have no recipient. */
   private static void ignore(Answer.Replied reply) {}
 }

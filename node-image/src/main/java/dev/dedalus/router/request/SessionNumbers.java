@@ -4,12 +4,15 @@ import dev.dedalus.transport.HomeRouter;
 import dev.dedalus.value.Sha256;
 import dev.dedalus.value.Value.ClientValue;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.random.RandomGenerator;
 
 /** Generates session numbers and maps them to their home routers. */
 public final class SessionNumbers {
   /** The id of the only request in the session of an idempotency key. */
   public static final long IDEMPOTENCY_KEY_ID = 1;
+
+  private static final HexFormat HEX = HexFormat.of();
 
   private final int router;
   private final int routers;
@@ -56,6 +59,21 @@ public final class SessionNumbers {
   public static ClientValue ofIdempotencyKey(String key) {
     ByteBuffer bytes = ByteBuffer.wrap(Sha256.of("idempotency-key:" + key));
     return HomeRouter.ofKey(bytes.getLong(), bytes.getLong());
+  }
+
+  /**
+   * Derives the session that the program sees when an authenticated caller uses a session number.
+   * The result is a hash of both, so no other caller can reach the session, whatever number it
+   * sends. A generated number retains its first byte and thus its home router.
+   *
+   * @param caller the caller's name, such as {@code serviceaccount:shop/web}
+   */
+  public static ClientValue ofCaller(String caller, ClientValue number) {
+    String digits = HEX.toHexDigits(number.high()) + HEX.toHexDigits(number.low());
+    ByteBuffer bytes = ByteBuffer.wrap(Sha256.of("caller:" + caller + ":" + digits));
+    return number.high() < 0
+        ? HomeRouter.drawn(HomeRouter.of(number, 1), bytes.getLong(), bytes.getLong())
+        : HomeRouter.ofKey(bytes.getLong(), bytes.getLong());
   }
 
   /** Returns whether a session and an id have the form that an idempotency key yields. */

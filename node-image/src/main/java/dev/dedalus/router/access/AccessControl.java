@@ -1,0 +1,165 @@
+package dev.dedalus.router.access;
+
+import dev.dedalus.health.RateLimitedLog;
+import dev.dedalus.health.SingleWriterCounter;
+import dev.dedalus.router.access.Rejection.Cause;
+import dev.dedalus.tls.TlsFailures;
+import dev.dedalus.tls.TrustBundle;
+import java.net.SocketAddress;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.time.InstantSource;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Verifies credentials and applies the rules, for all connections of a router. */
+public final class AccessControl {
+  private static final Rejection NO_TOKENS =
+      new Rejection(Cause.INVALID_TOKEN, "this router is not configured to accept tokens");
+  private static final Rejection EXPIRED =
+      new Rejection(
+          Cause.EXPIRED,
+          "the token or certificate has expired; read its file again, and present the new one");
+
+  private final Supplier<AccessPolicy> policies;
+  private final Supplier<Optional<TrustBundle>> bundles;
+  private final InstantSource clock;
+  private final RateLimitedLog log;
+  private final TokenCache tokens = new TokenCache();
+  private final SingleWriterCounter verifications = new SingleWriterCounter();
+  private final Map<Cause, SingleWriterCounter> rejections = new EnumMap<>(Cause.class);
+  private AccessPolicy policy;
+  private Optional<TrustBundle> authorities;
+  private int generation;
+
+  /**
+   * Creates the access control of a router.
+   *
+   * @param policies supplies the latest valid access file
+   * @param bundles supplies the latest CAs of client certificates, as the same object until they
+   *     change
+   */
+  AccessControl(
+      Supplier<AccessPolicy> policies,
+      Supplier<Optional<TrustBundle>> bundles,
+      InstantSource clock,
+      RateLimitedLog log) {
+    this.policies = policies;
+    this.bundles = bundles;
+    this.clock = clock;
+    this.log = log;
+    this.policy = policies.get();
+    this.authorities = bundles.get();
+    for (Cause cause : Cause.values()) {
+      rejections.put(cause, new SingleWriterCounter());
+    }
+  }
+
+  /** Returns the counter of the tokens that were not in the cache, and had to be verified. */
+  public SingleWriterCounter verifications() {
+    return verifications;
+  }
+
+  /** Returns the counter of the rejections with a cause. */
+  public SingleWriterCounter rejections(Cause cause) {
+    return Objects.requireNonNull(rejections.get(cause));
+  }
+
+  /**
+   * Adopts the latest files. Returns a number that changes whenever the token keys or the CAs have
+   * changed, after which earlier verdicts are stale.
+   */
+  @SuppressWarnings({"ReferenceEquality", "OptionalEquality"}) // a reload creates new objects
+  int refresh() {
+    AccessPolicy latest = policies.get();
+    if (latest != policy) {
+      if (!latest.verifier().equals(policy.verifier())) {
+        tokens.clear();
+        generation++;
+      }
+      policy = latest;
+    }
+    Optional<TrustBundle> trusted = bundles.get();
+    if (trusted != authorities) {
+      authorities = trusted;
+      generation++;
+    }
+    return generation;
+  }
+
+  /** Verifies a token, or finds it in the cache. */
+  Verdict verifyToken(String token) {
+    if (policy.verifier().isEmpty()) {
+      return NO_TOKENS;
+    }
+    TokenCache.Key key = TokenCache.Key.of(token);
+    Caller cached = tokens.get(key);
+    if (cached != null) {
+      return cached;
+    }
+    verifications.increment();
+    Verdict verdict = policy.verifier().get().verify(token, clock.millis());
+    // Any pod can obtain valid tokens. Those that no rule names must not evict the others.
+    if (verdict instanceof Caller caller && policy.rules().names(caller)) {
+      tokens.put(key, caller);
+    }
+    return verdict;
+  }
+
+  /** Verifies the chain of a client that has proved possession of its key. */
+  @SuppressWarnings("JavaUtilDate") // the JDK's type for a certificate's times
+  Verdict verifyCertificate(List<X509Certificate> chain) {
+    if (authorities.isEmpty()) {
+      return new Rejection(Cause.INVALID_CERTIFICATE, "this router trusts no client CA");
+    }
+    try {
+      authorities.get().verifyClient(chain);
+    } catch (CertificateException e) {
+      return new Rejection(
+          Cause.INVALID_CERTIFICATE,
+          "the client certificate is not valid: " + TlsFailures.describe(e));
+    }
+    long expiresMillis =
+        chain.stream().mapToLong(each -> each.getNotAfter().getTime()).min().orElseThrow();
+    return CertificateNames.of(chain.getFirst())
+        .<Verdict>map(name -> Caller.ofCertificate(name, expiresMillis))
+        .orElseGet(() ->
+            new Rejection(
+                Cause.INVALID_CERTIFICATE,
+                "the client certificate has no URI name, DNS name or common name"));
+  }
+
+  /** Replaces a verified caller by a rejection if it has expired, or if no rule names it. */
+  Verdict admit(Verdict verified) {
+    if (!(verified instanceof Caller caller)) {
+      return verified;
+    }
+    if (hasExpired(caller)) {
+      return EXPIRED;
+    }
+    return policy.rules().names(caller)
+        ? caller
+        : new Rejection(
+            Cause.FORBIDDEN, "no access rule names " + caller.name() + "; ask for a rule");
+  }
+
+  boolean hasExpired(Caller caller) {
+    return clock.millis() >= caller.expiresMillis();
+  }
+
+  boolean allows(Caller caller, String request) {
+    return policy.rules().allows(caller, request);
+  }
+
+  /** Counts a rejection, and logs it unless one with the same cause was logged recently. */
+  void record(Rejection rejection, @Nullable SocketAddress client) {
+    rejections(rejection.cause()).increment();
+    log.log(
+        rejection.cause().label(), "rejected the client at " + client + ": " + rejection.detail());
+  }
+}

@@ -1,0 +1,25 @@
+package dev.dedalus.router.access;
+
+import dev.dedalus.admin.access.AccessFile;
+
+/**
+ * An authenticated caller.
+ *
+ * @param name {@code serviceaccount:NAMESPACE/NAME} or {@code certificate:NAME}. Session numbers
+ *     are derived from this text, so its form must not change.
+ * @param group the wildcard name that covers the caller, or else the same as {@code name}
+ * @param expiresMillis when the caller's credentials expire, in Unix time
+ */
+public record Caller(String name, String group, long expiresMillis) implements Verdict {
+  static final String SERVICE_ACCOUNT = "serviceaccount:";
+  static final String CERTIFICATE = "certificate:";
+
+  static Caller ofServiceAccount(String namespace, String account, long expiresMillis) {
+    String prefix = SERVICE_ACCOUNT + namespace + "/";
+    return new Caller(prefix + account, prefix + AccessFile.ALL, expiresMillis);
+  }
+
+  static Caller ofCertificate(String name, long expiresMillis) {
+    return new Caller(CERTIFICATE + name, CERTIFICATE + name, expiresMillis);
+  }
+}

@@ -1,0 +1,128 @@
+package dev.dedalus.router.access;
+
+import dev.dedalus.router.access.Rejection.Cause;
+import java.net.SocketAddress;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The credentials of one client connection. Every check uses the current time, rules, keys and CAs,
+ * but a signature is verified again only after the keys or the CAs have changed.
+ */
+public final class ConnectionAccess {
+  private static final Rejection NO_CREDENTIALS =
+      new Rejection(
+          Cause.NO_CREDENTIALS,
+          "this router requires authentication; present a token or a client certificate");
+
+  private final AccessControl control;
+  private final @Nullable SocketAddress client;
+  private final Runnable authenticated;
+  private List<X509Certificate> chain = List.of();
+
+  /** The token of a binary connection. It takes precedence over the certificate. */
+  private @Nullable String token;
+
+  /** A replacement token that was not accepted, perhaps because its key is not yet known here. */
+  private @Nullable String spare;
+
+  /** The verdict on the token or the certificate; null if it must be computed. */
+  private @Nullable Verdict verified;
+
+  private int generation;
+
+  /**
+   * Starts without credentials.
+   *
+   * @param client the client's address, for the log
+   * @param authenticated is called by {@link #accept}
+   */
+  public ConnectionAccess(
+      AccessControl control, @Nullable SocketAddress client, Runnable authenticated) {
+    this.control = control;
+    this.client = client;
+    this.authenticated = authenticated;
+  }
+
+  /** Records the certificates that the client presented in the TLS handshake. */
+  public void presentCertificate(List<X509Certificate> certificates) {
+    chain = List.copyOf(certificates);
+    verified = null;
+  }
+
+  /** Records the first token of a binary connection. */
+  public void presentToken(String first) {
+    token = first;
+    verified = null;
+  }
+
+  /**
+   * Replaces the token of a binary connection. If the new token is not accepted, the previous
+   * credentials stay in use, and the new token is tried again when the keys change.
+   *
+   * @return the verdict on the new token
+   */
+  public Verdict replaceToken(String replacement) {
+    var _ = control.refresh();
+    Verdict verdict = control.verifyToken(replacement);
+    if (verdict instanceof Caller caller && !control.hasExpired(caller)) {
+      token = replacement;
+      verified = caller;
+      spare = null;
+    } else {
+      spare = replacement;
+    }
+    return control.admit(verdict);
+  }
+
+  /** Returns the caller that the connection's own credentials identify at present. */
+  public Verdict caller() {
+    int latest = control.refresh();
+    if (verified == null || generation != latest) {
+      generation = latest;
+      verified = verify();
+    }
+    return control.admit(verified);
+  }
+
+  /** Returns the caller that the token of one HTTP request identifies. */
+  public Verdict callerOf(String bearerToken) {
+    var _ = control.refresh();
+    return control.admit(control.verifyToken(bearerToken));
+  }
+
+  /** Returns the caller again if it may send a request now, and otherwise the rejection. */
+  public Verdict authorize(Caller caller, String request) {
+    var _ = control.refresh();
+    Verdict admitted = control.admit(caller);
+    return admitted instanceof Rejection || control.allows(caller, request)
+        ? admitted
+        : new Rejection(
+            Cause.FORBIDDEN, "no access rule allows " + caller.name() + " to send " + request);
+  }
+
+  /** Exempts the connection from the limits on unauthenticated connections. */
+  public void accept() {
+    authenticated.run();
+  }
+
+  /** Counts and logs a rejection. */
+  public void record(Rejection rejection) {
+    control.record(rejection, client);
+  }
+
+  private Verdict verify() {
+    if (spare != null
+        && control.verifyToken(spare) instanceof Caller caller
+        && !control.hasExpired(caller)) {
+      token = spare;
+      spare = null;
+      return caller;
+    }
+    if (token != null) {
+      return control.verifyToken(token);
+    }
+    return chain.isEmpty() ? NO_CREDENTIALS : control.verifyCertificate(chain);
+  }
+}
