@@ -13,15 +13,18 @@ import dev.dedalus.cli.running.BenchedProtocol;
 import dev.dedalus.cli.running.CpuQuotaSetup;
 import dev.dedalus.cli.running.LoadRun;
 import dev.dedalus.cli.running.LocalProtocol;
+import dev.dedalus.cli.running.RouterAccess;
 import dev.dedalus.cli.running.ThreadedProtocol;
 import dev.dedalus.cli.table.BenchTable;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.StopSignal;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.client.ClientSecurity;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.search.Planner;
 import dev.dedalus.process.ExitStatus;
+import dev.dedalus.router.access.ClientPortFiles;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,6 +77,7 @@ final class BenchCommand implements Callable<Integer> {
   private final Terminal terminal;
   private final StopSignal signal;
   private int status = ExitStatus.DONE;
+  private ClientSecurity client = ClientSecurity.NONE;
   private Optional<CpuQuotas> machines = Optional.empty();
 
   @Mixin private SourceArguments source = new SourceArguments();
@@ -165,6 +169,8 @@ final class BenchCommand implements Callable<Integer> {
   private boolean threads;
 
   @Mixin private BindOption bind = new BindOption();
+  @Mixin private ClientPortOptions security = new ClientPortOptions();
+  @Mixin private CredentialOptions credentials = new CredentialOptions();
 
   @Option(
       names = "--ephemeral",
@@ -202,6 +208,12 @@ final class BenchCommand implements Callable<Integer> {
       throw CommandException.usage(
           "--threads always listens on the loopback interface; omit --bind");
     }
+    ClientPortFiles files = security.files();
+    credentials.checkAgainst(files);
+    if (threads && !files.equals(ClientPortFiles.NONE)) {
+      throw CommandException.usage("--tls-cert and --access need processes; omit --threads");
+    }
+    client = credentials.security(bind.address());
     if (machine.isPresent() && requests.isPresent()) {
       throw CommandException.usage("--machine needs a warm-up; omit --requests");
     }
@@ -289,7 +301,8 @@ final class BenchCommand implements Callable<Integer> {
   private BenchedProtocol start(Plan plan) throws CommandException {
     return threads
         ? ThreadedProtocol.start(plan)
-        : LocalProtocol.start(plan, bind.address(), terminal, signal);
+        : LocalProtocol.start(
+            plan, new RouterAccess(bind.address(), List.of(), security.files()), terminal, signal);
   }
 
   /** Drives what runs, all at the same time. */
@@ -306,7 +319,7 @@ final class BenchCommand implements Callable<Integer> {
               .map(small -> protocol.target().on(small, protocol.tenants()))
               .orElseGet(protocol::target);
       BenchOptions options = options(prepared.inputs().name(), protocol.plan(), protocols.size());
-      loads.add(new Bench.Load(target, options, mix));
+      loads.add(new Bench.Load(target.as(client), options, mix));
     }
     List<BenchReport> reports = LoadRun.drive(loads, terminal);
     if (!signal.clearInterrupt()) {

@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -80,6 +81,8 @@ final class CallCommand implements Callable<Integer> {
       description = "Maximum time to wait for the reply (default: 10s).")
   private Duration timeout = Duration.ofSeconds(10);
 
+  @Mixin private CredentialOptions credentials = new CredentialOptions();
+
   @Option(
       names = "--output",
       paramLabel = "FORMAT",
@@ -104,11 +107,15 @@ final class CallCommand implements Callable<Integer> {
         new InetSocketAddress(
             protocol.reach().clientHost(), protocol.reach().clientPorts().getFirst());
     try (DedalusClient client =
-        DedalusClient.connect(router, ClientOptions.newSession().withTimeout(timeout))) {
+        DedalusClient.connect(
+            router,
+            ClientOptions.newSession().withTimeout(timeout),
+            credentials.security(router.getAddress()))) {
       send(client);
       return ExitStatus.DONE;
     } catch (RequestException e) {
-      throw CommandException.failed(name + ": " + e.getMessage());
+      throw CommandException.failed(
+          name + ": " + e.reason().message(String.valueOf(e.getMessage())));
     }
   }
 
@@ -122,6 +129,10 @@ final class CallCommand implements Callable<Integer> {
     RequestArguments fields = new RequestArguments(form);
     Value[] values = json.isPresent() ? fields.readJson(json.get()) : fields.read(words);
     if (!form.answered()) {
+      if (client.forbiddenRequests().contains(request)) {
+        throw CommandException.failed(
+            name + ": forbidden: no access rule allows this caller to send " + request);
+      }
       client.post(form.name(), values);
       terminal.errors().println("sent; " + form.name() + " declares no reply");
       return;

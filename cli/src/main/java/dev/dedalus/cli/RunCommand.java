@@ -20,6 +20,7 @@ import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
+import dev.dedalus.router.access.ClientPortFiles;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -73,6 +74,7 @@ final class RunCommand implements Callable<Integer> {
   private Optional<Integer> port = Optional.empty();
 
   @Mixin private BindOption bind = new BindOption();
+  @Mixin private ClientPortOptions security = new ClientPortOptions();
 
   @Option(
       names = "--for",
@@ -137,9 +139,16 @@ final class RunCommand implements Callable<Integer> {
     Ranges.check("--port", port, 1, Ranges.PORT_MAX);
     page.check();
     InetAddress address = bind.address();
+    ClientPortFiles files = security.files();
+    if (load.isPresent() && !files.equals(ClientPortFiles.NONE)) {
+      throw CommandException.usage(
+          "--load connects without TLS and credentials; use dedalus bench with --tls-cert or --access");
+    }
     Optional<ProgramLoader.Prepared> prepared =
         new ProgramLoader(terminal, source, output).prepare(choice, this::forData);
-    return prepared.isEmpty() ? ExitStatus.WRONG_INPUT : run(prepared.get(), address);
+    return prepared.isEmpty()
+        ? ExitStatus.WRONG_INPUT
+        : run(prepared.get(), new RouterAccess(address, prepared.get().origins(), files));
   }
 
   /** Adapts the inputs to the data that the protocol starts with. */
@@ -152,7 +161,7 @@ final class RunCommand implements Callable<Integer> {
         : StoredShards.afterPlan(inputs.logged(), new DataDirectory(data.get()).planFile());
   }
 
-  private int run(ProgramLoader.Prepared prepared, InetAddress address) throws CommandException {
+  private int run(ProgramLoader.Prepared prepared, RouterAccess access) throws CommandException {
     if (data.isPresent() && !prepared.plan().program().durable()) {
       throw CommandException.usage(
           source.file() + " is a plan without WALs; --data needs one with durability.mode Log");
@@ -168,7 +177,6 @@ final class RunCommand implements Callable<Integer> {
     }
     ScalingHint.of(prepared.plan()).ifPresent(terminal.errors()::println);
     OptionalInt first = port.map(OptionalInt::of).orElse(OptionalInt.empty());
-    RouterAccess access = new RouterAccess(address, prepared.origins());
     try (RunningProtocols.Claim claim = running.claim(name);
         PageOption.ServedPage served = page.open(name, prepared.plan(), running);
         MigratableProtocol protocol =
@@ -177,7 +185,7 @@ final class RunCommand implements Callable<Integer> {
       int status =
           load.isPresent()
               ? drive(prepared, protocol.current(), served.url())
-              : wait(prepared, protocol, claim, served.url());
+              : wait(prepared, access, protocol, claim, served.url());
       signal.clearInterrupt();
       List<String> failed = protocol.current().failed();
       if (!failed.isEmpty()) {
@@ -203,12 +211,14 @@ final class RunCommand implements Callable<Integer> {
 
   private int wait(
       ProgramLoader.Prepared prepared,
+      RouterAccess access,
       MigratableProtocol protocol,
       RunningProtocols.Claim claim,
       Optional<String> url)
       throws CommandException {
     StartupBanner text =
-        new StartupBanner(prepared.inputs(), protocol.current(), url, terminal.command());
+        new StartupBanner(
+            prepared.inputs(), protocol.current(), access.files(), url, terminal.command());
     switch (output) {
       case text -> terminal.print(text.text(time));
       case json -> terminal.print(text.json());

@@ -5,11 +5,14 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.cli.running.Examples;
 import dev.dedalus.cli.running.LocalProtocol;
+import dev.dedalus.cli.running.RouterAccess;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Workload;
+import dev.dedalus.router.access.ClientPortFiles;
 import dev.dedalus.router.request.ProgramCatalogue;
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -17,6 +20,7 @@ import java.util.Optional;
 final class StartupBanner {
   private final Inputs inputs;
   private final LocalProtocol protocol;
+  private final ClientPortFiles files;
   private final Optional<String> page;
   private final String command;
 
@@ -25,9 +29,15 @@ final class StartupBanner {
    *
    * @param page the URL of the protocol's dashboard
    */
-  StartupBanner(Inputs inputs, LocalProtocol protocol, Optional<String> page, String command) {
+  StartupBanner(
+      Inputs inputs,
+      LocalProtocol protocol,
+      ClientPortFiles files,
+      Optional<String> page,
+      String command) {
     this.inputs = inputs;
     this.protocol = protocol;
+    this.files = files;
     this.page = page;
     this.command = command;
   }
@@ -41,6 +51,13 @@ final class StartupBanner {
       RequestForm form = catalogue.request(load.name());
       text.append("  ").append(Examples.curl(form, router)).append('\n');
       text.append("  ").append(Examples.call(command, inputs.name(), form)).append('\n');
+    }
+    if (files.tls().isPresent()) {
+      text.append("The routers use TLS. Add --cacert FILE to these commands.\n");
+    }
+    if (files.access().isPresent()) {
+      text.append(
+          "The routers require a token or a client certificate (docs/authentication.md).\n");
     }
     text.append("OpenAPI description: ").append(router).append("/openapi.json\n");
     page.ifPresent(url -> text.append("Dashboard: ").append(url).append('\n'));
@@ -72,7 +89,12 @@ final class StartupBanner {
   }
 
   private String url(int port) {
-    String host = protocol.clientHost().getHostAddress();
-    return "http://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    boolean tls = files.tls().isPresent();
+    InetAddress address = protocol.clientHost();
+    String host = tls ? RouterAccess.serverName(address) : address.getHostAddress();
+    return (tls ? "https://" : "http://")
+        + (host.contains(":") ? "[" + host + "]" : host)
+        + ":"
+        + port;
   }
 }

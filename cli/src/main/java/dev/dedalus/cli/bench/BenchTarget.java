@@ -3,6 +3,7 @@ package dev.dedalus.cli.bench;
 import dev.dedalus.cli.local.CpuQuotas;
 import dev.dedalus.cli.local.LocalCluster;
 import dev.dedalus.cli.local.QuotaTarget;
+import dev.dedalus.client.ClientSecurity;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
@@ -15,9 +16,13 @@ import java.util.Optional;
  * @param routers where clients connect; connections are spread over them in turn
  * @param processes nodes and routers
  * @param machines what the processes have while they are measured; empty: what there is
+ * @param security the TLS settings and the credentials of the load
  */
 public record BenchTarget(
-    List<InetSocketAddress> routers, List<Member> processes, Optional<Quotas> machines) {
+    List<InetSocketAddress> routers,
+    List<Member> processes,
+    Optional<Quotas> machines,
+    ClientSecurity security) {
   public BenchTarget {
     routers = List.copyOf(routers);
     processes = List.copyOf(processes);
@@ -25,12 +30,17 @@ public record BenchTarget(
 
   /** Processes that have what there is. */
   public BenchTarget(List<InetSocketAddress> routers, List<Member> processes) {
-    this(routers, processes, Optional.empty());
+    this(routers, processes, Optional.empty(), ClientSecurity.NONE);
   }
 
   /** The same on small machines, once the processes are warm. */
   public BenchTarget on(CpuQuotas quotas, List<QuotaTarget> tenants) {
-    return new BenchTarget(routers, processes, Optional.of(new Quotas(quotas, tenants)));
+    return new BenchTarget(routers, processes, Optional.of(new Quotas(quotas, tenants)), security);
+  }
+
+  /** Returns a copy whose load connects with TLS or credentials. */
+  public BenchTarget as(ClientSecurity client) {
+    return new BenchTarget(routers, processes, machines, client);
   }
 
   /** Small machines, and who gets one each. */

@@ -4,6 +4,7 @@ import dev.dedalus.client.Field;
 import dev.dedalus.client.Link;
 import dev.dedalus.client.Open;
 import dev.dedalus.client.RefusalReason;
+import dev.dedalus.client.RequestException;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.router.request.RandomFields;
 import dev.dedalus.value.Row;
@@ -66,11 +67,24 @@ final class RequestLoop implements BenchSession.Listener {
       }
       var router = target.routers().get(i % target.routers().size());
       Open open = new Open(ClientValue.NOBODY, true, 0);
-      Link link = Link.open(loop, router, open, session).join();
+      Link link = Link.open(loop, router, target.security(), open, session).join();
+      requireAllowed(link);
       loop.submit(() -> links.put(session, link)).syncUninterruptibly();
       sessions.add(session);
     }
     loop.submit(this::prepare).syncUninterruptibly();
+  }
+
+  private void requireAllowed(Link link) {
+    for (RequestMix.Kind kind : mix.kinds()) {
+      if (link.forbiddenRequests().contains(kind.request())) {
+        throw new RequestException(
+            RefusalReason.FORBIDDEN,
+            "no access rule allows this caller to send "
+                + kind.request()
+                + ", which is in the workload");
+      }
+    }
   }
 
   private void prepare() {

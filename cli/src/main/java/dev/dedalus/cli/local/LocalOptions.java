@@ -103,19 +103,23 @@ public record LocalOptions(
 
   /** The same, but web pages of these origins may send requests. */
   public LocalOptions allowing(List<String> origins) {
-    if (origins.isEmpty()) {
-      return this;
-    }
-    List<ProcessSpec> allowing = new ArrayList<>();
+    return origins.isEmpty()
+        ? this
+        : withRouterOptions(List.of("--allowed-origins", String.join(",", origins)));
+  }
+
+  /** Returns a copy whose routers have further command-line options. */
+  public LocalOptions withRouterOptions(List<String> options) {
+    List<ProcessSpec> changed = new ArrayList<>();
     for (ProcessSpec process : processes) {
       List<String> arguments = new ArrayList<>(process.arguments());
       if (process.mainClass().equals(ROUTER)) {
-        arguments.addAll(List.of("--allowed-origins", String.join(",", origins)));
+        arguments.addAll(options);
       }
-      allowing.add(new ProcessSpec(process.name(), process.mainClass(), arguments));
+      changed.add(new ProcessSpec(process.name(), process.mainClass(), arguments));
     }
     return new LocalOptions(
-        planJson, allowing, data, clientPorts, startMax, restartsMax, takeover, clientAddress);
+        planJson, changed, data, clientPorts, startMax, restartsMax, takeover, clientAddress);
   }
 
   /** Returns a copy whose routers listen for clients on another address. */

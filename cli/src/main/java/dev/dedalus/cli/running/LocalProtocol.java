@@ -39,13 +39,12 @@ public final class LocalProtocol implements BenchedProtocol {
    * Starts all processes and waits until they are ready. One that ends meanwhile is not started
    * again: for measurements.
    *
-   * @param address where routers listen for clients, on free ports
    * @throws CommandException if one does not start; none is left running then
    */
   public static LocalProtocol start(
-      Plan plan, InetAddress address, Terminal terminal, StopSignal signal)
+      Plan plan, RouterAccess access, Terminal terminal, StopSignal signal)
       throws CommandException {
-    return start(plan, options(plan, List.of()).listeningOn(address), terminal, signal);
+    return start(plan, access.applyTo(options(plan, List.of())), terminal, signal);
   }
 
   /**

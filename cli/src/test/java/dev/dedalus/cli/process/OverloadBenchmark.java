@@ -14,6 +14,7 @@ import dev.dedalus.cli.local.CpuQuotas;
 import dev.dedalus.cli.local.QuotaTarget;
 import dev.dedalus.cli.running.LoadRun;
 import dev.dedalus.cli.running.LocalProtocol;
+import dev.dedalus.cli.running.RouterAccess;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.StopSignal;
 import dev.dedalus.cli.terminal.Terminal;
@@ -22,6 +23,7 @@ import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
+import dev.dedalus.router.access.ClientPortFiles;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -134,7 +136,11 @@ class OverloadBenchmark {
   }
 
   private static LocalProtocol start(Plan plan) throws CommandException {
-    return LocalProtocol.start(plan, InetAddress.getLoopbackAddress(), TERMINAL, StopSignal.none());
+    return LocalProtocol.start(
+        plan,
+        new RouterAccess(InetAddress.getLoopbackAddress(), List.of(), ClientPortFiles.NONE),
+        TERMINAL,
+        StopSignal.none());
   }
 
   /** How many messages of some relations each process has sent. */

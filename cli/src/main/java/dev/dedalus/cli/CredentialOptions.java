@@ -1,0 +1,78 @@
+package dev.dedalus.cli;
+
+import dev.dedalus.cli.running.RouterAccess;
+import dev.dedalus.cli.terminal.CommandException;
+import dev.dedalus.client.ClientSecurity;
+import dev.dedalus.router.access.ClientPortFiles;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options for TLS and credentials of the commands that send requests. */
+final class CredentialOptions {
+  @Option(
+      names = "--cacert",
+      paramLabel = "FILE",
+      description = "Connect with TLS, and trust these CAs (PEM) for the router's certificate.")
+  private Optional<Path> authorities = Optional.empty();
+
+  @Option(
+      names = "--server-name",
+      paramLabel = "NAME",
+      description =
+          "Connect with TLS, and expect this name in the router's certificate (default: localhost,"
+              + " or the address of --bind).")
+  private Optional<String> serverName = Optional.empty();
+
+  @Option(
+      names = "--cert",
+      paramLabel = "FILE",
+      description = "Authenticate with this client certificate (PEM). Requires --key.")
+  private Optional<Path> certificate = Optional.empty();
+
+  @Option(names = "--key", paramLabel = "FILE", description = "Private key for --cert.")
+  private Optional<Path> key = Optional.empty();
+
+  @Option(
+      names = "--token-file",
+      paramLabel = "FILE",
+      description = "Authenticate with the ServiceAccount token in this file.")
+  private Optional<Path> token = Optional.empty();
+
+  /** Rejects options that cannot work with routers that have these files. */
+  void checkAgainst(ClientPortFiles routers) throws CommandException {
+    if (routers.tls().isPresent() != usesTls()) {
+      throw CommandException.usage(
+          "both sides must use TLS, or neither; give --tls-cert together with --cacert");
+    }
+    if (routers.access().isPresent() && token.isEmpty() && certificate.isEmpty()) {
+      throw CommandException.usage("--access needs credentials; give --token-file or --cert");
+    }
+  }
+
+  /**
+   * Returns the settings for routers at an address.
+   *
+   * @throws CommandException if an option lacks another one, or a file does not exist
+   */
+  ClientSecurity security(InetAddress routers) throws CommandException {
+    if (certificate.isPresent() != key.isPresent()) {
+      throw CommandException.usage("--cert and --key must be given together");
+    }
+    ClientPortOptions.requireExisting(List.of(authorities, certificate, key, token));
+    ClientSecurity security = authorities.map(ClientSecurity::tls).orElse(ClientSecurity.NONE);
+    if (usesTls()) {
+      security = security.withServerName(serverName.orElse(RouterAccess.serverName(routers)));
+    }
+    if (certificate.isPresent()) {
+      security = security.withCertificate(certificate.get(), key.orElseThrow());
+    }
+    return token.isPresent() ? security.withTokenFile(token.get()) : security;
+  }
+
+  private boolean usesTls() {
+    return authorities.isPresent() || serverName.isPresent() || certificate.isPresent();
+  }
+}
