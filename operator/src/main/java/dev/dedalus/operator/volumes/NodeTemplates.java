@@ -22,6 +22,12 @@ record NodeTemplates(
   private static final String VOLUME = "storage-records";
   private static final String DIRECTORY = "/etc/dedalus-storage";
 
+  /**
+   * How long a node may take to recover its state before it serves {@code /healthz}. A recovery
+   * that the kubelet interrupts starts over, so a node that needs longer would never start.
+   */
+  private static final int RECOVERY_SECONDS_MAX = 3_600;
+
   /** Returns any object other than a StatefulSet with volumes unchanged. */
   HasMetadata complete(HasMetadata object) {
     if (!(object instanceof StatefulSet desired)
@@ -35,14 +41,14 @@ record NodeTemplates(
             .filter(set -> set.getMetadata().getName().equals(name))
             .filter(set -> !set.getSpec().getVolumeClaimTemplates().isEmpty())
             .findFirst();
-    // Adding the mount restarts the pods, so it waits until a new image restarts them anyway.
+    // Changing the template restarts the pods, so that waits until a new image restarts them.
     boolean mounts =
         actual
             .map(set -> mountsRecord(set) || !image(set).equals(image(desired)))
             .orElse(!unmounted.equals(Optional.of(name)));
     StatefulSet sized =
         withSettings(desired, actual.map(set -> ClaimSettings.of(template(set))).orElse(settings));
-    return mounts ? withRecord(sized, volumeSet) : sized;
+    return mounts ? withRecoveryTime(withRecord(sized, volumeSet)) : sized;
   }
 
   static PersistentVolumeClaim template(StatefulSet set) {
@@ -75,6 +81,23 @@ record NodeTemplates(
         .endResources()
         .endSpec()
         .endVolumeClaimTemplate()
+        .endSpec()
+        .build();
+  }
+
+  private static StatefulSet withRecoveryTime(StatefulSet set) {
+    return new StatefulSetBuilder(set)
+        .editSpec()
+        .editTemplate()
+        .editSpec()
+        .editFirstContainer()
+        .editStartupProbe()
+        .withPeriodSeconds(1)
+        .withFailureThreshold(RECOVERY_SECONDS_MAX)
+        .endStartupProbe()
+        .endContainer()
+        .endSpec()
+        .endTemplate()
         .endSpec()
         .build();
   }

@@ -8,6 +8,7 @@ import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.DesiredObjects;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
@@ -52,6 +53,19 @@ class NodeTemplatesTest {
     assertEquals(
         node.getVolumeMounts().getLast().getMountPath(), node.getEnv().getLast().getValue());
     assertEquals(new Quantity("7Gi"), ClaimSettings.of(NodeTemplates.template(created)).size());
+  }
+
+  @Test
+  void aNewSetHasAnHourToRecover() {
+    Probe probe =
+        complete(released)
+            .getSpec()
+            .getTemplate()
+            .getSpec()
+            .getContainers()
+            .getFirst()
+            .getStartupProbe();
+    assertEquals(3_600, probe.getPeriodSeconds() * probe.getFailureThreshold());
   }
 
   @Test
