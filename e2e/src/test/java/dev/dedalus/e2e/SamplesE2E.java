@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -112,7 +113,7 @@ class SamplesE2E {
     String file = Repository.ROOT.resolve("crds/samples/" + sample.name() + ".yaml").toString();
     String resource = "ded/" + sample.name();
     kubectl("apply", "--filename", file);
-    kubectl("wait", "--for=condition=Ready", resource, "--timeout=180s");
+    kubectl("wait", "--for=condition=Ready", resource, "--timeout=290s");
     String plan = "{.status.conditions[?(@.type==\"PlanAccepted\")].reason}";
     assertEquals("Certified", kubectl("get", resource, "--output=jsonpath=" + plan));
     try (PortForward router = PortForward.open(cluster, NAMESPACE, sample.name(), 8080)) {
@@ -121,8 +122,15 @@ class SamplesE2E {
         assertTrue(answer.contains(call.answer()), call + ": " + answer);
       }
     }
+  }
+
+  /** The pods of a sample that has failed would starve the next samples. */
+  @AfterEach
+  void deleteTheSample() {
     kubectl("delete", "ded", "--all", "--wait");
-    kubectl("wait", "--for=delete", "pods", "--all", "--timeout=120s");
+    if (!kubectl("get", "pods", "--output=name").isBlank()) {
+      kubectl("wait", "--for=delete", "pods", "--all", "--timeout=120s");
+    }
   }
 
   @Test
