@@ -21,6 +21,11 @@ class AutoscaleE2E {
   private static final String NAMESPACE = "autoscale";
   private static final String NAME = "store";
   private static final int[] RATES = {4_000, 12_000};
+
+  /** A fast host serves a rate with the pods that it has, so the rate rises by half this often. */
+  private static final long RAISE_NANOS = TimeUnit.SECONDS.toNanos(100);
+
+  private static final int RAISES_MAX = 4;
   private static final int LITTLE = 100;
   private static final long FOLLOWED_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
@@ -64,9 +69,10 @@ class AutoscaleE2E {
     int before = pods();
     StringBuilder table = new StringBuilder("requests/s  pods  seconds until they are ready\n");
     try (OfferedLoad load = OfferedLoad.start(cluster, 1, address, 8080)) {
-      for (int rate : RATES) {
+      int rate = 0;
+      for (int least : RATES) {
+        rate = offerUntilThePlanChanges(load, Math.max(least, rate * 2), before);
         long start = System.nanoTime();
-        load.offer(rate);
         int now = awaitOthers(before, start, FOLLOWED_NANOS_MAX);
         assertTrue(now > before, table::toString);
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
@@ -92,6 +98,27 @@ class AutoscaleE2E {
               .filter(line -> line.startsWith("Load") || line.startsWith("PlanActive"))
               .toList());
     }
+  }
+
+  /** Returns the rate at which the operator began to change the plan. */
+  private int offerUntilThePlanChanges(OfferedLoad load, int first, int before) {
+    int rate = first;
+    for (int raises = 0; raises <= RAISES_MAX; raises++, rate += rate / 2) {
+      load.offer(rate);
+      for (long start = System.nanoTime(); System.nanoTime() - start < RAISE_NANOS; ) {
+        if (pods() != before || isMigrating()) {
+          return rate;
+        }
+        LockSupport.parkNanos(LOOK_NANOS);
+      }
+    }
+    throw new AssertionError(
+        "still " + before + " pods: " + store.kubectl("get", "ded", NAME, "-oyaml"));
+  }
+
+  private boolean isMigrating() {
+    String reason = "{.status.conditions[?(@.type==\"Reconciling\")].reason}";
+    return store.field("ded/" + NAME, reason).equals("Moving");
   }
 
   private int pods() {
