@@ -89,7 +89,7 @@ public final class DeltaReceiver implements Closeable {
 
   /**
    * Fails the migration if it has combined more rows from several nodes than this node can hold. A
-   * node with one source holds no more than that source, so even a full protocol can migrate.
+   * node with one source is not checked, so that a protocol that is full can still migrate.
    *
    * @param exceededQuota describes the quotas that the loaded rows exceed
    */
