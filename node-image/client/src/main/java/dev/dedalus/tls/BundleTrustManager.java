@@ -51,8 +51,8 @@ final class BundleTrustManager extends X509ExtendedTrustManager {
   }
 
   /**
-   * Names no CA. A client then presents its certificate whoever issued it, and the server can log
-   * why that certificate is rejected.
+   * Returns an empty list of CAs, so that a client sends its certificate regardless of the issuer.
+   * The server can then log why it rejects that certificate.
    */
   @Override
   public X509Certificate[] getAcceptedIssuers() {

@@ -1,7 +1,6 @@
 package dev.dedalus.admin.plan;
 
-import dev.dedalus.admin.health.TlsStatus;
-import java.nio.charset.StandardCharsets;
+import dev.dedalus.value.Sha256;
 import java.util.regex.Pattern;
 
 /**
@@ -17,7 +16,7 @@ public final class PeerIdentity {
 
   private static final Pattern PLAIN_NAME = Pattern.compile("[a-z][a-z0-9]*(_[a-z0-9]+)*");
   private static final int PLAIN_NAME_LENGTH_MAX = 50;
-  private static final int HASH_DIGITS = 32;
+  private static final int HASH_BYTES = 16;
 
   private PeerIdentity() {}
 
@@ -41,9 +40,7 @@ public final class PeerIdentity {
     String label =
         component.length() <= PLAIN_NAME_LENGTH_MAX && PLAIN_NAME.matcher(component).matches()
             ? component.replace('_', '-')
-            : "h--"
-                + TlsStatus.sha256(component.getBytes(StandardCharsets.UTF_8))
-                    .substring(0, HASH_DIGITS);
+            : "h--" + Sha256.hex(component, HASH_BYTES);
     return label + "-" + instance + "." + domain;
   }
 }
