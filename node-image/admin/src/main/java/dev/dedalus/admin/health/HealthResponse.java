@@ -16,8 +16,9 @@ import java.util.regex.Pattern;
  * An HTTP response from the health port of a process.
  *
  * @param ok whether the status is 200
+ * @param notFound whether the status is 404
  */
-record HealthResponse(boolean ok, String body) {
+record HealthResponse(boolean ok, boolean notFound, String body) {
   private static final int BYTES_MAX = 8 << 20;
   private static final String END_OF_HEAD = "\r\n\r\n";
   private static final Pattern LENGTH = Pattern.compile("(?i)\r\ncontent-length: *([0-9]{1,8})");
@@ -86,6 +87,7 @@ record HealthResponse(boolean ok, String body) {
       answers.add(
           new HealthResponse(
               text.startsWith("HTTP/1.1 200", from),
+              text.startsWith("HTTP/1.1 404", from),
               new String(bytes, body, end - body, StandardCharsets.UTF_8)));
       from = end;
     }

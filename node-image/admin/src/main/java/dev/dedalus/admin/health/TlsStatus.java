@@ -145,7 +145,7 @@ public record TlsStatus(Optional<Peers> peers, Optional<Clients> clients) {
     HealthResponse response = responses.getFirst();
     return response.ok()
         ? parse(response.body()).<Answer>map(Reported::new).orElseGet(Silent::new)
-        : new Unsupported();
+        : response.notFound() ? new Unsupported() : new Silent();
   }
 
   /** Parses the body of a response. Returns empty if the text is not a valid status. */
