@@ -67,6 +67,10 @@ spec:
                         type: string
                       maxItems: 32
                       type: array
+                    audience:
+                      description: "The audience that ServiceAccount tokens must have. The default is `dedalus:NAMESPACE/NAME`. Do not use the audience of the API server or of another service, because the routers could then reuse the tokens there."
+                      pattern: "^(?:[!-~]{1,253})$"
+                      type: string
                     from:
                       description: "The sources that may connect to the routers, in the form of a NetworkPolicy's `from`. If omitted, every source may connect, even under a default-deny policy. An empty list admits no source, so that only your own NetworkPolicies admit clients. A change restarts no pod. The cluster's network plugin must enforce NetworkPolicy."
                       items:
@@ -281,6 +285,36 @@ spec:
                         - message: "max must be at least min: raise max"
                           rule: '!has(self.min) || !has(self.max) || self.max >= self.min'
                       default: {}
+                    rules:
+                      description: "The callers and the requests that each may send. Rules only allow, and they add up. An empty list denies every caller. If omitted, routers do not authenticate callers. Adding or removing the field restarts the routers, and a change of its entries does not."
+                      items:
+                        properties:
+                          certificateNames:
+                            description: "Callers that present a client certificate, by its exact name: its first URI, or else its first DNS name, or else its common name."
+                            items:
+                              maxLength: 253
+                              type: string
+                            maxItems: 64
+                            type: array
+                          requests:
+                            description: The names of the requests that these callers may send. The entry `*` allows all.
+                            items:
+                              maxLength: 253
+                              type: string
+                            maxItems: 64
+                            type: array
+                          serviceAccounts:
+                            description: "Callers that send a ServiceAccount token, each as `NAMESPACE/NAME`, or as `NAMESPACE/*` for all ServiceAccounts of a namespace."
+                            items:
+                              maxLength: 317
+                              type: string
+                            maxItems: 64
+                            type: array
+                        required:
+                          - requests
+                        type: object
+                      maxItems: 64
+                      type: array
                     service:
                       description: "The Service through which clients reach the routers, on port 8080."
                       properties:
@@ -291,7 +325,7 @@ spec:
                           type: object
                         type:
                           default: ClusterIP
-                          description: "The type of the Service: `ClusterIP`, `NodePort` or `LoadBalancer`. Routers do not authenticate clients or encrypt traffic, so expose the Service only to a trusted network."
+                          description: "The type of the Service: `ClusterIP`, `NodePort` or `LoadBalancer`. Without `spec.access.tls` and `spec.access.rules`, expose the Service only to a trusted network."
                           enum:
                             - ClusterIP
                             - LoadBalancer
@@ -299,6 +333,46 @@ spec:
                           type: string
                       type: object
                       default: {}
+                    tls:
+                      description: "Serves TLS on the client port, which then refuses plaintext. The empty object `{}` uses a certificate from the protocol's CA. Adding or removing the field restarts the routers."
+                      properties:
+                        caNotice:
+                          default: 30d
+                          description: How long the ConfigMap `NAME-ca` contains a new CA before that CA signs certificates. Clients must reload the ConfigMap within this time. The operator shortens the period if the old CA would expire first.
+                          pattern: "^(?:[0-9]{1,5}(s|m|h|d))$"
+                          type: string
+                        clientCa:
+                          description: The CAs that sign client certificates. The `certificateNames` of `spec.access.rules` require this field.
+                          properties:
+                            configMapName:
+                              description: The name of a ConfigMap in the protocol's namespace.
+                              pattern: "^(?:[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*)$"
+                              type: string
+                            key:
+                              default: ca.crt
+                              description: "The key that holds the CA certificates, in PEM format."
+                              pattern: "^(?:[-._a-zA-Z0-9]{1,253})$"
+                              type: string
+                          required:
+                            - configMapName
+                          type: object
+                        clusterDomain:
+                          default: cluster.local
+                          description: "The cluster's DNS domain, for the name `NAME.NAMESPACE.svc.DOMAIN` in the certificate that the operator issues."
+                          pattern: "^(?:[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*)$"
+                          type: string
+                        extraNames:
+                          description: "Further DNS names or IP addresses for the certificate that the operator issues, such as those of a load balancer. The certificate always has the names of the Service, and `localhost` for port forwarding."
+                          items:
+                            maxLength: 253
+                            type: string
+                          maxItems: 32
+                          type: array
+                        secretName:
+                          description: "Your own Secret with the routers' certificate, under the keys `tls.crt` and `tls.key`. If omitted, the protocol's CA issues the certificate, and the operator publishes the CA in the ConfigMap `NAME-ca`."
+                          pattern: "^(?:[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*)$"
+                          type: string
+                      type: object
                   type: object
                   default: {}
                 components:
@@ -512,6 +586,22 @@ spec:
                     - message: "autoscale cannot be combined with throughput or maxPods: remove those fields"
                       rule: '!has(self.autoscale) || (!has(self.throughput) && !has(self.maxPods))'
                   default: {}
+                mesh:
+                  description: Extends the NetworkPolicies so that a service mesh can work.
+                  properties:
+                    namespace:
+                      description: "The namespace of the mesh's control plane, such as `istio-system` or `linkerd`. The protocol's pods may connect to every pod in it."
+                      pattern: "^(?:[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)$"
+                      type: string
+                    tunnelPorts:
+                      description: "The ports through which the mesh tunnels traffic between pods, such as 15008 for Istio's ambient mode or 4143 for Linkerd. Every source that may reach one of a pod's ports may also reach these."
+                      items:
+                        type: integer
+                      maxItems: 8
+                      type: array
+                  required:
+                    - namespace
+                  type: object
                 parameters:
                   additionalProperties:
                     x-kubernetes-preserve-unknown-fields: true
@@ -719,6 +809,36 @@ spec:
                   x-kubernetes-validations:
                     - message: "backup is immutable: create a new DedalusProtocol to restore another backup"
                       rule: self.backup == oldSelf.backup
+                tls:
+                  description: "Mutual TLS between the pods. If omitted, it is enabled, with a CA that the operator creates and renews."
+                  properties:
+                    caLifetime:
+                      default: 1825d
+                      description: The lifetime of each new CA that the operator creates. It must be at least `30m` and at least `certificateLifetime`. The operator begins to replace a CA when a third of its lifetime remains.
+                      pattern: "^(?:[0-9]{1,5}(s|m|h|d))$"
+                      type: string
+                    caRevision:
+                      default: 0
+                      description: "Raise this number to replace the operator's CA and all certificates now, for example after a key has leaked."
+                      minimum: 0.0
+                      type: integer
+                    certificateLifetime:
+                      default: 90d
+                      description: "The lifetime of the certificates that the operator issues, such as `24h` or `90d`. The minimum is `2m`. The operator renews a certificate when a third of its lifetime remains. The protocol stops serving if the operator is down for longer than that."
+                      pattern: "^(?:[0-9]{1,5}(s|m|h|d))$"
+                      type: string
+                    peers:
+                      default: Enabled
+                      description: "With `Enabled`, pods use mutual TLS with each other. Set `Disabled` if a service mesh encrypts and authenticates that traffic. A running protocol switches in either direction with one rolling update."
+                      enum:
+                        - Disabled
+                        - Enabled
+                      type: string
+                    secretPrefix:
+                      description: "Takes the pods' certificates from your own Secrets instead of the operator's CA. The Secrets are named `PREFIX-router` and `PREFIX-COMPONENT-N`, one for each logical node. Each has the keys `tls.crt`, `tls.key` and `ca.crt`, as cert-manager writes them."
+                      pattern: "^(?:[a-z0-9]([-a-z0-9]{0,98}[a-z0-9])?)$"
+                      type: string
+                  type: object
                 workload:
                   description: The expected mix and size of client requests. The planner uses the workload to estimate costs. The workload does not restrict what clients may send.
                   properties:
@@ -928,6 +1048,28 @@ spec:
                 shards:
                   description: The number of shards of the active plan. It is 1 unless the program declares `sharded by`. It never falls while the protocol keeps its data.
                   type: integer
+                tls:
+                  description: "The state of the certificates, and what clients need to connect. The field is absent if the protocol uses neither TLS nor access rules."
+                  properties:
+                    audience:
+                      description: The audience that callers' ServiceAccount tokens must have. The field is absent without `spec.access.rules`.
+                      type: string
+                    caBundle:
+                      description: The ConfigMap whose key `ca.crt` holds the CAs that clients must trust. The field is absent unless the operator issues the routers' certificate.
+                      type: string
+                    caExpiry:
+                      description: The time at which the CA that signs the certificates expires.
+                      type: string
+                    caReplacement:
+                      description: "The phase of a CA replacement: `Trust` while pods and clients receive the new CA, and `Sign` while they receive its certificates. The field is absent otherwise."
+                      type: string
+                    certificateExpiry:
+                      description: "The earliest time at which a certificate expires, among those that the operator has stored and those that the pods serve."
+                      type: string
+                    peers:
+                      description: "The mode that the operator has given the pods: `off`, `accept` (accept TLS, send plaintext), `speak` (send TLS, accept plaintext) or `require`. The condition `TlsReady` says whether the pods have confirmed it."
+                      type: string
+                  type: object
                 waitingFor:
                   description: "What the protocol is waiting for, as a message for people. The field is absent if the protocol is not waiting."
                   type: string

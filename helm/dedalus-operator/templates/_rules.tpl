@@ -29,6 +29,10 @@ where there is nothing yet.
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [get, list, watch, create, patch, delete]
+# Certificates (docs/tls.md). The operator reads each Secret by name, and cannot list, watch or delete any.
+- apiGroups: [""]
+  resources: [secrets]
+  verbs: [get, create, update]
 # It finds retained volumes, expands them, and deletes claims that were never bound and have the wrong settings.
 - apiGroups: [""]
   resources: [persistentvolumeclaims]

@@ -24,6 +24,25 @@ public record Access(
         @Size(max = 64)
         @Nullable List<ClientSource> from,
     @JsonPropertyDescription(
+            "Serves TLS on the client port, which then refuses plaintext. The empty object `{}`"
+                + " uses a certificate from the protocol's CA. Adding or removing the field"
+                + " restarts the routers.")
+        @Nullable ClientTls tls,
+    @JsonPropertyDescription(
+            "The callers and the requests that each may send. Rules only allow, and they add up."
+                + " An empty list denies every caller. If omitted, routers do not authenticate"
+                + " callers. Adding or removing the field restarts the routers, and a change of its"
+                + " entries does not.")
+        @Size(max = 64)
+        @Nullable List<AccessRule> rules,
+    @JsonPropertyDescription(
+            "The audience that ServiceAccount tokens must have. The default is"
+                + " `dedalus:NAMESPACE/NAME`. Do not use the audience of the API server or of"
+                + " another service, because the routers could then reuse the tokens there.")
+        @Nullable
+        @Pattern("[!-~]{1,253}")
+        String audience,
+    @JsonPropertyDescription(
             "The number of routers and the settings of their pods. A router forwards client"
                 + " requests to the nodes and has no durable state.")
         Routers routers,
@@ -38,12 +57,14 @@ public record Access(
 
   public Access {
     from = from == null ? null : List.copyOf(from);
+    rules = rules == null ? null : List.copyOf(rules);
     allowedOrigins = List.copyOf(allowedOrigins);
   }
 
   /** Returns whether the spec lets every pod of the cluster send requests. */
   public boolean admitsEverySource() {
-    return from == null || from.stream().anyMatch(ClientSource::selectsEverything);
+    return rules == null
+        && (from == null || from.stream().anyMatch(ClientSource::selectsEverything));
   }
 
   /** The most routers of a protocol. */
@@ -52,8 +73,8 @@ public record Access(
   /** The Service in front of the routers. */
   public record Service(
       @JsonPropertyDescription(
-              "The type of the Service: `ClusterIP`, `NodePort` or `LoadBalancer`. Routers do not"
-                  + " authenticate clients or encrypt traffic, so expose the Service only to a"
+              "The type of the Service: `ClusterIP`, `NodePort` or `LoadBalancer`. Without"
+                  + " `spec.access.tls` and `spec.access.rules`, expose the Service only to a"
                   + " trusted network.")
           @Default("ClusterIP")
           ServiceType type,

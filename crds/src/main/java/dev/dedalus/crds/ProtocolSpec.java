@@ -63,6 +63,14 @@ public record ProtocolSpec(
         @Nullable Restore restore,
     @JsonPropertyDescription("How clients reach the protocol: the Service, the routers and CORS.")
         Access access,
+    // The next two have no default in the schema. The API server would add a default to every
+    // resource, and an operator that predates the field would then reject the spec.
+    @JsonPropertyDescription(
+            "Mutual TLS between the pods. If omitted, it is enabled, with a CA that the operator"
+                + " creates and renews.")
+        @Nullable Tls tls,
+    @JsonPropertyDescription("Extends the NetworkPolicies so that a service mesh can work.")
+        @Nullable Mesh mesh,
     @JsonPropertyDescription(
             "The settings of all pods, including routers. `spec.access.routers` and"
                 + " `spec.components` take precedence over them. The operator applies a change as"
@@ -83,6 +91,11 @@ public record ProtocolSpec(
   public ProtocolSpec {
     parameters = Collections.unmodifiableMap(new TreeMap<>(parameters));
     components = Collections.unmodifiableMap(new TreeMap<>(components));
+  }
+
+  /** Returns {@link #tls}, or the defaults if the spec omits it. */
+  public Tls tlsOrDefault() {
+    return tls == null ? Tls.DEFAULT : tls;
   }
 
   /** The expected mix of client requests. */

@@ -37,6 +37,7 @@ final class ManifestWorkload {
       }
       seen.add(name);
     }
+    problems.addAll(ManifestSecurity.check(manifest, requests));
     List<String> components = program.components().stream().map(Component::name).toList();
     for (String name : manifest.protocol().spec().components().keySet()) {
       if (!components.contains(name)) {

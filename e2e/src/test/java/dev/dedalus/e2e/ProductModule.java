@@ -58,6 +58,7 @@ enum ProductModule {
       "operator.validate",
       "operator.plan operator.apply",
       "operator.decide operator.migrate operator.scale",
+      "operator.tls",
       "operator.status operator.page operator.volumes",
       "operator"),
   CLI(

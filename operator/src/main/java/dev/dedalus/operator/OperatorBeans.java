@@ -14,6 +14,8 @@ import dev.dedalus.operator.plan.PlanningMetrics;
 import dev.dedalus.operator.plan.ProtocolPlanner;
 import dev.dedalus.operator.scale.Autoscaler;
 import dev.dedalus.operator.scale.PodMeters;
+import dev.dedalus.operator.tls.TlsProbe;
+import dev.dedalus.operator.tls.TlsServices;
 import dev.dedalus.operator.volumes.QuotaMonitor;
 import dev.dedalus.operator.volumes.StorageProbe;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -94,6 +96,12 @@ final class OperatorBeans {
   @Singleton
   StorageProbe storageProbe() {
     return StorageProbe.overHttp();
+  }
+
+  @Produces
+  @Singleton
+  TlsServices tlsServices(MeterRegistry registry, InstantSource clock) {
+    return new TlsServices(TlsProbe.overHttp(), registry, clock);
   }
 
   @Produces

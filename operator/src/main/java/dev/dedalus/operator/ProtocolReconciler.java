@@ -23,6 +23,9 @@ import dev.dedalus.operator.scale.ScaledSpec;
 import dev.dedalus.operator.status.PlanStatusWriter;
 import dev.dedalus.operator.status.ProtocolStatusWriter;
 import dev.dedalus.operator.status.RequeuePolicy;
+import dev.dedalus.operator.tls.ProtocolTls;
+import dev.dedalus.operator.tls.TlsReport;
+import dev.dedalus.operator.tls.TlsServices;
 import dev.dedalus.operator.validate.LibraryUpdates;
 import dev.dedalus.operator.validate.OpenAccessRefusal;
 import dev.dedalus.operator.validate.Validated;
@@ -42,8 +45,10 @@ import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInbound
 import jakarta.inject.Singleton;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reconciles {@code DedalusProtocol} resources: fetch, validate, scale, decide, act, report. */
 @Singleton
@@ -65,6 +70,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
   private final Autoscaler autoscaler;
   private final StorageProbe storage;
   private final QuotaMonitor quotas;
+  private final TlsServices certificates;
   private final InterruptionNotice notice;
   private final ReconcileMetrics metrics;
   private final InstantSource clock;
@@ -81,6 +87,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
       Autoscaler autoscaler,
       StorageProbe storage,
       QuotaMonitor quotas,
+      TlsServices certificates,
       InterruptionNotice notice,
       ReconcileMetrics metrics,
       InstantSource clock) {
@@ -91,6 +98,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     this.autoscaler = autoscaler;
     this.storage = storage;
     this.quotas = quotas;
+    this.certificates = certificates;
     this.notice = notice;
     this.metrics = metrics;
     this.clock = clock;
@@ -123,7 +131,9 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
       ReconcileAction action = decide(fetched, scaled.validated(), volumes, context);
       volumes.prepare(action);
 
-      WorkloadReconciler workload = workload(fetched, volumes, context);
+      ProtocolTls tls = ProtocolTls.advance(certificates, context, fetched, action);
+      metrics.wrote(tls.writes());
+      WorkloadReconciler workload = workload(fetched, volumes, tls, context);
       Applied applied;
       switch (action) {
         case ReconcileAction.Wait _ -> applied = Applied.NOTHING;
@@ -149,8 +159,14 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
       ProtocolVolumes.Report report = volumes.maintain(action, applied);
       new PlanStatusWriter(context).write(action, applied.complete());
       ProtocolStatus status =
-          status(protocol, context).write(report.fetched(), scaled, action, report.applied());
-      return requeue(fetched, scaled.validated(), applied, status);
+          status(protocol, context)
+              .write(
+                  report.fetched(),
+                  scaled,
+                  action,
+                  tls.amend(action, report.applied()),
+                  tls.report());
+      return requeue(fetched, scaled.validated(), applied, status, tls);
     } catch (KubernetesClientException error) {
       if (ApiErrors.isGone(error)) {
         return skip(protocol, "an object or the namespace is being deleted", GONE);
@@ -201,9 +217,17 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
   }
 
   private UpdateControl<ProtocolResource> requeue(
-      Fetched fetched, Validated validated, Applied applied, ProtocolStatus status) {
+      Fetched fetched,
+      Validated validated,
+      Applied applied,
+      ProtocolStatus status,
+      ProtocolTls tls) {
     UpdateControl<ProtocolResource> control = UpdateControl.noUpdate();
-    RequeuePolicy.of(status, applied, fetched.program(), validated.isAutoscaled(), notice.period())
+    Optional<Duration> delay =
+        RequeuePolicy.of(
+            status, applied, fetched.program(), validated.isAutoscaled(), notice.period());
+    Stream.concat(delay.stream(), tls.report().flatMap(TlsReport::nextCheck).stream())
+        .min(Comparator.naturalOrder())
         .ifPresent(control::rescheduleAfter);
     return control;
   }
@@ -215,10 +239,14 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
   }
 
   private WorkloadReconciler workload(
-      Fetched fetched, ProtocolVolumes volumes, Context<ProtocolResource> context) {
+      Fetched fetched,
+      ProtocolVolumes volumes,
+      ProtocolTls tls,
+      Context<ProtocolResource> context) {
     return new WorkloadReconciler(
         context.getClient(),
-        new ObjectWriter(context, volumes::complete),
+        new ObjectWriter(
+            context, desired -> tls.complete(volumes.complete(desired), fetched), tls::obstacle),
         planStore(context),
         drift,
         notice,

@@ -3,6 +3,7 @@ package dev.dedalus.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.operator.plan.PlanningMetrics;
+import dev.dedalus.operator.tls.TlsMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ class MetricsPageTest {
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
     var _ = new PlanningMetrics(registry);
     var _ = new ReconcileMetrics(registry, InstantSource.system());
+    var _ = new TlsMetrics(registry, InstantSource.system());
     SortedSet<String> registered =
         registry.getMeters().stream()
             .map(meter -> meter.getId().getName().replace('.', '_').replaceAll("_seconds$", ""))

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.health.StorageStatus;
+import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.Condition;
@@ -20,6 +21,8 @@ import dev.dedalus.operator.plan.OperatorSettings;
 import dev.dedalus.operator.plan.PlanningMetrics;
 import dev.dedalus.operator.scale.Autoscaler;
 import dev.dedalus.operator.scale.PodMeters;
+import dev.dedalus.operator.tls.TlsProbe;
+import dev.dedalus.operator.tls.TlsServices;
 import dev.dedalus.operator.volumes.QuotaMonitor;
 import dev.dedalus.testcluster.TestCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -118,6 +121,12 @@ final class OperatorFixture implements AutoCloseable {
 
   /** What nodes report about their disks, by pod. A pod without an entry does not answer. */
   final Map<String, StorageStatus> disks = new ConcurrentHashMap<>();
+
+  /** What pods report about their TLS. By default, none answers. */
+  volatile TlsProbe tlsProbe = _ -> new TlsStatus.Silent();
+
+  /** How far the clock of certificates is ahead. */
+  volatile Duration certificateTimeShift = Duration.ZERO;
 
   /** The monitor of the running operator. It polls only when the test says so. */
   QuotaMonitor quotas = new QuotaMonitor(this::disk);
@@ -245,6 +254,10 @@ final class OperatorFixture implements AutoCloseable {
             autoscaler,
             this::disk,
             quotas,
+            new TlsServices(
+                pod -> tlsProbe.ask(pod),
+                new SimpleMeterRegistry(),
+                () -> Instant.now().plus(certificateTimeShift)),
             new InterruptionNotice(this::noticeTime, NOTICE_PERIOD),
             new ReconcileMetrics(new SimpleMeterRegistry(), InstantSource.system()),
             InstantSource.system()),

@@ -5,6 +5,7 @@ import dev.dedalus.crds.status.Condition;
 import dev.dedalus.crds.status.FragileAnswer;
 import dev.dedalus.crds.status.ProtocolStatus;
 import dev.dedalus.crds.status.ProtocolStatus.ComponentStatus;
+import dev.dedalus.crds.status.TlsSummary;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -46,6 +47,12 @@ public final class StatusTable {
     Double predicted = status.predictedThroughput();
     fact(text, "predicted", predicted == null ? null : Numbers.whole(predicted) + " requests/s");
     fact(text, "clients connect to", String.join(", ", status.endpoints()));
+    TlsSummary tls = status.tls();
+    if (tls != null) {
+      fact(text, "CAs for clients in ConfigMap", tls.caBundle());
+      fact(text, "token audience", tls.audience());
+      fact(text, "next certificate expiry", tls.certificateExpiry());
+    }
     fact(text, "waiting for", status.waitingFor());
     return text.toString();
   }

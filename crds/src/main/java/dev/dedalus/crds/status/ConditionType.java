@@ -11,6 +11,7 @@ public enum ConditionType {
   Degraded(
       "A problem reduces the redundancy or the availability of the protocol, or keeps its objects from"
           + " matching the spec. The protocol may still answer requests."),
+  TlsReady("The pods accept only mutual TLS from each other, and no certificate has a problem."),
   Paused("`spec.paused` is true, so the operator does not change the protocol."),
   Open(
       "Every pod in the cluster can send requests to the protocol. This condition does not"

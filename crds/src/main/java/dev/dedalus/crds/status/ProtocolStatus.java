@@ -81,13 +81,17 @@ public record ProtocolStatus(
     @JsonPropertyDescription(
             "The number of shards of the active plan. It is 1 unless the program declares `sharded"
                 + " by`. It never falls while the protocol keeps its data.")
-        @Nullable Integer shards) {
+        @Nullable Integer shards,
+    @JsonPropertyDescription(
+            "The state of the certificates, and what clients need to connect. The field is absent"
+                + " if the protocol uses neither TLS nor access rules.")
+        @Nullable TlsSummary tls) {
 
   /** Nothing was looked at yet. */
   public static final ProtocolStatus NONE =
       new ProtocolStatus(
           -1, List.of(), null, null, null, List.of(), null, List.of(), List.of(), null, null, null,
-          null, null, null);
+          null, null, null, null);
 
   @SuppressWarnings("NullAway") // what a document leaves out is null
   public ProtocolStatus {
@@ -118,7 +122,29 @@ public record ProtocolStatus(
         goal,
         null,
         dataLoss == null ? lastDataLoss : dataLoss,
-        shards);
+        shards,
+        tls);
+  }
+
+  /** Returns a copy with the state of TLS, and with the conditions that include its own. */
+  public ProtocolStatus withTls(@Nullable TlsSummary summary, List<Condition> all) {
+    return new ProtocolStatus(
+        observedGeneration,
+        all,
+        activePlan,
+        proposedPlan,
+        pods,
+        components,
+        predictedThroughput,
+        fragileAnswers,
+        endpoints,
+        waitingFor,
+        effective,
+        goal,
+        migration,
+        lastDataLoss,
+        shards,
+        summary);
   }
 
   /** Returns a copy with another active plan and no migration in progress. */

@@ -21,6 +21,9 @@ public enum Reason {
   WaitingForCluster(
       "An API request failed with an error that may be temporary, or an old object is still being"
           + " deleted."),
+  WaitingForCertificates(
+      "Pods cannot be created or updated, because a Secret or ConfigMap that they mount for TLS or"
+          + " access rules is unavailable."),
   NothingToDo("The protocol matches its spec."),
   // Stalled.
   SpecInvalid("The spec is invalid, or does not match the program."),
@@ -39,8 +42,9 @@ public enum Reason {
       "A node has lost its durable state, cannot recover it from its peers, and waits for a"
           + " decision."),
   NodeImageTooOld(
-      "The nodes of a new plan exit because their image cannot read the plan, so the operator has"
-          + " removed them. The active plan keeps serving."),
+      "The node image cannot read a new plan, so the operator has removed that plan's nodes and the"
+          + " active plan keeps serving. Or the image cannot enforce `spec.access.tls` or"
+          + " `spec.access.rules`, so clients are blocked."),
   OpenAccessRefused(
       "The spec would open the protocol to every pod, and the operator is configured to refuse"
           + " that."),
@@ -73,6 +77,16 @@ public enum Reason {
   AsPlanned(
       "None of the problems in this table was found. This is also the reason while no pod runs"
           + " yet."),
+  // TlsReady.
+  MutualTls("The pods have confirmed that they accept only mutual TLS."),
+  TlsSwitching("The pods are switching between plaintext and mutual TLS."),
+  TlsNeedsNewerImage("The pods send plaintext, because their image has no TLS."),
+  TlsDisabled("`spec.tls.peers` is `Disabled`."),
+  TlsUnconfirmed("No pod has answered the operator on its health port. The status is `Unknown`."),
+  CertificateProblem(
+      "A certificate has expired, a pod cannot load its files, or the operator cannot read or write"
+          + " a Secret, a ConfigMap or the token issuer's keys."),
+
   // Paused.
   PausedBySpec("`spec.paused` is true."),
   NotPaused("`spec.paused` is false."),
@@ -80,6 +94,7 @@ public enum Reason {
   // Open.
   AnySourceAdmitted("The routers' NetworkPolicy admits every source, or is missing."),
   SourcesRestricted("The routers' NetworkPolicy admits only the sources in `spec.access.from`."),
+  CallersAuthenticated("Every source can connect, but the routers enforce `spec.access.rules`."),
   NotRunning("The protocol has no pods yet.");
 
   private final String meaning;

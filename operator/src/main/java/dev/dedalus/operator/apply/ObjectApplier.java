@@ -65,8 +65,14 @@ public final class ObjectApplier {
     HostReservation reservation = new HostReservation(desired, actual.values());
     for (HasMetadata object : reservation.limit(desired)) {
       ObjectKey key = ObjectKey.of(object);
+      Optional<Applied.Held> obstacle = writer.obstacle(object);
       try {
-        one(key, writer.stamp(object), wasComplete);
+        if (obstacle.isPresent()) {
+          complete &= actual.containsKey(key);
+          hold(obstacle.get().reason(), obstacle.get().message());
+        } else {
+          one(key, writer.stamp(object), wasComplete);
+        }
       } catch (KubernetesClientException e) {
         complete &= actual.containsKey(key);
         held = held.or(() -> Optional.of(ApiErrors.held(key, e)));

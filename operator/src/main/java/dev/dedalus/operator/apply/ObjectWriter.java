@@ -12,6 +12,8 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.dependent.kubernetes.SSABasedGenericKubernetesResourceMatcher;
 import io.javaoperatorsdk.operator.processing.event.source.informer.ManagedInformerEventSource;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -22,20 +24,30 @@ public final class ObjectWriter {
 
   private final Context<ProtocolResource> context;
   private final UnaryOperator<HasMetadata> completion;
+  private final Function<HasMetadata, Optional<Applied.Held>> obstacles;
 
   /** For one reconcile. */
   public ObjectWriter(Context<ProtocolResource> context) {
-    this(context, UnaryOperator.identity());
+    this(context, UnaryOperator.identity(), _ -> Optional.empty());
   }
 
   /**
    * Creates a writer for a workload.
    *
    * @param completion adds to a desired object the parts that depend on the cluster's state
+   * @param obstacles says why a desired object must be neither created nor changed yet
    */
-  public ObjectWriter(Context<ProtocolResource> context, UnaryOperator<HasMetadata> completion) {
+  public ObjectWriter(
+      Context<ProtocolResource> context,
+      UnaryOperator<HasMetadata> completion,
+      Function<HasMetadata, Optional<Applied.Held>> obstacles) {
     this.context = context;
     this.completion = completion;
+    this.obstacles = obstacles;
+  }
+
+  Optional<Applied.Held> obstacle(HasMetadata desired) {
+    return obstacles.apply(desired);
   }
 
   /** The completed object with its fingerprint. */

@@ -39,7 +39,8 @@ public final class ClientIngress {
                 || rule.getFrom().stream().anyMatch(ClientIngress::selectsEverything));
   }
 
-  private static boolean coversClientPort(NetworkPolicyIngressRule rule) {
+  /** Returns whether a rule applies to the routers' client port. */
+  public static boolean coversClientPort(NetworkPolicyIngressRule rule) {
     return rule.getPorts().isEmpty()
         || rule.getPorts().contains(NetworkPolicies.port("TCP", Ports.CLIENTS));
   }

@@ -80,7 +80,8 @@ public final class DesiredObjects {
     objects.add(PodServiceAccount.of(blueprint));
     objects.add(PeerService.of(blueprint));
     objects.add(ClientService.of(blueprint, revision));
-    objects.addAll(NetworkPolicies.of(blueprint));
+    NetworkPolicies.of(blueprint)
+        .forEach(policy -> objects.add(MeshPolicy.extend(policy, blueprint.spec().mesh())));
     objects.addAll(budgets(blueprint));
     for (PlannedPart part : blueprint.plan().components()) {
       Stream.iterate(0, instance -> instance < part.instances(), instance -> instance + 1)

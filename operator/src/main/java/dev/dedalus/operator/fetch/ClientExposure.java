@@ -1,11 +1,14 @@
 package dev.dedalus.operator.fetch;
 
+import dev.dedalus.admin.access.AccessFile;
 import dev.dedalus.operator.build.ClientIngress;
+import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.build.ObjectNames;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Which sources can connect to a protocol's routers now. It follows from the objects and not from
@@ -18,6 +21,10 @@ public enum ClientExposure {
   NO_POLICY,
   /** The routers' NetworkPolicy admits only some sources, or none. */
   RESTRICTED,
+  /** Every source can connect, and all routers have access rules. */
+  AUTHENTICATED,
+  /** Like {@link #AUTHENTICATED}, but a rolling update has not replaced all routers yet. */
+  AUTHENTICATED_AFTER_UPDATE,
   /** The protocol has no pods yet. */
   NOT_RUNNING;
 
@@ -29,10 +36,34 @@ public enum ClientExposure {
     String name = new ObjectNames(protocol).routers();
     for (HasMetadata object : objects) {
       if (object instanceof NetworkPolicy policy && policy.getMetadata().getName().equals(name)) {
-        return ClientIngress.admitsEverySource(policy) ? EVERY_SOURCE : RESTRICTED;
+        return ClientIngress.admitsEverySource(policy)
+            ? ofRouters(objects).orElse(EVERY_SOURCE)
+            : RESTRICTED;
       }
     }
-    return NO_POLICY;
+    return ofRouters(objects).orElse(NO_POLICY);
+  }
+
+  /** Returns empty unless the routers of all plans have access rules. */
+  private static Optional<ClientExposure> ofRouters(List<? extends HasMetadata> objects) {
+    List<StatefulSet> routers =
+        objects.stream()
+            .filter(StatefulSet.class::isInstance)
+            .map(StatefulSet.class::cast)
+            .filter(set ->
+                "router"
+                    .equals(set.getSpec().getSelector().getMatchLabels().get(ObjectLabels.ROLE)))
+            .toList();
+    if (routers.isEmpty() || !routers.stream().allMatch(ClientExposure::hasRules)) {
+      return Optional.empty();
+    }
+    boolean isCurrent = routers.stream().allMatch(set -> StatefulSetState.of(set).current());
+    return Optional.of(isCurrent ? AUTHENTICATED : AUTHENTICATED_AFTER_UPDATE);
+  }
+
+  private static boolean hasRules(StatefulSet routers) {
+    return routers.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv().stream()
+        .anyMatch(variable -> variable.getName().equals(AccessFile.VARIABLE));
   }
 
   /** Returns whether every pod of the cluster can send requests. */

@@ -15,6 +15,7 @@ import dev.dedalus.operator.decide.Verdict;
 import dev.dedalus.operator.fetch.ClientExposure;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.scale.ScaledSpec;
+import dev.dedalus.operator.tls.TlsReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
@@ -47,12 +48,16 @@ public final class ProtocolStatusWriter {
 
   /** Computes the status after an action, writes it if it has changed, and returns it. */
   public ProtocolStatus write(
-      Fetched fetched, ScaledSpec scaled, ReconcileAction action, Applied applied) {
+      Fetched fetched,
+      ScaledSpec scaled,
+      ReconcileAction action,
+      Applied applied,
+      Optional<TlsReport> tls) {
     Function<List<StatefulSet>, ProtocolStatus> build =
         sets ->
-            StatusBuilder.of(
+            build(
                 StatusInputs.of(fetched, scaled.validated(), action, applied, sets, exposure()),
-                clock.instant());
+                tls);
     ProtocolStatus status = build.apply(sets());
     if (isReady(status) && !isReady(protocol.getStatus())) {
       status = build.apply(TerminatingPods.exclude(context.getClient(), protocol, sets()));
@@ -104,10 +109,15 @@ public final class ProtocolStatusWriter {
             sets(),
             List.of(),
             exposure());
-    ProtocolStatus status = StatusBuilder.of(inputs, clock.instant());
+    ProtocolStatus status = build(inputs, Optional.empty());
     return hasChanged(status)
         ? ErrorStatusUpdateControl.patchStatus(patch(status))
         : ErrorStatusUpdateControl.noStatusUpdate();
+  }
+
+  private ProtocolStatus build(StatusInputs inputs, Optional<TlsReport> tls) {
+    Instant now = clock.instant();
+    return TlsCondition.add(StatusBuilder.of(inputs, now), inputs.before(), tls, now);
   }
 
   private static boolean isReady(ProtocolStatus status) {

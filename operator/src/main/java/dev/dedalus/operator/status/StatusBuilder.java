@@ -13,6 +13,7 @@ import dev.dedalus.operator.apply.Truncation;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.build.Ports;
 import dev.dedalus.operator.decide.Verdict;
+import dev.dedalus.operator.fetch.ClientExposure;
 import dev.dedalus.operator.fetch.PodProblem;
 import java.time.Instant;
 import java.util.List;
@@ -89,25 +90,35 @@ public final class StatusBuilder {
             .orElse(null),
         inputs.applied().migration().orElse(null),
         inputs.before().lastDataLoss(),
-        content().map(RecordedState::shards).orElse(null));
+        content().map(RecordedState::shards).orElse(null),
+        null);
   }
 
   private void open() {
+    boolean wasOpen = inputs.before().trueCondition(ConditionType.Open).isPresent();
+    // The routers that an update has not replaced yet are as open as they were.
+    ClientExposure exposure =
+        wasOpen && inputs.exposure() == ClientExposure.AUTHENTICATED_AFTER_UPDATE
+            ? ClientExposure.EVERY_SOURCE
+            : inputs.exposure();
     Reason reason =
-        switch (inputs.exposure()) {
+        switch (exposure) {
           case EVERY_SOURCE, NO_POLICY -> Reason.AnySourceAdmitted;
           case RESTRICTED -> Reason.SourcesRestricted;
+          case AUTHENTICATED, AUTHENTICATED_AFTER_UPDATE -> Reason.CallersAuthenticated;
           case NOT_RUNNING -> Reason.NotRunning;
         };
     String message =
-        switch (inputs.exposure()) {
+        switch (exposure) {
           case EVERY_SOURCE ->
               "every pod in the cluster can send requests; list the clients in spec.access.from";
           case NO_POLICY -> "the routers have no NetworkPolicy, so every pod can send requests";
           case RESTRICTED -> "the routers' NetworkPolicy restricts the sources of requests";
+          case AUTHENTICATED, AUTHENTICATED_AFTER_UPDATE ->
+              "the routers accept only the callers in spec.access.rules";
           case NOT_RUNNING -> "the protocol has no pods yet";
         };
-    conditions.add(ConditionType.Open, inputs.exposure().isOpen(), reason, message);
+    conditions.add(ConditionType.Open, exposure.isOpen(), reason, message);
   }
 
   private void paused() {

@@ -44,6 +44,7 @@ class InterruptionNoticeTest {
             null,
             null,
             null,
+            null,
             null));
     return protocol;
   }

@@ -1,0 +1,16 @@
+# A key-value store that only named callers can use, and only over TLS (docs/tls.md).
+apiVersion: dedalus.dev/v1alpha1
+kind: DedalusProtocol
+metadata: {name: kv-secure}
+spec:
+  program: {library: kv}
+  access:
+    # Only pods of the namespace "shop" can connect.
+    from:
+      - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: shop}}
+    # Clients trust the CAs in the ConfigMap kv-secure-ca.
+    tls: {}
+    # Callers send a ServiceAccount token with the audience dedalus:NAMESPACE/kv-secure.
+    rules:
+      - {serviceAccounts: [shop/web], requests: ["*"]}
+      - {serviceAccounts: [shop/reports], requests: [get]}

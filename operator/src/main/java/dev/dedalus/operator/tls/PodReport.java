@@ -1,0 +1,46 @@
+package dev.dedalus.operator.tls;
+
+import dev.dedalus.admin.health.TlsStatus;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** A pod with its answer to the question which TLS configuration is in force. */
+record PodReport(Pod pod, TlsStatus.Answer answer) {
+  String name() {
+    return pod.getMetadata().getName();
+  }
+
+  Map<String, String> labels() {
+    return pod.getMetadata().getLabels();
+  }
+
+  Optional<TlsStatus.Peers> peers() {
+    return status().flatMap(TlsStatus::peers);
+  }
+
+  Optional<TlsStatus.Clients> clients() {
+    return status().flatMap(TlsStatus::clients);
+  }
+
+  /** The certificates that the pod presents to peers and to clients. */
+  Stream<TlsStatus.Certificate> served() {
+    return Stream.concat(
+        peers().map(TlsStatus.Peers::certificate).stream(),
+        clients().flatMap(TlsStatus.Clients::certificate).stream());
+  }
+
+  /** Why the pod has not loaded its mounted files. */
+  Optional<String> error() {
+    return peers()
+        .flatMap(TlsStatus.Peers::error)
+        .or(() -> clients().flatMap(TlsStatus.Clients::error));
+  }
+
+  private Optional<TlsStatus> status() {
+    return answer instanceof TlsStatus.Reported(TlsStatus status)
+        ? Optional.of(status)
+        : Optional.empty();
+  }
+}

@@ -1,0 +1,183 @@
+package dev.dedalus.operator.tls;
+
+import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.status.Reason;
+import dev.dedalus.operator.apply.Applied;
+import dev.dedalus.operator.apply.EventWriter;
+import dev.dedalus.operator.build.ObjectLabels;
+import dev.dedalus.operator.build.ObjectNames;
+import dev.dedalus.operator.decide.ReconcileAction;
+import dev.dedalus.operator.decide.Verdict;
+import dev.dedalus.operator.fetch.Fetched;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manages a protocol's TLS during one reconcile. Call {@link #advance} before the action is
+ * executed, so that Secrets exist before the pods that mount them.
+ */
+public final class ProtocolTls {
+  private static final ProtocolTls UNCHANGED = new ProtocolTls(null, null, null, 0);
+
+  private final @Nullable TlsWorkload workload;
+  private final @Nullable TlsReport report;
+  private final Applied.@Nullable Held awaited;
+  private final int writes;
+
+  private ProtocolTls(
+      @Nullable TlsWorkload workload,
+      @Nullable TlsReport report,
+      Applied.@Nullable Held awaited,
+      int writes) {
+    this.workload = workload;
+    this.report = report;
+    this.awaited = awaited;
+    this.writes = writes;
+  }
+
+  /** Asks the pods, and takes the next step. Certificates are renewed whatever the action is. */
+  public static ProtocolTls advance(
+      TlsServices services,
+      Context<ProtocolResource> context,
+      Fetched fetched,
+      ReconcileAction action) {
+    Optional<TlsSettings> wanted = settings(action);
+    boolean isMounted = fetched.ownSets().stream().map(Fleet::template).anyMatch(TlsMounts::hasAny);
+    if (action.activePlan().isEmpty() || (wanted.isEmpty() && !isMounted)) {
+      return UNCHANGED;
+    }
+    if (!isMounted
+        && wanted.filter(one -> one.encryptsPeers() || one.restrictsClients()).isEmpty()) {
+      return new ProtocolTls(null, TlsReport.OFF, null, 0);
+    }
+    ProtocolResource protocol = fetched.protocol();
+    String uid = protocol.getMetadata().getUid();
+    KubernetesClient client = context.getClient();
+    TlsNames names = names(protocol, action);
+    List<PodReport> pods = ask(services.probe, client, names);
+    Instant now = services.clock.instant();
+    ApiTlsStore store = new ApiTlsStore(context, protocol, services.secrets, now);
+    try {
+      Optional<TlsOutcome> outcome =
+          new TlsReconciler(store, names, fetched.ownSets(), pods, now)
+              .run(wanted, () -> services.issuerKeys.current(client::raw, now));
+      if (outcome.isEmpty()) {
+        return UNCHANGED;
+      }
+      services.metrics.record(uid, outcome.get());
+      EventWriter events = new EventWriter(client, services.clock);
+      TlsEvents.of(outcome.get()).forEach(event -> events.write(protocol, event));
+      TlsWorkload workload = TlsWorkload.of(names, outcome.get());
+      return new ProtocolTls(
+          workload,
+          TlsReport.of(names, outcome.get(), now),
+          workload.blockade().or(() -> outdatedRules(outcome.get())).orElse(null),
+          store.writes());
+    } catch (TlsStore.RefusedException refused) {
+      services.metrics.retain(uid);
+      String problem = String.valueOf(refused.getMessage());
+      Fleet fleet = new Fleet(fetched.ownSets(), pods, List.of());
+      Optional<TlsWorkload> workload =
+          wanted.map(settings -> TlsWorkload.withoutState(names, settings, fleet, problem));
+      return new ProtocolTls(
+          workload.orElse(null),
+          TlsReport.refused(Optional.ofNullable(protocol.getStatus().tls()), problem),
+          workload.flatMap(TlsWorkload::blockade).orElse(null),
+          store.writes());
+    }
+  }
+
+  /** Adds certificates and access rules to a desired object. */
+  public HasMetadata complete(HasMetadata desired, Fetched fetched) {
+    return workload == null ? desired : workload.complete(desired, fetched.objects());
+  }
+
+  /** Returns why a desired object must be neither created nor changed yet. */
+  public Optional<Applied.Held> obstacle(HasMetadata desired) {
+    return workload == null ? Optional.empty() : workload.obstacle(desired);
+  }
+
+  /** Keeps a protocol from being ready while its routers do not enforce the spec. */
+  public Applied amend(ReconcileAction action, Applied applied) {
+    return awaited != null && action.verdict() instanceof Verdict.Running
+        ? applied.waiting(awaited)
+        : applied;
+  }
+
+  /** Returns empty if the last report still applies. */
+  public Optional<TlsReport> report() {
+    return Optional.ofNullable(report);
+  }
+
+  /** The number of Secrets and ConfigMaps that were written. */
+  public int writes() {
+    return writes;
+  }
+
+  private static Optional<TlsSettings> settings(ReconcileAction action) {
+    return switch (action) {
+      case ReconcileAction.Apply apply -> Optional.of(TlsSettings.of(apply.spec()));
+      case ReconcileAction.Migrate migrate -> Optional.of(TlsSettings.of(migrate.spec()));
+      case ReconcileAction.Wait _, ReconcileAction.Hold _, ReconcileAction.Recreate _ ->
+          Optional.empty();
+    };
+  }
+
+  private static TlsNames names(ProtocolResource protocol, ReconcileAction action) {
+    List<PlanResource> plans = new ArrayList<>(action.activePlan().stream().toList());
+    if (action instanceof ReconcileAction.Migrate migrate) {
+      plans.add(migrate.to());
+    }
+    return new TlsNames(
+        protocol.getMetadata().getNamespace(),
+        protocol.getMetadata().getName(),
+        plans.stream().map(plan -> plan.getSpec().current()).toList());
+  }
+
+  private static Optional<Applied.Held> outdatedRules(TlsOutcome outcome) {
+    List<String> late =
+        outcome.fleet().pods().stream()
+            .filter(pod -> outcome.accessHash().isPresent())
+            .filter(pod ->
+                pod.clients()
+                    .filter(port -> !port.accessHash().equals(outcome.accessHash()))
+                    .isPresent())
+            .map(PodReport::name)
+            .toList();
+    return late.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new Applied.Held(
+                Reason.Applying,
+                "waiting for " + TlsReport.list(late, ", ") + " to load the new access rules"));
+  }
+
+  private static List<PodReport> ask(TlsProbe probe, KubernetesClient client, TlsNames names) {
+    String account = new ObjectNames(names.protocol()).account();
+    List<Pod> pods =
+        client
+            .pods()
+            .inNamespace(names.namespace())
+            .withLabel(ObjectLabels.PROTOCOL, names.protocol())
+            .list()
+            .getItems();
+    List<Future<PodReport>> reports = new ArrayList<>();
+    try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+      pods.stream()
+          .filter(pod -> account.equals(pod.getSpec().getServiceAccountName()))
+          .forEach(pod -> reports.add(threads.submit(() -> new PodReport(pod, probe.ask(pod)))));
+    }
+    return reports.stream().map(Future::resultNow).toList();
+  }
+}

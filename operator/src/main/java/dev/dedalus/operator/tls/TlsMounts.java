@@ -1,0 +1,155 @@
+package dev.dedalus.operator.tls;
+
+import dev.dedalus.admin.access.AccessFile;
+import dev.dedalus.admin.health.TlsStatus;
+import dev.dedalus.admin.plan.PeerIdentity;
+import dev.dedalus.crds.ClientTls;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.KeyToPath;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
+import io.fabric8.kubernetes.api.model.VolumeMountBuilder;
+import io.fabric8.kubernetes.api.model.VolumeProjection;
+import io.fabric8.kubernetes.api.model.VolumeProjectionBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Adds certificates and the access file to a pod template. A process finds them through environment
+ * variables, which an image that predates them ignores.
+ */
+final class TlsMounts {
+  static final String CLIENT_VARIABLE = "DEDALUS_CLIENT_TLS_DIR";
+  static final String ACCESS_FILE = "access.json";
+  static final String AUTHORITIES = "ca.crt";
+
+  private static final String CONTAINER = "node";
+  private static final String PEER = "peer-tls";
+  private static final String CLIENT = "client-tls";
+  private static final String ACCESS = "access";
+
+  private TlsMounts() {}
+
+  static boolean hasPeer(PodSpec pod) {
+    return has(pod, PeerIdentity.DIRECTORY_VARIABLE);
+  }
+
+  static boolean hasClientTls(PodSpec pod) {
+    return has(pod, CLIENT_VARIABLE);
+  }
+
+  static boolean hasAccess(PodSpec pod) {
+    return has(pod, AccessFile.VARIABLE);
+  }
+
+  static boolean hasAny(PodSpec pod) {
+    return hasPeer(pod) || hasClientTls(pod) || hasAccess(pod);
+  }
+
+  /** Whether a router's pod has every restriction that the settings ask for. */
+  static boolean restricts(PodSpec pod, TlsSettings settings) {
+    return (settings.clientTls() == null || hasClientTls(pod))
+        && (settings.rules() == null || hasAccess(pod));
+  }
+
+  static boolean mountsSecret(PodSpec pod, String name) {
+    return pod.getVolumes().stream()
+        .filter(volume -> volume.getProjected() != null)
+        .flatMap(volume -> volume.getProjected().getSources().stream())
+        .anyMatch(
+            source -> source.getSecret() != null && source.getSecret().getName().equals(name));
+  }
+
+  static String image(PodSpec pod) {
+    return container(pod).getImage();
+  }
+
+  /** Adds the certificate of a peer to a template. */
+  static void addPeer(PodSpec pod, TlsNames names, String identity) {
+    VolumeProjection files =
+        secret(
+            names.secret(identity), Credential.CERTIFICATE, Credential.KEY, AUTHORITIES, Leaf.MODE);
+    variable(pod, PeerIdentity.DIRECTORY_VARIABLE, mount(pod, PEER, List.of(files)));
+    variable(pod, PeerIdentity.DOMAIN_VARIABLE, names.domain());
+  }
+
+  /** Adds the restrictions of the client port to a router's template. */
+  static void addClients(PodSpec pod, TlsNames names, TlsSettings settings) {
+    ClientTls tls = settings.clientTls();
+    if (tls != null) {
+      // A ca.crt in the Secret is the server's CA, and must not be taken for that of clients.
+      String secret = Objects.requireNonNullElse(tls.secretName(), names.clients());
+      List<VolumeProjection> files = new ArrayList<>();
+      files.add(secret(secret, Credential.CERTIFICATE, Credential.KEY));
+      ClientTls.ClientCa clientCa = tls.clientCa();
+      if (clientCa != null) {
+        files.add(configMap(clientCa.configMapName(), clientCa.key(), AUTHORITIES));
+      }
+      variable(pod, CLIENT_VARIABLE, mount(pod, CLIENT, files));
+    }
+    if (settings.rules() != null) {
+      List<VolumeProjection> file = List.of(configMap(names.access(), ACCESS_FILE, ACCESS_FILE));
+      variable(pod, AccessFile.VARIABLE, mount(pod, ACCESS, file) + "/" + ACCESS_FILE);
+    }
+    // If a host has an older image under the same name, that router never becomes ready.
+    container(pod).getStartupProbe().getHttpGet().setPath(TlsStatus.PATH);
+  }
+
+  private static String mount(PodSpec pod, String name, List<VolumeProjection> sources) {
+    String directory = "/etc/dedalus-" + name;
+    pod.getVolumes()
+        .add(
+            new VolumeBuilder()
+                .withName(name)
+                .withNewProjected()
+                .withSources(sources)
+                .endProjected()
+                .build());
+    container(pod)
+        .getVolumeMounts()
+        .add(
+            new VolumeMountBuilder()
+                .withName(name)
+                .withMountPath(directory)
+                .withReadOnly(true)
+                .build());
+    return directory;
+  }
+
+  private static VolumeProjection secret(String name, String... keys) {
+    return new VolumeProjectionBuilder()
+        .withNewSecret()
+        .withName(name)
+        .withItems(Stream.of(keys).map(key -> new KeyToPath(key, null, key)).toList())
+        .endSecret()
+        .build();
+  }
+
+  private static VolumeProjection configMap(String name, String key, String file) {
+    return new VolumeProjectionBuilder()
+        .withNewConfigMap()
+        .withName(name)
+        .withItems(new KeyToPath(key, null, file))
+        .endConfigMap()
+        .build();
+  }
+
+  private static void variable(PodSpec pod, String name, String value) {
+    container(pod).getEnv().add(new EnvVar(name, value, null));
+  }
+
+  private static boolean has(PodSpec pod, String variable) {
+    return container(pod).getEnv().stream().anyMatch(one -> one.getName().equals(variable));
+  }
+
+  /** A service mesh may have put its sidecar first. */
+  private static Container container(PodSpec pod) {
+    return pod.getContainers().stream()
+        .filter(container -> container.getName().equals(CONTAINER))
+        .findFirst()
+        .orElse(pod.getContainers().getFirst());
+  }
+}

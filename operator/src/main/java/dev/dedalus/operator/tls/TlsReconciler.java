@@ -1,0 +1,203 @@
+package dev.dedalus.operator.tls;
+
+import dev.dedalus.admin.health.PeerTlsMode;
+import dev.dedalus.admin.health.TlsStatus;
+import dev.dedalus.crds.Tls;
+import io.fabric8.kubernetes.api.model.PodSpec;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Advances a protocol's TLS by one step. It first brings the derived objects in line with the
+ * stored state, so the evidence for a step is about that state even after a crash. It stores the
+ * next state before anything is derived from it.
+ */
+final class TlsReconciler {
+  private final TlsStore store;
+  private final TlsNames names;
+  private final List<StatefulSet> sets;
+  private final List<PodReport> pods;
+  private final Instant now;
+
+  TlsReconciler(
+      TlsStore store, TlsNames names, List<StatefulSet> sets, List<PodReport> pods, Instant now) {
+    this.store = store;
+    this.names = names;
+    this.sets = sets;
+    this.pods = pods;
+    this.now = now;
+  }
+
+  /**
+   * Runs the step. Without settings it only renews, with the stored settings and in the same mode.
+   *
+   * @param keys is asked only if a rule names a ServiceAccount
+   * @return empty if there are neither settings nor a stored state
+   * @throws TlsStore.RefusedException if the state cannot be read or written
+   */
+  Optional<TlsOutcome> run(Optional<TlsSettings> wanted, Supplier<Optional<IssuerKeys.Keys>> keys)
+      throws TlsStore.RefusedException {
+    Optional<Map<String, String>> stored = store.secret(names.state());
+    if (stored.isEmpty() && wanted.isEmpty()) {
+      return Optional.empty();
+    }
+    TlsState found = stored.isPresent() ? parse(stored.get()) : recover(wanted.orElseThrow());
+    TlsState state = wanted.map(found::withSettings).orElse(found);
+    TlsSettings settings = state.settings();
+    Fleet fleet = new Fleet(sets, pods, state.capableImages());
+    boolean hasPeers = settings.encryptsPeers() || state.peers().mode().isPresent() || isMounted();
+    List<String> identities = hasPeers ? names.identities() : List.of();
+    String prefix = settings.tls().secretPrefix();
+    UserSecrets supplied =
+        prefix == null || !hasPeers
+            ? UserSecrets.NONE
+            : UserSecrets.read(store, prefix, identities, now);
+
+    Publication publication = Publication.write(store, names, state, identities, supplied, now);
+    List<String> renewed = new ArrayList<>(publication.renewed());
+    boolean isPublished = publication.problems().isEmpty();
+    TlsState next =
+        new TlsState(
+            settings,
+            wanted.isPresent()
+                ? state.peers().next(settings.encryptsPeers(), fleet, isPublished, now)
+                : state.peers(),
+            rotate(state, fleet, publication, supplied),
+            fleet.capableImages());
+    if (!stored.equals(Optional.of(next.data()))) {
+      store.writeSecret(names.state(), next.data());
+    }
+    if (!next.rotation().equals(state.rotation()) || !next.peers().equals(state.peers())) {
+      publication = Publication.write(store, names, next, identities, supplied, now);
+      renewed.addAll(publication.renewed());
+    }
+    AccessPublication access = AccessPublication.write(store, names, settings, keys);
+    List<String> problems =
+        Stream.of(supplied.problems(), publication.problems(), access.problems())
+            .flatMap(List::stream)
+            .toList();
+    return Optional.of(
+        new TlsOutcome(state, next, fleet, publication, access.hash(), renewed, problems));
+  }
+
+  private TlsState parse(Map<String, String> data) throws TlsStore.RefusedException {
+    try {
+      return TlsState.parse(data);
+    } catch (IllegalArgumentException invalid) {
+      throw new TlsStore.RefusedException(
+          "the Secret %s is corrupt (%s); delete it, and the operator creates a new CA"
+              .formatted(names.state(), invalid.getMessage()));
+    }
+  }
+
+  /** Returns the first state. If a state was deleted, pods keep their mode and their trust. */
+  private TlsState recover(TlsSettings settings) throws TlsStore.RefusedException {
+    List<X509Certificate> trusted = new ArrayList<>();
+    Optional<PeerTlsMode> mode = Optional.empty();
+    List<String> secrets = new ArrayList<>();
+    if (isMounted()) {
+      names.identities().forEach(identity -> secrets.add(names.secret(identity)));
+    }
+    if (isInUse(names.clients())) {
+      secrets.add(names.clients());
+    }
+    for (String name : secrets) {
+      Map<String, String> data = store.secret(name).orElse(Map.of());
+      mode = mode.or(() -> PeerTlsMode.of(data.getOrDefault(Leaf.MODE, "")));
+      try {
+        trusted.addAll(PemText.certificates(data.getOrDefault(TlsMounts.AUTHORITIES, "")));
+      } catch (IllegalArgumentException invalid) {
+        // The other Secrets have the same bundle.
+      }
+    }
+    if (mode.isEmpty() && isMounted()) {
+      boolean all = sets.stream().allMatch(set -> TlsMounts.hasPeer(Fleet.template(set)));
+      mode = Optional.of(all ? PeerTlsMode.REQUIRE : PeerTlsMode.ACCEPT);
+    }
+    return new TlsState(
+        settings,
+        new ModeSwitch(mode, Optional.empty()),
+        CaRotation.of(new Issuer.External(trusted)),
+        List.of());
+  }
+
+  private CaRotation rotate(
+      TlsState state, Fleet fleet, Publication publication, UserSecrets supplied) {
+    CaRotation rotation = state.rotation();
+    Tls tls = state.settings().tls();
+    Issuer wanted =
+        tls.secretPrefix() != null
+            ? supplied.issuer().orElse(rotation.active())
+            : rotation.usableOwn(tls.caRevision(), now).orElseGet(() -> newAuthority(tls));
+    boolean allServeActive =
+        publication.problems().isEmpty()
+            && publication.leaves().values().stream()
+                .allMatch(leaf -> leaf.isFrom(rotation.active()))
+            && servingOthers(names, fleet, publication).isEmpty();
+    boolean isOverdue =
+        publication.needed().stream()
+            .filter(this::isInUse)
+            .map(name -> Optional.ofNullable(publication.leaves().get(name)))
+            .anyMatch(leaf -> leaf.map(one -> one.isOverdue(now)).orElse(true));
+    CaRotation.Evidence evidence =
+        new CaRotation.Evidence(
+            publication.problems().isEmpty(),
+            fleet.notTrusting(wanted.authorities()).isEmpty(),
+            allServeActive,
+            isOverdue);
+    return rotation.towards(wanted, evidence, state.settings().caNotice(), now);
+  }
+
+  /** Returns the pods that may serve a certificate of another CA than their Secret's. */
+  static List<String> servingOthers(TlsNames names, Fleet fleet, Publication publication) {
+    Set<String> late = new TreeSet<>();
+    for (PodReport pod : fleet.tlsPods()) {
+      Optional<Leaf> leaf =
+          names.identity(pod.labels()).map(names::secret).map(publication.leaves()::get);
+      if (!serves(pod.peers().map(TlsStatus.Peers::certificate), leaf)) {
+        late.add(pod.name());
+      }
+    }
+    Optional<Leaf> forClients = Optional.ofNullable(publication.leaves().get(names.clients()));
+    for (PodReport pod : fleet.pods()) {
+      if (TlsMounts.mountsSecret(pod.pod().getSpec(), names.clients())
+          && !serves(pod.clients().flatMap(TlsStatus.Clients::certificate), forClients)) {
+        late.add(pod.name());
+      }
+    }
+    return List.copyOf(late);
+  }
+
+  private static boolean serves(Optional<TlsStatus.Certificate> served, Optional<Leaf> leaf) {
+    return served.isPresent()
+        && leaf.isPresent()
+        && leaf.get().fingerprints().contains(served.get().fingerprint());
+  }
+
+  private Issuer newAuthority(Tls tls) {
+    Validity validity = Validity.from(now, Tls.duration(tls.caLifetime()));
+    return new Issuer.Own(Certificates.authority(names.protocol(), validity), tls.caRevision());
+  }
+
+  private boolean isMounted() {
+    return podSpecs().anyMatch(TlsMounts::hasPeer);
+  }
+
+  private boolean isInUse(String secret) {
+    return podSpecs().anyMatch(pod -> TlsMounts.mountsSecret(pod, secret));
+  }
+
+  private Stream<PodSpec> podSpecs() {
+    return Stream.concat(
+        sets.stream().map(Fleet::template), pods.stream().map(pod -> pod.pod().getSpec()));
+  }
+}

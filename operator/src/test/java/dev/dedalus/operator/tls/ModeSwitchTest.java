@@ -1,0 +1,152 @@
+package dev.dedalus.operator.tls;
+
+import static dev.dedalus.operator.tls.SimulatedProtocol.REPLICA;
+import static dev.dedalus.operator.tls.SimulatedProtocol.STATE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import dev.dedalus.admin.health.PeerTlsMode;
+import dev.dedalus.admin.health.TlsStatus;
+import dev.dedalus.crds.status.Reason;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The switch between plaintext and TLS. Every tick checks that all pods can connect. */
+class ModeSwitchTest {
+  private static final String DISABLED = "tls: {peers: Disabled}";
+
+  @Test
+  void podsOfAReleasedImageAreLeftAlone() {
+    SimulatedProtocol protocol = SimulatedProtocol.released();
+    Map<String, StatefulSet> before = Map.copyOf(protocol.sets);
+    protocol.down.addAll(before.keySet());
+    protocol.tick();
+    assertEquals(Reason.TlsUnconfirmed, protocol.report.reason());
+    protocol.down.clear();
+    protocol.tick();
+    assertEquals(Reason.TlsNeedsNewerImage, protocol.report.reason());
+    // The operator replaces a StatefulSet without its pods to change the size of its claims.
+    protocol.sets.remove(REPLICA);
+    protocol.tick();
+    assertEquals(before, protocol.sets);
+    assertEquals(List.of(), protocol.obstacles);
+  }
+
+  @Tag("slow-simulation")
+  @ParameterizedTest
+  @ValueSource(ints = {1, Integer.MAX_VALUE})
+  void aNewImageSwitchesToTlsAndTheSpecSwitchesBack(int writesPerLife) {
+    SimulatedProtocol protocol = SimulatedProtocol.released();
+    protocol.writesPerLife = writesPerLife;
+    protocol.image = SimulatedProtocol.IMAGE;
+    protocol.until(() -> protocol.report.reason() == Reason.MutualTls);
+    assertEquals(Optional.of(PeerTlsMode.REQUIRE), protocol.pod(REPLICA).mode());
+    protocol.spec(DISABLED);
+    protocol.until(() -> protocol.report.reason() == Reason.TlsDisabled && protocol.isSettled());
+    assertFalse(TlsMounts.hasAny(protocol.pod(REPLICA).pod.getSpec()));
+  }
+
+  @Tag("slow-simulation")
+  @ParameterizedTest
+  @ValueSource(ints = {2, 4, 6, 8, 10})
+  void theSpecMayTurnAroundAtAnyTime(int ticks) {
+    SimulatedProtocol protocol = SimulatedProtocol.running(DISABLED);
+    for (String fields : List.of("", DISABLED)) {
+      protocol.spec(fields);
+      IntStream.range(0, ticks).forEach(_ -> protocol.tick());
+    }
+    protocol.spec("");
+    protocol.until(() -> protocol.report.reason() == Reason.MutualTls);
+  }
+
+  @Test
+  void eachRoundWaitsForEveryPodAndForPlaintextConnections() {
+    SimulatedProtocol protocol = SimulatedProtocol.running(DISABLED);
+    protocol.spec("");
+    protocol.plaintextConnections = 1;
+    protocol.down.add(REPLICA);
+    protocol.rounds();
+    assertEquals("accept", protocol.state().peers().text());
+    protocol.down.clear();
+    protocol.rounds();
+    protocol.rounds();
+    assertEquals("speak", protocol.state().peers().text());
+    protocol.plaintextConnections = 0;
+    protocol.isPaused = true;
+    protocol.tick();
+    assertEquals("speak", protocol.state().peers().text());
+    protocol.isPaused = false;
+    protocol.tick();
+    assertEquals("require", protocol.state().peers().text());
+  }
+
+  @Test
+  void tlsCanBeDisabledAlthoughNoPodAnswers() {
+    SimulatedProtocol protocol = SimulatedProtocol.running("");
+    protocol.down.addAll(protocol.sets.keySet());
+    protocol.spec(DISABLED);
+    for (String mode : List.of("require", "speak", "accept")) {
+      protocol.tick();
+      protocol.now = protocol.now.plus(Validity.DELIVERY).minusSeconds(2);
+      protocol.tick();
+      assertEquals(mode, protocol.state().peers().text());
+      protocol.tick();
+    }
+    assertEquals(Reason.TlsDisabled, protocol.report.reason());
+  }
+
+  @Tag("slow-simulation")
+  @Test
+  void aNewProtocolOnAReleasedImageCanBeUpgradedLater() {
+    SimulatedProtocol protocol = new SimulatedProtocol();
+    protocol.image = SimulatedProtocol.OLD_IMAGE;
+    protocol.until(() -> protocol.pods.size() == 3);
+    assertEquals(Reason.TlsNeedsNewerImage, protocol.report.reason());
+    protocol.image = SimulatedProtocol.IMAGE;
+    protocol.until(protocol::isSettled);
+  }
+
+  @Tag("slow-simulation")
+  @Test
+  void theSwitchStartsOverAfterAnOlderOperatorHasRemovedTheMounts() {
+    SimulatedProtocol protocol = SimulatedProtocol.running("");
+    protocol.removeMounts();
+    protocol.until(protocol::isSettled);
+  }
+
+  @Test
+  void aNotFoundFromACapableImageDoesNotCauseADowngrade() {
+    SimulatedProtocol protocol = SimulatedProtocol.running("");
+    List<PodReport> forged =
+        protocol.pods.values().stream()
+            .map(pod -> new PodReport(pod.pod, new TlsStatus.Unsupported()))
+            .toList();
+    TlsState state = protocol.state();
+    Fleet fleet = new Fleet(List.copyOf(protocol.sets.values()), forged, state.capableImages());
+    assertEquals(state.peers(), state.peers().next(true, fleet, true, protocol.now));
+  }
+
+  @Test
+  void withoutItsStateTheOperatorChangesNoMountAndCreatesNoPlaintextPod() {
+    for (SimulatedProtocol protocol :
+        List.of(
+            SimulatedProtocol.released(),
+            SimulatedProtocol.running("access: {tls: {}, rules: []}"),
+            new SimulatedProtocol())) {
+      Map<String, StatefulSet> before = Map.copyOf(protocol.sets);
+      protocol.store.objects.put(STATE, Map.of("state.json", "{"));
+      protocol.tick();
+      assertEquals(Reason.CertificateProblem, protocol.report.reason());
+      assertEquals(before, protocol.sets);
+      assertEquals(before.isEmpty(), !protocol.obstacles.isEmpty());
+      assertEquals(Optional.empty(), protocol.blockade);
+    }
+  }
+}
