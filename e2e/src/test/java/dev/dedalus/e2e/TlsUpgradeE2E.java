@@ -1,0 +1,86 @@
+package dev.dedalus.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.dedalus.testcluster.NeedsCluster;
+import dev.dedalus.testcluster.TestCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A protocol that the first release has started switches to TLS under load. */
+@Tag("slow-cluster-security")
+@NeedsCluster(nodes = 3)
+class TlsUpgradeE2E {
+  private static final String NAMESPACE = "tls-upgrade";
+  private static final String NAME = "store";
+  private static final String FIELDS =
+      "{\"item\": \"LOOP\", \"version\": VERSION, \"content\": \"YQ==\"}";
+
+  /** Where {@code e2e/slow} builds that release, with the image tag {@code first-release}. */
+  private static final Path RELEASE = Repository.ROOT.resolve("target/first-release");
+
+  private final TestCluster cluster;
+
+  TlsUpgradeE2E(TestCluster cluster) {
+    this.cluster = cluster;
+  }
+
+  @AfterEach
+  void deleteAll() {
+    cluster.kubectl("delete", "namespace", NAMESPACE, "--ignore-not-found", "--wait=false");
+  }
+
+  @Test
+  void noPodRestartsUntilItFollowsAndNoRequestFails() throws Exception {
+    Assumptions.assumeTrue(
+        Files.exists(RELEASE.resolve("built")),
+        "the first release is not built; run ./build slow cluster-security");
+    KeyValues store = KeyValues.ofItems(cluster, NAMESPACE);
+    SecuredProtocol protocol = new SecuredProtocol(store, NAME);
+    installFirstRelease();
+    store.run(NAME, "program: {library: quorum-write}\n  access: {routers: {min: 2, max: 2}}");
+    store.fill(NAME);
+    String pods = protocol.incarnations();
+
+    try (RequestLoops clients =
+        RequestLoops.start(cluster, 1, protocol.serviceAddress(), FIELDS, "120", "2")) {
+      clients.await(20);
+      new Charts(cluster).installOperator();
+      protocol.awaitTlsReason("TlsNeedsNewerImage");
+      store.awaitReady(NAME);
+      clients.await(20);
+      assertEquals(pods, protocol.incarnations());
+
+      protocol.patch("{\"plan\":{\"nodeImage\":\"Follow\"}}");
+      protocol.awaitTlsReason("MutualTls");
+      clients.await(20);
+      assertEquals(List.of(), clients.outcomes().stream().filter(one -> !one.answered()).toList());
+    }
+    store.requireAll(NAME);
+  }
+
+  /** The CRDs are the current ones, as they are between the two steps of an upgrade. */
+  private void installFirstRelease() {
+    Images.load(cluster);
+    for (String image : List.of("dedalus-node", "dedalus-operator")) {
+      cluster.loadImage(RELEASE.resolve("images/target/" + image + ".tar"));
+    }
+    new Charts(cluster).installResources();
+    Namespaces.create(cluster, NAMESPACE);
+    String namespace = "--namespace=" + Charts.NAMESPACE;
+    cluster.helm("uninstall", "dedalus-operator", namespace, "--ignore-not-found", "--wait");
+    cluster.helm(
+        "install",
+        "dedalus-operator",
+        RELEASE.resolve("helm/dedalus-operator").toString(),
+        namespace,
+        "--set=image.tag=first-release,nodeImage.tag=first-release",
+        "--wait",
+        "--timeout=2m");
+  }
+}
