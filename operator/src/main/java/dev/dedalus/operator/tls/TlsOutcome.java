@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,17 @@ record TlsOutcome(
             publication.leaves().values().stream().map(Leaf::expiry),
             fleet.pods().stream().flatMap(PodReport::served).map(TlsStatus.Certificate::notAfter))
         .min(Comparator.naturalOrder());
+  }
+
+  /** Whether a pod serves a certificate that has been renewed in its Secret. */
+  boolean isDeliveringRenewal() {
+    Set<String> renewedSince =
+        publication.leaves().values().stream()
+            .flatMap(leaf -> leaf.predecessors().stream())
+            .collect(Collectors.toSet());
+    return fleet.pods().stream()
+        .flatMap(PodReport::served)
+        .anyMatch(served -> renewedSince.contains(served.fingerprint()));
   }
 
   /** The earliest expiry among the CAs that have signed a stored certificate. */

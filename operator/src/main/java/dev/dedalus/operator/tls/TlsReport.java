@@ -56,7 +56,9 @@ public record TlsReport(
     boolean isWaiting =
         switch (verdict.reason()) {
           case CertificateProblem, TlsSwitching -> true;
-          default -> replacement.isPresent() && !isGivingNotice(outcome, now);
+          default ->
+              outcome.isDeliveringRenewal()
+                  || (replacement.isPresent() && !isGivingNotice(outcome, now));
         };
     return new TlsReport(
         summary,

@@ -168,6 +168,19 @@ class CaRotationTest {
   }
 
   @Test
+  void theStatusFollowsARenewalUntilEveryPodServesIt() {
+    SimulatedProtocol protocol = SimulatedProtocol.running("");
+    protocol.now = START.plus(Duration.ofDays(61));
+    Instant renewedUntil = protocol.now.plus(Duration.ofDays(90));
+    protocol.reconcile();
+    assertEquals(Optional.of(TlsReport.WAITING), protocol.report.nextCheck());
+    protocol.rounds();
+    assertEquals(Optional.of(TlsReport.IDLE), protocol.report.nextCheck());
+    assertEquals(
+        renewedUntil.toString(), protocol.report.summary().orElseThrow().certificateExpiry());
+  }
+
+  @Test
   void clientsLearnOfANewCaBeforeItSigns() {
     SimulatedProtocol protocol = SimulatedProtocol.running("access: {tls: {caNotice: 7d}}");
     List<X509Certificate> old = published(protocol);
