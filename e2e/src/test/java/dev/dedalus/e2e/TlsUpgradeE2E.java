@@ -72,6 +72,8 @@ class TlsUpgradeE2E {
     }
     new Charts(cluster).installResources();
     Namespaces.create(cluster, NAMESPACE);
+    // The first release cannot read what earlier tests have left in terminating namespaces.
+    cluster.kubectl("delete", "ded,dedplan", "--all", "--all-namespaces", "--ignore-not-found");
     String namespace = "--namespace=" + Charts.NAMESPACE;
     cluster.helm("uninstall", "dedalus-operator", namespace, "--ignore-not-found", "--wait");
     cluster.helm(
