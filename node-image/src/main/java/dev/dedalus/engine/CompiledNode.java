@@ -225,12 +225,14 @@ public final class CompiledNode {
   /**
    * Like {@link #of}, for each shard that the node hosts, in order. They share generated code and
    * the heap limit of a step.
+   *
+   * @param classes the code that earlier calls for the same node have generated
    */
   public static List<CompiledNode> ofShards(
-      Placement placement, PhysicalNode node, StepSettings settings) {
+      Placement placement, PhysicalNode node, StepSettings settings, SharedRuleClasses classes) {
     List<Shard> shards = placement.shardsOf(node).shards();
     Optional<SharedRuleClasses> shared =
-        shards.size() > 1 ? Optional.of(new SharedRuleClasses()) : Optional.empty();
+        shards.size() > 1 ? Optional.of(classes) : Optional.empty();
     List<CompiledNode> nodes =
         shards.stream()
             .map(settings::withShard)

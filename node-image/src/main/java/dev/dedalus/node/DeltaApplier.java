@@ -8,8 +8,6 @@ import dev.dedalus.wal.DurableRowSink;
 import dev.dedalus.wal.WriteAheadLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.Optional;
-import java.util.function.Supplier;
 
 /** Writes the deltas of a live migration to the WAL and applies them, before the node starts. */
 final class DeltaApplier implements DeltaReceiver.Sink {
@@ -25,9 +23,8 @@ final class DeltaApplier implements DeltaReceiver.Sink {
   }
 
   /** Applies deltas until the coordinator tells the node to start. */
-  void await(DeltaReceiver rows, Supplier<Optional<String>> exceededQuota) throws IOException {
+  void await(DeltaReceiver rows) throws IOException {
     try (rows) {
-      rows.requireFit(exceededQuota);
       rows.await(log.lifeMillis(), this);
     }
   }

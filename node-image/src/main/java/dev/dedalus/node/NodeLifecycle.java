@@ -86,7 +86,7 @@ final class NodeLifecycle {
             name, node.port(), node.healthPort(), OptionalInt.empty(), copies.port());
     out.println(ports.write());
     out.flush();
-    if (!kept.map(NodeWal::isFollowing).orElse(false)) {
+    if (kept.flatMap(NodeWal::migration).isEmpty()) {
       // Promote the start-up objects now, or the first collection under load would copy them all.
       System.gc();
     }

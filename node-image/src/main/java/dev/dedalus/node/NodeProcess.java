@@ -116,6 +116,9 @@ public final class NodeProcess implements Receiver, AutoCloseable {
     readiness.register(registry);
     recovery = new RecoveryProgress(settings, guard, network, readiness, barrier);
     executors = new RuleExecutorFactory(settings, relations, network, counters, barrier, log);
+    if (kept.isPresent()) {
+      TrialStart.runIfMigrating(kept.get(), settings.epoch(), executors, quota);
+    }
     stepLoop = begin(settings.epoch(), this::restore);
     kept.ifPresent(one -> one.reportOffsets(guard::durable));
     Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, loop).join();
@@ -164,7 +167,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
 
   private void restore(DurableRowSink to) throws IOException {
     if (wal.isPresent()) {
-      wal.get().restore(to, () -> quota.exceededByLoadedRows(executors));
+      wal.get().restore(to);
     }
   }
 

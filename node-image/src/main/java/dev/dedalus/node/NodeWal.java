@@ -29,7 +29,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.Supplier;
 
 /**
  * Connects a node's step loop to its WAL. A writer thread appends the changes of a pass while the
@@ -186,24 +185,19 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
     late = Optional.of(rows);
   }
 
-  /** Returns whether the node is the target of a live migration. */
-  boolean isFollowing() {
-    return late.isPresent();
+  /** Returns the live migration of which the node is a target, if any. */
+  Optional<DeltaReceiver> migration() {
+    return late;
   }
 
   /** Passes the node's initial rows to a sink. Blocks until the cutover in a live migration. */
   void restore(DurableRowSink to) throws IOException {
-    restore(to, Optional::empty);
-  }
-
-  /** The same for a node that can tell whether the rows of a migration exceed its quota. */
-  void restore(DurableRowSink to, Supplier<Optional<String>> exceededQuota) throws IOException {
     log.restore(to);
     if (isNew) {
       kept.begin(to);
     }
     if (late.isPresent()) {
-      new DeltaApplier(log, to).await(late.get(), exceededQuota);
+      new DeltaApplier(log, to).await(late.get());
     }
   }
 

@@ -71,7 +71,7 @@ final class QuotaMonitor implements AutoCloseable {
    * buffer then holds every one of them, twice while it grows. The margin below the heap's size
    * covers the rest of that.
    */
-  private long deletionBytes() {
+  long deletionBytes() {
     return hasExemptRequests && wal.isPresent() ? wal.get().durableBytes() * 3 / 2 : 0;
   }
 
@@ -80,10 +80,14 @@ final class QuotaMonitor implements AutoCloseable {
     update(steps.peakStateBytes(deletionBytes()));
   }
 
-  /** Describes the quotas that a node's rows exceed, if any, before its first step. */
-  Optional<String> exceededByLoadedRows(RuleExecutorFactory executors) {
+  /**
+   * Describes the quotas that a state exceeds, if any, before the node's first step.
+   *
+   * @param peakBytes the memory that the state needs, or empty to measure the heap
+   */
+  Optional<String> exceededBy(OptionalLong peakBytes) {
     wal.ifPresent(this::measureDisk);
-    update(executors.loadedBytes(deletionBytes()));
+    update(peakBytes);
     return exceeded();
   }
 

@@ -1,6 +1,7 @@
 package dev.dedalus.node;
 
 import dev.dedalus.engine.CompiledNode;
+import dev.dedalus.engine.codegen.SharedRuleClasses;
 import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.engine.io.NetworkContext;
 import dev.dedalus.engine.io.WalSchema;
@@ -19,7 +20,6 @@ import dev.dedalus.wal.DurableRowSink;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -33,10 +33,8 @@ final class RuleExecutorFactory {
   private final NodeCounters counters;
   private final DurabilityBarrier barrier;
   private final Consumer<String> log;
+  private final SharedRuleClasses classes = new SharedRuleClasses();
   private boolean recovering;
-
-  /** The shards whose rows are being loaded. */
-  private List<CompiledNode> loading = List.of();
 
   /**
    * Creates the factory for a node.
@@ -68,21 +66,14 @@ final class RuleExecutorFactory {
   List<RuleExecutor> start(Epoch life, DurableRowSource kept) throws IOException {
     List<CompiledNode> compiled;
     try {
-      compiled = CompiledNode.ofShards(settings.placement(), settings.node(), steps(life));
+      compiled = compile(life);
     } catch (NotCompiledException notCompiled) {
       log.accept("rules are interpreted, which is slow: " + notCompiled.getMessage());
       return interpreted(life, kept);
     }
     counters.interpreted.set(0);
     if (barrier.schema().isPresent()) {
-      loading = compiled;
-      try {
-        load(
-            kept,
-            (at, relations, first, changes) -> compiled.get(at).keep(relations, first, changes));
-      } finally {
-        loading = List.of();
-      }
+      load(compiled, kept, barrier.changes().orElseThrow());
     }
     int[] requests =
         settings.placement().program().requests().stream()
@@ -93,13 +84,17 @@ final class RuleExecutorFactory {
   }
 
   /**
-   * Returns the memory that the rows loaded so far will need, without the indexes and derived rows
-   * of the first step. Empty if the rules are interpreted.
+   * Compiles the rules of each hosted shard, in order.
+   *
+   * @throws NotCompiledException if the rules must be interpreted
    */
-  OptionalLong loadedBytes(long bufferBytes) {
-    return loading.stream()
-        .mapToLong(shard -> shard.peakStateBytes(Math.ceilDiv(bufferBytes, loading.size())))
-        .reduce(Long::sum);
+  List<CompiledNode> compile(Epoch life) {
+    return CompiledNode.ofShards(settings.placement(), settings.node(), steps(life), classes);
+  }
+
+  /** Loads the initial rows into compiled shards whose changes never reach the WAL. */
+  void loadUnlogged(List<CompiledNode> compiled, DurableRowSource kept) throws IOException {
+    load(compiled, kept, new ChangeBuffer());
   }
 
   private NetworkContext context(int position) {
@@ -131,8 +126,8 @@ final class RuleExecutorFactory {
         barrier.schema().isPresent()
             ? load(
                 kept,
-                (_, relations, first, changes) ->
-                    new InterpretedDurableState(relations, first, changes))
+                (_, relations, first) ->
+                    new InterpretedDurableState(relations, first, barrier.changes().orElseThrow()))
             : perShard(_ -> new InterpretedDurableState(List.of(), 0, new ChangeBuffer()));
     return perShard(at ->
         new InterpretedExecutor(
@@ -143,17 +138,21 @@ final class RuleExecutorFactory {
 
   /** Connects the shard at a position in the hosted range to the WAL. */
   private interface WalAttachment<S extends DurableRowSink> {
-    S attach(int position, List<LoggedRelation> relations, int firstNumber, ChangeBuffer changes);
+    S attach(int position, List<LoggedRelation> relations, int firstNumber);
+  }
+
+  private void load(List<CompiledNode> compiled, DurableRowSource kept, ChangeBuffer changes)
+      throws IOException {
+    load(kept, (at, relations, first) -> compiled.get(at).keep(relations, first, changes));
   }
 
   /** Connects all shards to the WAL, and passes each recovered row to the sink of its shard. */
   private <S extends DurableRowSink> List<S> load(
       DurableRowSource kept, WalAttachment<S> attachment) throws IOException {
     WalSchema schema = barrier.schema().orElseThrow();
-    ChangeBuffer changes = barrier.changes().orElseThrow();
     List<S> sinks =
-        perShard(at ->
-            attachment.attach(at, schema.relations(), schema.firstNumber(shards.get(at)), changes));
+        perShard(
+            at -> attachment.attach(at, schema.relations(), schema.firstNumber(shards.get(at))));
     kept.handOut(
         (number, comes, row) -> sinks.get(schema.shardOffsetOf(number)).row(number, comes, row));
     return sinks;

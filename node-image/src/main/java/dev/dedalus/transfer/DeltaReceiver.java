@@ -5,6 +5,7 @@ import dev.dedalus.admin.transfer.TransferProtocol;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.placement.ShardRange;
 import dev.dedalus.wal.Disk;
 import dev.dedalus.wal.DurableRowSink;
 import dev.dedalus.wal.SnapshotFile;
@@ -15,9 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * Receives the changes that the source nodes made after the bulk copy of a live migration. The
@@ -88,20 +87,47 @@ public final class DeltaReceiver implements Closeable {
   }
 
   /**
-   * Fails the migration if it has combined more rows from several nodes than this node can hold. A
-   * node with one source is not checked, so that a protocol that is full can still migrate.
-   *
-   * @param exceededQuota describes the quotas that the loaded rows exceed
+   * Returns whether the node can get more rows than any source node has: it has several sources, or
+   * a split gives it several copies of the same rows. Only such a node must fit into its quota, so
+   * that a protocol that is full can still migrate.
    */
-  public void requireFit(Supplier<Optional<String>> exceededQuota) throws IOException {
-    Optional<String> exceeded = copies > 1 ? exceededQuota.get() : Optional.empty();
-    if (exceeded.isPresent()) {
-      String reason =
-          "the data of %d nodes does not fit into one: %s; allow more pods, raise the limit, or delete data"
-              .formatted(copies, exceeded.get());
-      connection.writeLine(TransferProtocol.FAILED + reason);
-      throw new IOException(reason);
+  public boolean accumulatesRows() throws IOException {
+    return copies > 1 || hostsSeveralChildren();
+  }
+
+  private boolean hostsSeveralChildren() throws IOException {
+    ShardRange own = assignment.kept().shards();
+    if (copies == 0 || own.size() == 1) {
+      return false;
     }
+    try (SnapshotFile source = SnapshotFile.open(disk, ReceivedFile.name(0, 0))) {
+      return source.owner().shards().count() < own.count();
+    }
+  }
+
+  /**
+   * Fails the migration because the node's rows exceed a quota, and returns the exception to throw.
+   *
+   * @param exceededQuota describes the quota
+   */
+  public IOException refuseAsFull(String exceededQuota) throws IOException {
+    if (hostsSeveralChildren()) {
+      return refuse(
+          ("the data of its %d new shards does not fit: %s. Each new shard gets a copy of every"
+                  + " table without `sharded by`, such as the replies stored for idempotency keys;"
+                  + " raise the limit, or wait until those rows expire")
+              .formatted(assignment.kept().shards().size(), exceededQuota));
+    }
+    return refuse(
+        "the data of %d nodes does not fit into one: %s; allow more pods, raise the limit, or delete data"
+            .formatted(copies, exceededQuota));
+  }
+
+  /** Fails the migration before its cutover, and returns the exception to throw. */
+  public IOException refuse(String reason) throws IOException {
+    // The transfer protocol ends a message at the first line break.
+    connection.writeLine(TransferProtocol.FAILED + reason.replaceAll("\\s*\\R\\s*", " "));
+    return new IOException(reason);
   }
 
   /**

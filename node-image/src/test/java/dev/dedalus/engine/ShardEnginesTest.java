@@ -3,6 +3,7 @@ package dev.dedalus.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
+import dev.dedalus.engine.codegen.SharedRuleClasses;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.library.ProgramLibrary;
@@ -30,7 +31,8 @@ class ShardEnginesTest {
   void eachShardHasItsOwnRowsAndIndex() {
     Placement placement = TwinNode.placement(NOTES).withShards(8).withShardPartitions("store", 3);
     List<CompiledNode> shards =
-        CompiledNode.ofShards(placement, placement.nodes().get(1), StepSettings.STANDARD);
+        CompiledNode.ofShards(
+            placement, placement.nodes().get(1), StepSettings.STANDARD, new SharedRuleClasses());
     shards.forEach(shard -> shard.step(List.of(), StepBatch.EMPTY));
 
     assertEquals(3, shards.size());
@@ -40,12 +42,17 @@ class ShardEnginesTest {
   }
 
   @Test
-  void shardsOfTheStoreShareOneClass() {
+  void shardsAndIncarnationsOfTheStoreShareOneClass() {
     Placement placement = TwinNode.placement(ProgramLibrary.text("kv").orElseThrow()).withShards(2);
     for (PhysicalNode node : placement.nodes()) {
       if (node.instance() == 0) {
-        List<CompiledNode> shards = CompiledNode.ofShards(placement, node, StepSettings.STANDARD);
+        SharedRuleClasses classes = new SharedRuleClasses();
+        List<CompiledNode> shards =
+            CompiledNode.ofShards(placement, node, StepSettings.STANDARD, classes);
         assertSame(shards.get(0).generatedClass(), shards.get(1).generatedClass(), node.name());
+        StepSettings restarted = StepSettings.STANDARD.withIncarnation(2);
+        CompiledNode later = CompiledNode.ofShards(placement, node, restarted, classes).getFirst();
+        assertSame(shards.get(0).generatedClass(), later.generatedClass(), node.name());
       }
     }
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.engine.codegen.SharedRuleClasses;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.StepException.Limit;
@@ -59,7 +60,10 @@ class ShardHeapLimitTest {
   private List<CompiledNode> shards(long heapBytes) {
     StepLimits limits = new StepLimits(100, 2_000).withHeapBytes(heapBytes);
     return CompiledNode.ofShards(
-        placement, placement.nodes().getFirst(), StepSettings.STANDARD.withLimits(limits));
+        placement,
+        placement.nodes().getFirst(),
+        StepSettings.STANDARD.withLimits(limits),
+        new SharedRuleClasses());
   }
 
   private static void fill(CompiledNode shard) {

@@ -2,14 +2,17 @@ package dev.dedalus.cli.local;
 
 import dev.dedalus.admin.health.Readiness;
 import dev.dedalus.process.PortAnnouncement;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
@@ -22,6 +25,7 @@ final class ClusterStartup {
   /** How long nobody is told that processes are not ready yet. */
   static final long PATIENT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+  private static final int EXIT_SECONDS_MAX = 5;
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final LocalOptions options;
@@ -127,7 +131,7 @@ final class ClusterStartup {
     awaitAll("open its state transfer port", child -> child.waiting().isDone());
     SortedMap<String, Integer> ports = new TreeMap<>();
     children.forEach((name, child) -> ports.put(name, child.waiting().join()));
-    migration.prepare(TransferPorts.of(directory.plan(), ports));
+    prepare(migration, ports);
     Predicate<ChildProcess> isThere =
         child -> waiting.contains(child.name()) || child.announced().isDone();
     start(name -> !waiting.contains(name) && !routers.contains(name));
@@ -137,6 +141,33 @@ final class ClusterStartup {
     awaitAll("announce its ports", isThere);
     migration.hand();
     deadlineNanos = System.nanoTime() + options.startMax().toNanos();
+  }
+
+  /** If a node exits during the bulk copy, only its output has the cause, such as a full heap. */
+  private void prepare(MigrationSource migration, Map<String, Integer> ports)
+      throws LocalClusterException, IOException {
+    try {
+      migration.prepare(TransferPorts.of(directory.plan(), ports));
+    } catch (IOException failure) {
+      if (failure.getCause() instanceof EOFException) {
+        CompletableFuture.anyOf(
+                children.values().stream()
+                    .map(ChildProcess::ended)
+                    .toArray(CompletableFuture[]::new))
+            .completeOnTimeout(failure, EXIT_SECONDS_MAX, TimeUnit.SECONDS)
+            .join();
+        requireRunning();
+      }
+      throw failure;
+    }
+  }
+
+  private void requireRunning() throws LocalClusterException {
+    for (ChildProcess child : children.values()) {
+      if (child.ended().isDone()) {
+        throw failed(child.ended().join().sentence() + " while starting", child);
+      }
+    }
   }
 
   private void awaitAll(String what, Predicate<ChildProcess> isDone) throws LocalClusterException {
@@ -189,11 +220,7 @@ final class ClusterStartup {
 
   private void pause(String what, Set<String> done, SortedMap<String, String> waiting)
       throws LocalClusterException {
-    for (ChildProcess child : children.values()) {
-      if (child.ended().isDone()) {
-        throw failed(child.ended().join().sentence() + " while starting", child);
-      }
-    }
+    requireRunning();
     if (done.size() == children.size()) {
       return;
     }

@@ -1,5 +1,6 @@
 package dev.dedalus.cli.process;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -58,6 +59,29 @@ class QuotaIT {
         stored@c(id) :~ put(c, id, _, _).
         found@c(id, v) :~ get(c, id, k), data(k, v).
         deleted@c(id) :~ delete(c, id, _).
+        // more rules
+      }
+      """;
+
+  /** A split copies the whole table. */
+  private static final String NUMBERS =
+      """
+      program numbers;
+      request add(id: int, key: string, from: int, to: int) sharded by key -> added;
+      request truncate(id: int, key: string, size: int) sharded by key -> truncated;
+      request get(id: int, key: string) sharded by key -> found;
+      reply added(id: int);
+      reply truncated(id: int);
+      reply found(id: int, size: int) per shard (size);
+      component shelf {
+        table number(n: int, half: int) until gone(n);
+        number(n, n / 2) :- add(_, _, _, a, b), n in a..b.
+        gone(n) :- truncate(_, _, _, size), number(n, _), n >= size.
+        halves(h, count(n)) :- number(n, h).
+        size(sum(k; h)) :- halves(h, k).
+        added@c(id) :~ add(c, id, _, _, _).
+        truncated@c(id) :~ truncate(c, id, _, _).
+        found@c(id, n) :~ get(c, id, _), size(n).
         // more rules
       }
       """;
@@ -167,6 +191,82 @@ class QuotaIT {
         remaining.forEach(key -> assertEquals(value.apply(key), get(client, key)));
       }
     }
+  }
+
+  /** The rows are small and indexed, so most of their memory is known only after a step. */
+  @Test
+  void aSplitIsRefusedWhileTheCopiesOfATableDoNotFit() throws Exception {
+    String program = program(NUMBERS);
+    try (Running running = start(program)) {
+      int rows;
+      try (DedalusClient client = connect(running)) {
+        var _ = client.send("add", key(0), Value.of(0), Value.of(9_999)).join();
+        running.command().await(() -> usedShare(running) > 0.01, "a measurement");
+        rows = (int) (10_000 * 0.6 / usedShare(running));
+        var _ = client.send("add", key(0), Value.of(0), Value.of(rows - 1)).join();
+      }
+      Outcome refused = InProcess.run(temporary, "apply", "--steps", steps(1), program);
+      assertEquals(3, refused.status(), refused.toString());
+      String reason = "failed on shelf-0-0: the data of its 2 new shards does not fit: the memory";
+      assertTrue(running.command().errors().contains(reason), running.command().errors());
+
+      try (DedalusClient client = connect(running)) {
+        assertEquals(Value.of(rows), get(client, 0));
+        var _ = client.send("truncate", key(0), Value.of(rows / 2)).join();
+      }
+      Outcome applied = InProcess.run(temporary, "apply", "--steps", steps(1), program);
+      assertEquals(0, applied.status(), applied.toString());
+      try (DedalusClient client = connect(running)) {
+        assertEquals(Value.of(rows / 2), get(client, 0));
+        assertEquals(
+            "added", client.send("add", key(0), Value.of(0), Value.of(1)).join().relation());
+      }
+    }
+  }
+
+  @Test
+  void aMigrationIsRefusedIfTheFirstStepFails() throws Exception {
+    String tooManyTicks =
+        """
+        table begun();
+        begun() :+ size(5000).
+        left(9999999) :+ size(5000), !begun().
+        left(n - 1) :+ left(n), n > 0.
+        found@c(id, n) :~ get(c, id, _), left(n).
+        """;
+    assertRefused("_JAVA_OPTIONS=-Xmx1g", tooManyTicks, "its first step fails on the copied data");
+  }
+
+  @Test
+  void aMigrationIsRefusedIfTheFirstStepExhaustsTheHeap() throws Exception {
+    String tooManyRows = "gone(0 - k) :- size(n), n == 5000, k in 1..n * n * n.";
+    assertRefused(SMALL_HEAP, tooManyRows, "OutOfMemoryError");
+  }
+
+  private void assertRefused(String heap, String newRules, String cause) throws Exception {
+    try (Running running =
+        start(List.of("env", heap), temporary.resolve("data"), program(NUMBERS))) {
+      try (DedalusClient client = connect(running)) {
+        var _ = client.send("add", key(0), Value.of(1), Value.of(5_000)).join();
+      }
+      String changed = program(NUMBERS.replace("// more rules", newRules));
+      Outcome refused = InProcess.run(temporary, "apply", "--base", changed);
+
+      assertEquals(3, refused.status(), refused.toString());
+      String errors = running.command().errors();
+      assertTrue(errors.contains("the migration failed, and the old plan continues"), errors);
+      assertTrue(errors.contains(cause), errors);
+      try (DedalusClient client = connect(running)) {
+        assertEquals(Value.of(5_000), get(client, 0));
+      }
+    }
+  }
+
+  private static double usedShare(Running running) {
+    String memory = "_bytes{resource=\"memory\"}";
+    return assertDoesNotThrow(() ->
+        running.metric("shelf-0-0", "dedalus_quota_used" + memory)
+            / running.metric("shelf-0-0", "dedalus_quota_limit" + memory));
   }
 
   /** Writes the steps for two shards on a number of partitions. */

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,7 @@ class ShardGrowthIT {
   /** The number of requests in flight while all keys are written or read. */
   private static final int BULK_OUTSTANDING = 2_000;
 
+  private static final Duration IDEMPOTENCY_KEY_PERIOD = Duration.ofMillis(100);
   private static final Duration MIGRATION_MAX = Duration.ofMinutes(30);
   private static final String HINT =
       "kv would scale with more pods after adopting library revision";
@@ -68,8 +70,7 @@ class ShardGrowthIT {
     Path data = work.resolve("data");
     String backup = work.resolve("kv.backup").toString();
     int shards;
-    try (KeyClients clients =
-        new KeyClients(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), KEYS)) {
+    try (KeyClients clients = new KeyClients(router(), KEYS)) {
       try (Running running = startReleasedStore(data, clients)) {
         assertTrue(running.command().errors().contains(HINT), running.command().errors());
         assertTrue(InProcess.run(temporary, "status", "kv").out().contains(HINT));
@@ -154,8 +155,9 @@ class ShardGrowthIT {
    */
   private int migrateUnderLoad(Running running, Path data, KeyClients clients) throws Exception {
     int shards = 1;
-    try (PatientClient http = new PatientClient(List.of(port))) {
-      StoreLoad history = new StoreLoad(http);
+    try (PatientClient http = new PatientClient(List.of(port));
+        SessionClient session = new SessionClient(router())) {
+      StoreLoad history = history(http, session);
       for (int pods : PODS) {
         String before = describe(plan(data));
         try (AskingClients _ = new AskingClients(history, pods)) {
@@ -171,6 +173,25 @@ class ShardGrowthIT {
     }
     assertTrue(shards > 1, "no plan had several shards");
     return shards;
+  }
+
+  /**
+   * Returns the load that records the history. One of its clients sends idempotency keys, at a
+   * limited rate: every new shard gets a copy of the stored replies, and the last plan has all
+   * shards in one process.
+   */
+  private static StoreLoad history(PatientClient http, SessionClient session) {
+    return new StoreLoad((client, operation, key, value) -> {
+      if (client != 1) {
+        return session.ask(operation, key, value);
+      }
+      LockSupport.parkNanos(IDEMPOTENCY_KEY_PERIOD.toNanos());
+      return StoreLoad.overHttp(http, operation, key, value);
+    });
+  }
+
+  private InetSocketAddress router() {
+    return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 
   private String migrate(Running running, KeyClients clients, int pods) throws Exception {

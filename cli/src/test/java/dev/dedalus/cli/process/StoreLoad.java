@@ -19,13 +19,38 @@ import java.util.concurrent.atomic.AtomicLong;
 final class StoreLoad implements Load {
   private static final int KEYS = 20;
 
-  private final PatientClient service;
+  private final Store store;
   private final Queue<StoreOperation> history = new ConcurrentLinkedQueue<>();
   private final AtomicLong values = new AtomicLong();
   private final long origin = System.nanoTime();
 
+  /** The way in which clients reach the store. */
+  interface Store {
+    /**
+     * Sends a {@code put} or a {@code get} until it is answered. Returns the name of the reply,
+     * followed by a space and the value if it has one.
+     */
+    String ask(int client, String operation, String key, String value)
+        throws IOException, InterruptedException;
+  }
+
   StoreLoad(PatientClient service) {
-    this.service = service;
+    this((_, operation, key, value) -> overHttp(service, operation, key, value));
+  }
+
+  StoreLoad(Store store) {
+    this.store = store;
+  }
+
+  /** Implements {@link Store#ask} with an idempotency key for each request. */
+  static String overHttp(PatientClient service, String operation, String key, String value)
+      throws IOException, InterruptedException {
+    JsonNode reply =
+        service.ask(
+            operation,
+            operation.equals("put") ? Map.of("key", key, "value", value) : Map.of("key", key));
+    String found = reply.path("fields").path("value").asText();
+    return (reply.path("reply").asText() + " " + found).strip();
   }
 
   @Override
@@ -38,11 +63,8 @@ final class StoreLoad implements Load {
     boolean put = operation.equals("put");
     String value = put ? "value" + values.incrementAndGet() : "";
     long start = System.nanoTime() - origin;
-    JsonNode reply =
-        service.ask(operation, put ? Map.of("key", key, "value", value) : Map.of("key", key));
+    String answer = store.ask(client, operation, key, value);
     long end = System.nanoTime() - origin;
-    String found = reply.path("fields").path("value").asText();
-    String answer = (reply.path("reply").asText() + " " + found).strip();
     history.add(new StoreOperation(client, operation, key, value, start, end, answer));
   }
 

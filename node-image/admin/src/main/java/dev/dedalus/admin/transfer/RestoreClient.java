@@ -1,6 +1,7 @@
 package dev.dedalus.admin.transfer;
 
 import java.io.Closeable;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
 import java.util.Set;
@@ -104,7 +105,12 @@ final class RestoreClient implements Closeable {
   }
 
   private void require(String line) throws IOException {
-    String heard = connection.readLine();
+    String heard;
+    try {
+      heard = connection.readLine();
+    } catch (EOFException exited) {
+      throw new IOException(name + " closed the state transfer connection; see its log", exited);
+    }
     if (!heard.equals(line)) {
       throw TransferConnection.unexpected(name, heard);
     }
