@@ -73,7 +73,7 @@ class ClientPortSecurityTest {
       security.poll();
       security.poll();
       TlsStatus.Clients status = security.status().orElseThrow();
-      assertEquals(Optional.of(TlsStatus.sha256(Files.readAllBytes(access))), status.accessHash());
+      assertEquals(Optional.of(AccessFile.hash(Files.readString(access))), status.accessHash());
       assertEquals(
           Optional.of(TlsStatus.Certificate.of(served.certificate())), status.certificate());
       assertTrue(status.error().orElseThrow().contains("tls.key"));

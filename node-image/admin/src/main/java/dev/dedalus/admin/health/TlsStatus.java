@@ -5,9 +5,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.value.Sha256;
 import java.net.InetSocketAddress;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.CertificateEncodingException;
 import java.security.cert.X509Certificate;
 import java.time.DateTimeException;
@@ -41,7 +40,8 @@ public record TlsStatus(Optional<Peers> peers, Optional<Clients> clients) {
     public static Certificate of(X509Certificate certificate) {
       try {
         return new Certificate(
-            sha256(certificate.getEncoded()), certificate.getNotAfter().toInstant());
+            HexFormat.of().formatHex(Sha256.of(certificate.getEncoded())),
+            certificate.getNotAfter().toInstant());
       } catch (CertificateEncodingException invalid) {
         throw new IllegalArgumentException("the certificate has no DER encoding", invalid);
       }
@@ -96,7 +96,7 @@ public record TlsStatus(Optional<Peers> peers, Optional<Clients> clients) {
    * A router's client port.
    *
    * @param authorities the CAs of client certificates
-   * @param accessHash the {@link #sha256} of the access file in force
+   * @param accessHash the SHA-256 digest of the access file in force, in hexadecimal
    * @param error why the files on disk are not in force
    */
   public record Clients(
@@ -168,15 +168,6 @@ public record TlsStatus(Optional<Peers> peers, Optional<Clients> clients) {
     peers.ifPresent(port -> port.write(json.putObject("peers")));
     clients.ifPresent(port -> port.write(json.putObject("clients")));
     return json.toString();
-  }
-
-  /** Returns the SHA-256 digest of some bytes, in lower-case hexadecimal. */
-  public static String sha256(byte[] bytes) {
-    try {
-      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-    } catch (NoSuchAlgorithmException impossible) {
-      throw new IllegalStateException("every Java runtime has SHA-256", impossible);
-    }
   }
 
   private static Optional<JsonNode> field(JsonNode json, String name) {
