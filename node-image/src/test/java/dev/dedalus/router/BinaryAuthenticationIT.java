@@ -17,7 +17,6 @@ import dev.dedalus.client.ClientSecurity;
 import dev.dedalus.client.DedalusClient;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.RequestException;
-import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.request.ConnectionLimits;
 import dev.dedalus.router.request.RouterLimits;
@@ -41,36 +40,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-class BinaryAuthenticationIT {
+class BinaryAuthenticationIT extends SecuredRouterFixture {
   private static final Value PAYLOAD = Value.bytes("x");
-
-  private SecuredPort files;
-  private ClientPortSecurity security;
-  private EchoRouter router;
-
-  @BeforeEach
-  void start(@TempDir Path directory) throws IOException {
-    files = new SecuredPort(directory);
-    security = files.load(true, true);
-    router = new EchoRouter(RouterLimits.standard(), security);
-  }
-
-  @AfterEach
-  void stop() {
-    router.close();
-  }
-
-  private void reload() {
-    security.poll();
-    security.poll();
-  }
 
   private DedalusClient connect(ClientSecurity client) {
     return SecuredPort.connect(router.port(), client);

@@ -10,46 +10,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.dedalus.certificates.TestAuthority;
 import dev.dedalus.certificates.TestCertificate;
-import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.router.access.Rejection.Cause;
-import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.value.Value.ClientValue;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import javax.net.ssl.SSLSocket;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(60)
-class HttpAuthenticationIT {
+class HttpAuthenticationIT extends SecuredRouterFixture {
   private static final String CLOSE = "Connection: close\r\n";
   private static final String ORIGIN = "Origin: https://app.example.com\r\n";
-
-  private SecuredPort files;
-  private ClientPortSecurity security;
-  private EchoRouter router;
-
-  @BeforeEach
-  void start(@TempDir Path directory) throws IOException {
-    files = new SecuredPort(directory);
-    security = files.load(true, true);
-    router = new EchoRouter(RouterLimits.standard(), security);
-  }
-
-  @AfterEach
-  void stop() {
-    router.close();
-  }
-
-  private void reload() {
-    security.poll();
-    security.poll();
-  }
 
   private RawSocket connect() throws IOException {
     return new RawSocket(files.socket(router.port()));
