@@ -176,6 +176,9 @@ final class RunCommand implements Callable<Integer> {
       terminal.print(PlanTable.of(name, prepared.plan()) + "\n");
     }
     ScalingHint.of(prepared.plan()).ifPresent(terminal.errors()::println);
+    prepared.manifest().stream()
+        .flatMap(manifest -> IgnoredSecurityFields.warnings(manifest.spec(), access).stream())
+        .forEach(terminal.errors()::println);
     OptionalInt first = port.map(OptionalInt::of).orElse(OptionalInt.empty());
     try (RunningProtocols.Claim claim = running.claim(name);
         PageOption.ServedPage served = page.open(name, prepared.plan(), running);

@@ -1,0 +1,52 @@
+package dev.dedalus.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.dedalus.cli.running.RouterAccess;
+import dev.dedalus.crds.ProtocolSpec;
+import dev.dedalus.crds.manifest.ManifestReader;
+import dev.dedalus.router.access.ClientPortFiles;
+import java.net.InetAddress;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class IgnoredSecurityFieldsTest {
+  private static final String PREFIX = "warning: dedalus run ignores ";
+
+  @Test
+  void namesEachFieldAndItsLocalCounterpart() {
+    assertEquals(
+        List.of(
+            PREFIX
+                + "spec.access.tls; clients use plaintext unless you pass --tls-cert and --tls-key",
+            PREFIX
+                + "spec.access.rules; every caller may send every request unless you pass --access",
+            PREFIX + "spec.tls; peers use plaintext unless you set up TLS (docs/processes.md)"),
+        warnings("access: {tls: {}, rules: []}, tls: {}", "127.0.0.1", ClientPortFiles.NONE));
+    ClientPortFiles rules = new ClientPortFiles(Optional.empty(), Optional.of(Path.of("a.json")));
+    assertEquals(
+        List.of(PREFIX + "spec.access.rules; the routers use --access instead"),
+        warnings("access: {rules: []}", "127.0.0.1", rules));
+  }
+
+  @Test
+  void sourcesMatterOnlyBeyondTheLoopbackInterface() {
+    String fields = "access: {from: [{podSelector: {}}]}, tls: {peers: Disabled}";
+    assertEquals(List.of(), warnings(fields, "127.0.0.1", ClientPortFiles.NONE));
+    assertEquals(
+        List.of(PREFIX + "spec.access.from; every host that reaches --bind can connect"),
+        warnings(fields, "0.0.0.0", ClientPortFiles.NONE));
+  }
+
+  private static List<String> warnings(String fields, String address, ClientPortFiles files) {
+    String text =
+        "{apiVersion: dedalus.dev/v1alpha1, kind: DedalusProtocol, metadata: {name: kv},"
+            + " spec: {program: {library: kv}, %s}}".formatted(fields);
+    ProtocolSpec spec =
+        ManifestReader.read("test", text).manifest().orElseThrow().protocol().spec();
+    return IgnoredSecurityFields.warnings(
+        spec, new RouterAccess(InetAddress.ofLiteral(address), List.of(), files));
+  }
+}
