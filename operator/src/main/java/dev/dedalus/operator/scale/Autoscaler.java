@@ -22,6 +22,9 @@ public final class Autoscaler {
   /** From one look at the pods of a protocol to the next. */
   public static final Duration EVERY = Duration.ofSeconds(15);
 
+  /** The number of failed samples in a row that cause a warning. They take five minutes. */
+  static final int FAILED_SAMPLES_MAX = 20;
+
   private static final int KEPT_MAX = 1_000;
 
   private final Executor threads;
@@ -49,14 +52,16 @@ public final class Autoscaler {
    *
    * @param throughput requests per second; 0: as few pods as there may be
    * @param why the end of a sentence, with what was seen
+   * @param lacksSamples set once after every {@link #FAILED_SAMPLES_MAX} failed samples in a row
    */
-  public record Decision(double throughput, String why) {}
+  public record Decision(double throughput, String why, boolean lacksSamples) {}
 
   private static final class Scale {
     private final Meter meter;
     private final DemandEstimator demand = new DemandEstimator();
     private Instant looked = Instant.MIN;
     private boolean isLooking;
+    private int failedSamples;
     private String why = "";
 
     Scale(Meter meter) {
@@ -101,10 +106,14 @@ public final class Autoscaler {
         });
         scale.isLooking = true;
       } catch (RejectedExecutionException full) {
-        return new Decision(planned, "");
+        return new Decision(planned, "", false);
       }
     }
-    return new Decision(scale.demand.next(planned), scale.why);
+    boolean lacksSamples = scale.failedSamples >= FAILED_SAMPLES_MAX;
+    if (lacksSamples) {
+      scale.failedSamples = 0;
+    }
+    return new Decision(scale.demand.next(planned), scale.why, lacksSamples);
   }
 
   /** Looks at the pods; whether something else is to be planned for now. */
@@ -118,6 +127,7 @@ public final class Autoscaler {
     synchronized (this) {
       scale.isLooking = false;
       scale.looked = clock.instant();
+      scale.failedSamples = load.isEmpty() ? scale.failedSamples + 1 : 0;
       if (load.isEmpty()) {
         return false;
       }

@@ -4,6 +4,7 @@ import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.ProtocolStatus;
 import dev.dedalus.operator.apply.ProtocolEvent;
+import dev.dedalus.operator.build.Ports;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.validate.Validated;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * A validated spec with the throughput that the autoscaler chose. The last choice is kept in the
  * status, so a restarted operator continues from it.
  *
- * @param event reports a new choice
+ * @param event reports a new choice, or that the load is unknown
  */
 public record ScaledSpec(Validated validated, Optional<ProtocolEvent> event) {
   /** Asks the autoscaler; a spec without {@code goals.autoscale} is returned unchanged. */
@@ -36,11 +37,7 @@ public record ScaledSpec(Validated validated, Optional<ProtocolEvent> event) {
     double predicted = running.get().getSpec().current().predicted().throughputPerSecond();
     Autoscaler.Decision decision =
         autoscaler.decide(client, ResourceID.fromResource(fetched.protocol()), predicted, planned);
-    return new ScaledSpec(
-        valid.withThroughput(decision.throughput()),
-        decision.throughput() == planned
-            ? Optional.empty()
-            : Optional.of(event(decision, planned)));
+    return new ScaledSpec(valid.withThroughput(decision.throughput()), event(decision, planned));
   }
 
   private static double planned(ProtocolStatus status) {
@@ -49,7 +46,23 @@ public record ScaledSpec(Validated validated, Optional<ProtocolEvent> event) {
     return throughput == null ? 0 : throughput;
   }
 
-  private static ProtocolEvent event(Autoscaler.Decision decision, double planned) {
+  static Optional<ProtocolEvent> event(Autoscaler.Decision decision, double planned) {
+    if (decision.throughput() != planned) {
+      return Optional.of(newTarget(decision, planned));
+    }
+    return decision.lacksSamples() ? Optional.of(loadUnknown()) : Optional.empty();
+  }
+
+  private static ProtocolEvent loadUnknown() {
+    return new ProtocolEvent(
+        true,
+        "LoadUnknown",
+        ("the autoscaler cannot read the metrics of every pod, and makes no decisions; check that no"
+                + " service mesh or NetworkPolicy keeps the operator from port %d")
+            .formatted(Ports.HEALTH));
+  }
+
+  private static ProtocolEvent newTarget(Autoscaler.Decision decision, double planned) {
     return new ProtocolEvent(
         false,
         decision.throughput() > planned ? "LoadRose" : "LoadFell",
