@@ -3,6 +3,7 @@ package dev.dedalus.operator.tls;
 import dev.dedalus.operator.apply.ProtocolEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Derives Kubernetes events from a step. The creation of a protocol causes none. */
 final class TlsEvents {
@@ -14,7 +15,15 @@ final class TlsEvents {
     ModeSwitch is = outcome.state().peers();
     if (was.mode().isPresent() && !was.mode().equals(is.mode())) {
       String message = "the pods' TLS mode changes from " + was.text() + " to " + is.text();
-      events.add(new ProtocolEvent(false, "TlsModeChanged", message));
+      Set<String> oldImages = outcome.fleet().oldImages();
+      // A protocol whose pods have never used TLS loses nothing.
+      boolean isUnwanted =
+          outcome.state().settings().encryptsPeers()
+              && !oldImages.isEmpty()
+              && !outcome.state().capableImages().isEmpty();
+      String cause = ", because the node image " + String.join(", ", oldImages) + " has no TLS";
+      events.add(
+          new ProtocolEvent(isUnwanted, "TlsModeChanged", isUnwanted ? message + cause : message));
     }
     CaRotation before = outcome.before().rotation();
     CaRotation after = outcome.state().rotation();

@@ -122,6 +122,21 @@ class ModeSwitchTest {
   }
 
   @Test
+  void aReturnToAReleasedImageReconnectsThePodsAndWarns() {
+    SimulatedProtocol protocol = SimulatedProtocol.running("");
+    protocol.image = SimulatedProtocol.OLD_IMAGE;
+    protocol.reconcile();
+    protocol.update(REPLICA);
+    for (int round = 0; round < 2; round++) {
+      protocol.reconcile();
+      protocol.pods.values().forEach(pod -> pod.deliver(protocol.store));
+    }
+    protocol.assertConnected();
+    assertEquals(List.of("TlsModeChanged!", "TlsModeChanged!"), protocol.events);
+    assertEquals(Reason.TlsNeedsNewerImage, protocol.report.reason());
+  }
+
+  @Test
   void aNotFoundFromACapableImageDoesNotCauseADowngrade() {
     SimulatedProtocol protocol = SimulatedProtocol.running("");
     List<PodReport> forged =
