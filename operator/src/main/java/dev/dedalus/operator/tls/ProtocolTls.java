@@ -54,7 +54,7 @@ public final class ProtocolTls {
       ReconcileAction action) {
     Optional<TlsSettings> wanted = settings(action);
     boolean isMounted = fetched.ownSets().stream().map(Fleet::template).anyMatch(TlsMounts::hasAny);
-    if (action.activePlan().isEmpty() || (wanted.isEmpty() && !isMounted)) {
+    if (wanted.isEmpty() && !isMounted) {
       return UNCHANGED;
     }
     if (!isMounted
@@ -69,20 +69,17 @@ public final class ProtocolTls {
     Instant now = services.clock.instant();
     ApiTlsStore store = new ApiTlsStore(context, protocol, services.secrets, now);
     try {
-      Optional<TlsOutcome> outcome =
+      TlsOutcome outcome =
           new TlsReconciler(store, names, fetched.ownSets(), pods, now)
               .run(wanted, () -> services.issuerKeys.current(client::raw, now));
-      if (outcome.isEmpty()) {
-        return UNCHANGED;
-      }
-      services.metrics.record(uid, outcome.get());
+      services.metrics.record(uid, outcome);
       EventWriter events = new EventWriter(client, services.clock);
-      TlsEvents.of(outcome.get()).forEach(event -> events.write(protocol, event));
-      TlsWorkload workload = TlsWorkload.of(names, outcome.get());
+      TlsEvents.of(outcome).forEach(event -> events.write(protocol, event));
+      TlsWorkload workload = TlsWorkload.of(names, outcome);
       return new ProtocolTls(
           workload,
-          TlsReport.of(names, outcome.get(), now),
-          workload.blockade().or(() -> outdatedRules(outcome.get())).orElse(null),
+          TlsReport.of(names, outcome, now),
+          workload.blockade().or(() -> outdatedRules(outcome)).orElse(null),
           store.writes());
     } catch (TlsStore.RefusedException refused) {
       services.metrics.retain(uid);

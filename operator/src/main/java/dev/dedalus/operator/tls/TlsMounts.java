@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.VolumeProjectionBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -61,6 +62,16 @@ final class TlsMounts {
         .flatMap(volume -> volume.getProjected().getSources().stream())
         .anyMatch(
             source -> source.getSecret() != null && source.getSecret().getName().equals(name));
+  }
+
+  /** Returns the name of the Secret with a pod's peer certificate. */
+  static Optional<String> peerSecret(PodSpec pod) {
+    return pod.getVolumes().stream()
+        .filter(volume -> volume.getName().equals(PEER) && volume.getProjected() != null)
+        .flatMap(volume -> volume.getProjected().getSources().stream())
+        .filter(source -> source.getSecret() != null)
+        .map(source -> source.getSecret().getName())
+        .findFirst();
   }
 
   static String image(PodSpec pod) {

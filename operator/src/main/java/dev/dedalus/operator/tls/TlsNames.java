@@ -57,6 +57,16 @@ record TlsNames(String namespace, String protocol, List<PlanContent> plans) {
     return prefix + "-" + identity.substring(0, identity.indexOf('.'));
   }
 
+  /** The inverse of {@link #secret(String)}; empty for the name of any other Secret. */
+  Optional<String> identityOfSecret(String secret) {
+    String prefix = protocol + "-tls-";
+    return Optional.of(secret)
+        .filter(name -> name.startsWith(prefix))
+        .map(name -> name.substring(prefix.length()))
+        .filter(label -> label.matches("router|[a-z][-a-z0-9]*-[0-9]+"))
+        .map(label -> label + "." + domain());
+  }
+
   String audience(TlsSettings settings) {
     return Objects.requireNonNullElse(settings.audience(), "dedalus:" + namespace + "/" + protocol);
   }

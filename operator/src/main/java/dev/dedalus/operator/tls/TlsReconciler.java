@@ -41,21 +41,24 @@ final class TlsReconciler {
    * Runs the step. Without settings it only renews, with the stored settings and in the same mode.
    *
    * @param keys is asked only if a rule names a ServiceAccount
-   * @return empty if there are neither settings nor a stored state
-   * @throws TlsStore.RefusedException if the state cannot be read or written
+   * @throws TlsStore.RefusedException if the state cannot be read or written, or if there are
+   *     neither settings nor a stored state
    */
-  Optional<TlsOutcome> run(Optional<TlsSettings> wanted, Supplier<Optional<IssuerKeys.Keys>> keys)
+  TlsOutcome run(Optional<TlsSettings> wanted, Supplier<Optional<IssuerKeys.Keys>> keys)
       throws TlsStore.RefusedException {
     Optional<Map<String, String>> stored = store.secret(names.state());
     if (stored.isEmpty() && wanted.isEmpty()) {
-      return Optional.empty();
+      throw new TlsStore.RefusedException(
+          ("the Secret %s is missing, so no certificate is renewed; the operator creates a new CA"
+                  + " once the spec is valid and not paused")
+              .formatted(names.state()));
     }
     TlsState found = stored.isPresent() ? parse(stored.get()) : recover(wanted.orElseThrow());
     TlsState state = wanted.map(found::withSettings).orElse(found);
     TlsSettings settings = state.settings();
     Fleet fleet = new Fleet(sets, pods, state.capableImages());
     boolean hasPeers = settings.encryptsPeers() || state.peers().mode().isPresent() || isMounted();
-    List<String> identities = hasPeers ? names.identities() : List.of();
+    List<String> identities = hasPeers ? identities() : List.of();
     String prefix = settings.tls().secretPrefix();
     UserSecrets supplied =
         prefix == null || !hasPeers
@@ -85,8 +88,16 @@ final class TlsReconciler {
         Stream.of(supplied.problems(), publication.problems(), access.problems())
             .flatMap(List::stream)
             .toList();
-    return Optional.of(
-        new TlsOutcome(state, next, fleet, publication, access.hash(), renewed, problems));
+    return new TlsOutcome(state, next, fleet, publication, access.hash(), renewed, problems);
+  }
+
+  /** Includes the StatefulSets that no plan describes, because their pods may run for long. */
+  private List<String> identities() {
+    Stream<String> mounted =
+        sets.stream()
+            .flatMap(set -> TlsMounts.peerSecret(Fleet.template(set)).stream())
+            .flatMap(secret -> names.identityOfSecret(secret).stream());
+    return Stream.concat(names.identities().stream(), mounted).distinct().toList();
   }
 
   private TlsState parse(Map<String, String> data) throws TlsStore.RefusedException {
@@ -105,7 +116,7 @@ final class TlsReconciler {
     Optional<PeerTlsMode> mode = Optional.empty();
     List<String> secrets = new ArrayList<>();
     if (isMounted()) {
-      names.identities().forEach(identity -> secrets.add(names.secret(identity)));
+      identities().forEach(identity -> secrets.add(names.secret(identity)));
     }
     if (isInUse(names.clients())) {
       secrets.add(names.clients());
@@ -162,7 +173,7 @@ final class TlsReconciler {
     Set<String> late = new TreeSet<>();
     for (PodReport pod : fleet.tlsPods()) {
       Optional<Leaf> leaf =
-          names.identity(pod.labels()).map(names::secret).map(publication.leaves()::get);
+          TlsMounts.peerSecret(pod.pod().getSpec()).map(publication.leaves()::get);
       if (!serves(pod.peers().map(TlsStatus.Peers::certificate), leaf)) {
         late.add(pod.name());
       }

@@ -181,6 +181,43 @@ class CaRotationTest {
   }
 
   @Test
+  void aCaThatIsLostWhileTheSpecIsPausedIsReported() {
+    SimulatedProtocol protocol = SimulatedProtocol.running("");
+    List<X509Certificate> old = protocol.pod(ROUTERS).trusted();
+    protocol.isPaused = true;
+    protocol.store.objects.remove(STATE);
+    protocol.tick();
+    assertEquals(Reason.CertificateProblem, protocol.report.reason());
+    assertTrue(protocol.report.message().contains(STATE + " is missing"));
+    protocol.isPaused = false;
+    protocol.until(protocol::isSettled);
+    protocol.sets.keySet().forEach(protocol::update);
+    assertReplaced(protocol, old);
+  }
+
+  /** The active plan has been deleted, or the pods belong to the target of a paused migration. */
+  @Tag("slow-simulation")
+  @Test
+  void podsThatNoPlanDescribesAreRenewedAndFollowTheCa() {
+    SimulatedProtocol protocol = SimulatedProtocol.running("");
+    List<X509Certificate> old = protocol.pod(ROUTERS).trusted();
+    enter(protocol, Phase.TRUST);
+    protocol.isPaused = true;
+    protocol.names = new TlsNames(NAMES.namespace(), NAMES.protocol(), List.of());
+    protocol.until(protocol::isSettled);
+    for (int renewal = 0; renewal < 2; renewal++) {
+      protocol.now = protocol.now.plus(Duration.ofDays(61));
+      protocol.reconcile();
+      protocol.sets.keySet().forEach(protocol::update);
+    }
+    assertReplaced(protocol, old);
+    assertTrue(
+        Certificates.hasNames(
+            protocol.pod(REPLICA).certificate(),
+            List.of("replica-1.durable.test.dedalus.internal")));
+  }
+
+  @Test
   void clientsLearnOfANewCaBeforeItSigns() {
     SimulatedProtocol protocol = SimulatedProtocol.running("access: {tls: {caNotice: 7d}}");
     List<X509Certificate> old = published(protocol);

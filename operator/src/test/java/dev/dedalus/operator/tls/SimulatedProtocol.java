@@ -56,6 +56,7 @@ final class SimulatedProtocol {
   final List<String> events = new ArrayList<>();
   final List<Applied.Held> obstacles = new ArrayList<>();
   final List<HasMetadata> others = new ArrayList<>();
+  TlsNames names = NAMES;
   Instant now = START;
   String image = IMAGE;
   boolean isPaused;
@@ -166,10 +167,9 @@ final class SimulatedProtocol {
     store.writesUntilKill = writesPerLife;
     try {
       TlsOutcome outcome =
-          new TlsReconciler(store, NAMES, existing, reports, now)
-              .run(Optional.of(settings).filter(_ -> !isPaused), () -> keys)
-              .orElseThrow();
-      report = TlsReport.of(NAMES, outcome, now);
+          new TlsReconciler(store, names, existing, reports, now)
+              .run(Optional.of(settings).filter(_ -> !isPaused), () -> keys);
+      report = TlsReport.of(names, outcome, now);
       TlsEvents.of(outcome)
           .forEach(event -> events.add(event.reason() + (event.warning() ? "!" : "")));
       apply(TlsWorkload.of(NAMES, outcome));

@@ -92,8 +92,7 @@ class StoredStateTest {
     metrics.record(
         "uid",
         new TlsReconciler(protocol.store, NAMES, List.of(), reports, protocol.now)
-            .run(Optional.empty(), Optional::empty)
-            .orElseThrow());
+            .run(Optional.empty(), Optional::empty));
     assertEquals(
         pod.certificate().getNotAfter().toInstant().getEpochSecond(), (long) expiry.value());
     assertEquals(3, registry.get("dedalus.operator.certificates.issued").counter().count());
