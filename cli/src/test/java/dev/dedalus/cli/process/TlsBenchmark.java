@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.certificates.TestAuthority;
 import dev.dedalus.cli.Main;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,13 +17,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The CPU cost of TLS for durable {@code kv}. Each round runs {@code dedalus bench} with separate
- * processes, once for each variant, because a host's speed changes by the minute.
+ * The CPU cost of TLS for durable {@code kv}. It runs {@code dedalus bench} with separate
+ * processes, in plaintext and with TLS. Both run at the same time, because a host's speed changes
+ * by the minute.
  */
 class TlsBenchmark {
   private static final double RATIO_MAX = 1.15;
-  private static final int ROUNDS = Integer.getInteger("rounds", 3);
-  private static final String OPTIONS = System.getProperty("bench", "--seconds 20");
+  private static final String OPTIONS = System.getProperty("bench", "--warmup 180 --seconds 60");
   private static final String[] NODES = {
     "proposer-0", "proposer-1", "acceptor-0", "acceptor-1", "acceptor-2", "replica-0", "replica-1"
   };
@@ -33,21 +34,13 @@ class TlsBenchmark {
   @Test
   void tlsAddsAtMostFifteenPercent() throws Exception {
     PeerTlsDirectory peers = PeerTlsDirectory.create(files.resolve("peers"), NODES);
-    List<String> clientOptions = clientOptions();
-    List<Double> ofPeers = new ArrayList<>();
-    List<Double> ofBoth = new ArrayList<>();
-    for (int round = 0; round < ROUNDS; round++) {
-      double plaintext = cpuMicrosPerRequest("plaintext", List.of(), List.of());
-      ofPeers.add(cpuMicrosPerRequest("peers", peers.launcher(), List.of()) / plaintext);
-      ofBoth.add(
-          cpuMicrosPerRequest("peers and clients", peers.launcher(), clientOptions) / plaintext);
+    try (CliProcess plaintext = bench(List.of(), List.of());
+        CliProcess encrypted = bench(peers.launcher(), clientOptions())) {
+      double ratio =
+          cpuMicrosPerRequest("TLS", encrypted) / cpuMicrosPerRequest("plaintext", plaintext);
+      System.out.printf(Locale.ROOT, "ratio %.3f%n", ratio);
+      assertTrue(ratio <= RATIO_MAX, "the ratio to plaintext is " + ratio);
     }
-    System.out.printf(
-        Locale.ROOT,
-        "median ratio to plaintext: peers %.3f, peers and clients %.3f%n",
-        median(ofPeers),
-        median(ofBoth));
-    assertTrue(median(ofBoth) <= RATIO_MAX, "ratios with TLS on both ports: " + ofBoth);
   }
 
   private List<String> clientOptions() throws IOException {
@@ -59,9 +52,7 @@ class TlsBenchmark {
         "--cacert=" + TestAuthority.writeBundle(directory.resolve("ca.crt"), authority));
   }
 
-  /** Returns the sum over all nodes and routers. The load driver is not included. */
-  private double cpuMicrosPerRequest(String variant, List<String> launcher, List<String> options)
-      throws Exception {
+  private CliProcess bench(List<String> launcher, List<String> options) throws IOException {
     List<String> command = new ArrayList<>(launcher);
     // The load driver needs the optimizing compiler, which has the AES-GCM intrinsics.
     CliProcess.java().stream().filter(word -> !word.contains("Tiered")).forEach(command::add);
@@ -70,26 +61,25 @@ class TlsBenchmark {
     command.addAll(List.of(OPTIONS.split(" ", -1)));
     command.addAll(options);
     command.add("crds/samples/kv.yaml");
-    try (CliProcess bench = CliProcess.startOtherBuild(temporary, command)) {
-      assertEquals(0, bench.status(), bench::toString);
-      JsonNode report = new ObjectMapper().readTree(bench.out());
-      double micros =
-          report
-              .required("nodes")
-              .valueStream()
-              .mapToDouble(node -> node.required("cpuMicrosPerRequest").asDouble())
-              .sum();
-      System.out.printf(
-          Locale.ROOT,
-          "%-17s %8.2f us of CPU per request, %,8.0f replies/s%n",
-          variant,
-          micros,
-          report.path("throughputPerSecond").path("mean").asDouble());
-      return micros;
-    }
+    return CliProcess.startOtherBuild(Files.createTempDirectory(temporary, "bench"), command);
   }
 
-  private static double median(List<Double> values) {
-    return values.stream().sorted().toList().get(values.size() / 2);
+  /** Returns the sum over all nodes and routers. The load driver is not included. */
+  private static double cpuMicrosPerRequest(String variant, CliProcess bench) throws Exception {
+    assertEquals(0, bench.status(), bench::toString);
+    JsonNode report = new ObjectMapper().readTree(bench.out());
+    double micros =
+        report
+            .required("nodes")
+            .valueStream()
+            .mapToDouble(node -> node.required("cpuMicrosPerRequest").asDouble())
+            .sum();
+    System.out.printf(
+        Locale.ROOT,
+        "%-9s %8.2f us of CPU per request, %,8.0f replies/s%n",
+        variant,
+        micros,
+        report.path("throughputPerSecond").path("mean").asDouble());
+    return micros;
   }
 }
