@@ -1,5 +1,8 @@
 package dev.dedalus.e2e;
 
+import org.junit.jupiter.api.Tag;
+import java.io.ByteArrayInputStream;
+import java.util.zip.GZIPInputStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -43,11 +46,39 @@ class PushE2E {
         String machine = System.getProperty("os.arch").equals("aarch64") ? "arm64" : "amd64";
         assertEquals(machine, config.path("architecture").asText());
       }
-      for (String chart : List.of("dedalus-crds", "dedalus-operator")) {
-        String version = version(chart);
-        var manifest = registry.get(TEAM + "/charts/" + chart, "manifests", version);
-        assertTrue(new String(manifest.body(), UTF_8).contains("cncf.helm.chart"), chart);
-      }
+      assertTrue(pulledChart(registry, "dedalus-crds").contains("CustomResourceDefinition"));
+      assertNamesImages(registry, "");
+    }
+  }
+
+  @Test
+  @Tag("slow-cluster-install")
+  void aPushedChartHasTheTagOfItsImages() throws Exception {
+    try (ImageRegistry registry = ImageRegistry.start()) {
+      String script = Repository.ROOT.resolve("dist/push-charts").toString();
+      var _ =
+          Plugin.run(List.of(script, registry.host() + "/" + TEAM, "--tag", "1.10", "--plain-http"));
+      assertNamesImages(registry, "1.10");
+    }
+  }
+
+  private static void assertNamesImages(ImageRegistry registry, String tag) throws Exception {
+    String files = pulledChart(registry, "dedalus-operator");
+    for (String image : List.of("dedalus-operator", "dedalus-node")) {
+      String values =
+          "  repository: %s/%s/%s\n  tag: \"%s\"\n".formatted(registry.host(), TEAM, image, tag);
+      assertTrue(files.contains(values), values);
+    }
+  }
+
+  /** Returns the tar file of a chart as text. */
+  private static String pulledChart(ImageRegistry registry, String chart) throws Exception {
+    String repository = TEAM + "/charts/" + chart;
+    JsonNode manifest = JSON.readTree(registry.get(repository, "manifests", version(chart)).body());
+    assertTrue(manifest.toString().contains("cncf.helm.chart"), chart);
+    byte[] archive = blob(registry, repository, manifest.at("/layers/0"));
+    try (var tar = new GZIPInputStream(new ByteArrayInputStream(archive))) {
+      return new String(tar.readAllBytes(), UTF_8);
     }
   }
 
