@@ -1,8 +1,5 @@
 package dev.dedalus.e2e;
 
-import org.junit.jupiter.api.Tag;
-import java.io.ByteArrayInputStream;
-import java.util.zip.GZIPInputStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -18,6 +16,8 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -57,7 +57,8 @@ class PushE2E {
     try (ImageRegistry registry = ImageRegistry.start()) {
       String script = Repository.ROOT.resolve("dist/push-charts").toString();
       var _ =
-          Plugin.run(List.of(script, registry.host() + "/" + TEAM, "--tag", "1.10", "--plain-http"));
+          Plugin.run(
+              List.of(script, registry.host() + "/" + TEAM, "--tag", "1.10", "--plain-http"));
       assertNamesImages(registry, "1.10");
     }
   }

@@ -102,6 +102,8 @@ public enum Metric {
   LOG_BYTES("dedalus.log.bytes", "Bytes written to the write-ahead log (WAL)"),
   /** Time spent writing the node's log and forcing it to disk. */
   LOG_SECONDS("dedalus.log.seconds", "Time spent writing and fsyncing the write-ahead log (WAL)"),
+  /** The time of each write of the WAL, including its fsync. */
+  WAL_FSYNC_SECONDS("dedalus.wal.fsync.seconds", "Latency of a WAL write and its fsync"),
   /** Rows carried from step to step, by relation. */
   ROWS_CARRIED("dedalus.rows.carried", "Rows retained between steps, by relation"),
   /** Messages that nobody reads. */

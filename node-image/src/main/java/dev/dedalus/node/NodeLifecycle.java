@@ -2,6 +2,7 @@ package dev.dedalus.node;
 
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
+import dev.dedalus.health.Log;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.storage.StorageLostException;
@@ -9,6 +10,8 @@ import dev.dedalus.transfer.SnapshotServer;
 import dev.dedalus.transport.AddressFile;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.AccessDeniedException;
 import java.time.Duration;
 import java.util.Optional;
@@ -24,7 +27,7 @@ final class NodeLifecycle {
   private final Optional<NodeWal> kept;
   private final NodeShutdown shutdown;
   private final PrintStream out;
-  private final PrintStream errors;
+  private final Log log;
 
   NodeLifecycle(
       NodeOptions options,
@@ -32,13 +35,13 @@ final class NodeLifecycle {
       Optional<NodeWal> kept,
       NodeShutdown shutdown,
       PrintStream out,
-      PrintStream errors) {
+      Log log) {
     this.shutdown = shutdown;
     this.options = options;
     this.settings = settings;
     this.kept = kept;
     this.out = out;
-    this.errors = errors;
+    this.log = log;
   }
 
   /** How a node has stopped. */
@@ -56,10 +59,8 @@ final class NodeLifecycle {
    * @param addressesMax how long to wait for the address file
    */
   Outcome run(Duration addressesMax) {
-    String name = options.node();
     try {
-      NodeProcess node =
-          NodeProcess.start(settings, kept, line -> errors.println(name + ": " + line));
+      NodeProcess node = NodeProcess.start(settings, kept, log);
       shutdown.watch(node);
       Outcome outcome;
       try (SnapshotServer copies = SnapshotServer.start(options.copyPort(), kept)) {
@@ -72,10 +73,10 @@ final class NodeLifecycle {
       }
       return outcome;
     } catch (IOException unbound) {
-      errors.println(name + ": " + sentence(unbound));
+      log.error(sentence(unbound));
       return new Exit(ExitStatus.FAILED);
     } catch (StepException | FunctionException known) {
-      return new Exit(report(name, known));
+      return new Exit(report(known));
     }
   }
 
@@ -92,18 +93,17 @@ final class NodeLifecycle {
     }
     AddressFile addresses = new AddressFile(options.addresses());
     if (!addresses.await(addressesMax)) {
-      errors.println(
-          "%s: no addresses in %s after %d s"
-              .formatted(name, options.addresses(), addressesMax.toSeconds()));
+      log.error(
+          "no addresses in %s after %d s".formatted(options.addresses(), addressesMax.toSeconds()));
       return new Exit(ExitStatus.FAILED);
     }
     node.run(addresses);
     Throwable reason = node.failed().join();
     if (reason instanceof StorageLostException) {
-      errors.println(name + ": stopped serving, because " + reason.getMessage());
+      log.error("stopped serving, because " + reason.getMessage());
       return new StartAgain(ports);
     }
-    return new Exit(report(name, reason));
+    return new Exit(report(reason));
   }
 
   /** Describes an I/O error. The message of some exceptions is only a file name. */
@@ -113,19 +113,20 @@ final class NodeLifecycle {
         : String.valueOf(exception.getMessage());
   }
 
-  private int report(String name, Throwable reason) {
+  private int report(Throwable reason) {
     if (reason instanceof StepException
         || reason instanceof FunctionException
         || reason instanceof SupersededException) {
-      errors.println(name + " stops: " + reason.getMessage());
+      log.error("stops: " + reason.getMessage());
       return ExitStatus.FAILED;
     }
     if (reason instanceof IOException disk) {
-      errors.println(name + " stops, because it cannot write to its disk: " + sentence(disk));
+      log.error("stops, because it cannot write to its disk: " + sentence(disk));
       return ExitStatus.FAILED;
     }
-    errors.println(name + " stops because of an internal error:");
-    reason.printStackTrace(errors);
+    StringWriter trace = new StringWriter();
+    reason.printStackTrace(new PrintWriter(trace));
+    log.error("stops because of an internal error:\n" + trace.toString().stripTrailing());
     return ExitStatus.DEFECT;
   }
 }

@@ -2,6 +2,8 @@ package dev.dedalus.node;
 
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.engine.io.WalSchema;
+import dev.dedalus.health.Log;
+import dev.dedalus.health.StreamLog;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
@@ -28,9 +30,11 @@ public final class NodeMain {
   private static int run(String... arguments) {
     NameLookup.rememberNothing();
     NodeOptions options;
+    Log log;
     try {
       ListenAddress.defaultToAllInterfaces();
       options = NodeOptions.parse(NodeName.complete(arguments, System.getenv("HOSTNAME")));
+      log = StreamLog.ofProcess(options.node());
     } catch (IllegalArgumentException e) {
       System.err.println("dedalus-node: " + e.getMessage() + "\n" + NodeOptions.USAGE);
       return ExitStatus.WRONG_USAGE;
@@ -39,13 +43,13 @@ public final class NodeMain {
     try {
       plan = PlanFile.read(options.plan());
     } catch (IOException e) {
-      System.err.println(options.node() + ": " + e.getMessage());
+      log.error(String.valueOf(e.getMessage()));
       return ExitStatus.WRONG_INPUT;
     }
     Optional<PhysicalNode> node = NodeSettings.find(plan.placement(), options.node());
     if (node.isEmpty()) {
       String names = String.join(", ", NodeSettings.names(plan.placement()));
-      System.err.println("the plan has no node " + options.node() + "; it has " + names);
+      log.error("the plan has no node " + options.node() + "; it has " + names);
       return ExitStatus.WRONG_INPUT;
     }
     if (WalSchema.isLogged(plan.placement(), node.get()) && options.data().isEmpty()) {
@@ -57,19 +61,14 @@ public final class NodeMain {
     String name = options.node();
     Optional<PeerTls> tls;
     try {
-      tls =
-          PeerTls.start(
-              System.getenv(),
-              plan.placement(),
-              name,
-              line -> System.err.println(name + ": " + line));
+      tls = PeerTls.start(System.getenv(), plan.placement(), name, log);
     } catch (IOException e) {
-      System.err.println(name + ": " + e.getMessage());
+      log.error(String.valueOf(e.getMessage()));
       return ExitStatus.WRONG_INPUT;
     }
     NodeShutdown shutdown = NodeShutdown.install(options.parent());
     while (true) {
-      switch (start(options, plan, node.get(), tls, shutdown)) {
+      switch (start(options, plan, node.get(), tls, shutdown, log)) {
         case NodeLifecycle.Exit(int status) -> {
           return status;
         }
@@ -83,7 +82,8 @@ public final class NodeMain {
       Plan plan,
       PhysicalNode node,
       Optional<PeerTls> tls,
-      NodeShutdown shutdown) {
+      NodeShutdown shutdown,
+      Log log) {
     NodeOptions options = given;
     Optional<NodeWal> wal = Optional.empty();
     long now = System.currentTimeMillis();
@@ -91,18 +91,13 @@ public final class NodeMain {
       if (WalSchema.isLogged(plan.placement(), node)) {
         NodeStartup startup =
             new NodeStartup(
-                options,
-                options.data().orElseThrow(),
-                System.getenv(),
-                tls,
-                System.out,
-                line -> System.err.println(node.name() + ": " + line));
+                options, options.data().orElseThrow(), System.getenv(), tls, System.out, log);
         wal = Optional.of(startup.open(plan, node));
         options = startup.options();
         now = wal.get().begin(System.currentTimeMillis());
       }
     } catch (IOException unusable) {
-      System.err.println(node.name() + ": " + NodeLifecycle.sentence(unusable));
+      log.error(NodeLifecycle.sentence(unusable));
       return new NodeLifecycle.Exit(
           unusable instanceof UnreadableWalException ? ExitStatus.WRONG_INPUT : ExitStatus.FAILED);
     }
@@ -116,7 +111,7 @@ public final class NodeMain {
             options.port(),
             options.healthPort(),
             tls);
-    return new NodeLifecycle(options, settings, wal, shutdown, System.out, System.err)
+    return new NodeLifecycle(options, settings, wal, shutdown, System.out, log)
         .run(AddressFile.patience());
   }
 }

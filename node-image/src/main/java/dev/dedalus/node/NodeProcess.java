@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
 import dev.dedalus.health.HealthServer;
+import dev.dedalus.health.Log;
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.health.ThreadWatchdog;
@@ -39,7 +40,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -88,8 +88,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
   private boolean publishPlanned;
   private @Nullable Future<?> timer;
 
-  private NodeProcess(NodeSettings settings, Optional<NodeWal> kept, Consumer<String> log)
-      throws IOException {
+  private NodeProcess(NodeSettings settings, Optional<NodeWal> kept, Log log) throws IOException {
     this.settings = settings;
     this.wal = kept;
     this.barrier = kept.<DurabilityBarrier>map(one -> one).orElse(DurabilityBarrier.NOTHING);
@@ -100,11 +99,12 @@ public final class NodeProcess implements Receiver, AutoCloseable {
     kept.ifPresent(one -> {
       one.attach(loop, this::planPass, this::fail);
       counters.of(one.counters());
+      Metric.WAL_FSYNC_SECONDS.times(registry, one.counters().latency);
     });
     WireRelations relations = new WireRelations(settings.placement(), settings.shards());
     Optional<NodeStorage> storage = kept.flatMap(NodeWal::storage);
     StorageRole role = StorageRole.of(settings.placement(), settings.node(), settings.routers());
-    guard = new StorageGuard(role, storage, log, this::fail);
+    guard = new StorageGuard(role, storage, log::info, this::fail);
     storage.ifPresent(own -> StorageMetrics.register(registry, own::status));
     network = new PeerNetwork(loop, settings.network(), relations, this, guard, registry, log);
     sender = new NetworkMessageSender(settings, relations, network, this::arrived, counters);
@@ -115,7 +115,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
     Metric.NODE_READY.gauge(registry, () -> waitsFor().isEmpty() ? 1 : 0);
     readiness.register(registry);
     recovery = new RecoveryProgress(settings, guard, network, readiness, barrier);
-    executors = new RuleExecutorFactory(settings, relations, network, counters, barrier, log);
+    executors = new RuleExecutorFactory(settings, relations, network, counters, barrier, log::warn);
     if (kept.isPresent()) {
       TrialStart.runIfMigrating(kept.get(), settings.epoch(), executors, quota);
     }
@@ -138,7 +138,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
         healthGroup.scheduleWithFixedDelay(
             () -> {
               if (watchdog.check()) {
-                log.accept(stuck(thread));
+                log.warn(stuck(thread));
               }
             },
             ThreadWatchdog.LOOK_MILLIS,
@@ -148,7 +148,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
   }
 
   /** Starts a node without a WAL. */
-  public static NodeProcess start(NodeSettings settings, Consumer<String> log) throws IOException {
+  public static NodeProcess start(NodeSettings settings, Log log) throws IOException {
     return start(settings, Optional.empty(), log);
   }
 
@@ -160,8 +160,8 @@ public final class NodeProcess implements Receiver, AutoCloseable {
    * @throws IOException if a port is in use, or the WAL cannot be read
    * @throws StepException if the constant relations have too many rows
    */
-  public static NodeProcess start(
-      NodeSettings settings, Optional<NodeWal> kept, Consumer<String> log) throws IOException {
+  public static NodeProcess start(NodeSettings settings, Optional<NodeWal> kept, Log log)
+      throws IOException {
     return new NodeProcess(settings, kept, log);
   }
 

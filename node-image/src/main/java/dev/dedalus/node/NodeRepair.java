@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import dev.dedalus.health.Log;
 import dev.dedalus.storage.NodeStorage;
 import dev.dedalus.storage.StorageGuard;
 import dev.dedalus.transport.AddressBook;
@@ -35,7 +36,7 @@ final class NodeRepair {
       PeerNetwork network,
       Executor loop,
       Supplier<StepLoop> steps,
-      Consumer<String> log) {
+      Log log) {
     this.wal = wal;
     this.guard = guard;
     this.network = network;

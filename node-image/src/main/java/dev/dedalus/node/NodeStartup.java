@@ -2,6 +2,7 @@ package dev.dedalus.node;
 
 import dev.dedalus.admin.health.StorageRecords;
 import dev.dedalus.admin.health.StorageStatus;
+import dev.dedalus.health.Log;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.LossAnnouncement;
@@ -25,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 
 /**
  * Brings a node with a WAL to the point where it can run. On the way the node may wait for restored
@@ -42,7 +42,7 @@ final class NodeStartup implements StorageEnvironment {
   private final boolean restoreIsComplete;
   private final Optional<PeerTls> tls;
   private final PrintStream out;
-  private final Consumer<String> log;
+  private final Log log;
   private NodeOptions options;
 
   /**
@@ -58,7 +58,7 @@ final class NodeStartup implements StorageEnvironment {
       Map<String, String> environment,
       Optional<PeerTls> tls,
       PrintStream out,
-      Consumer<String> log) {
+      Log log) {
     this.options = options;
     this.directory = directory;
     this.records = Optional.ofNullable(environment.get(StorageRecords.VARIABLE)).map(Path::of);
@@ -83,7 +83,7 @@ final class NodeStartup implements StorageEnvironment {
             StorageRole.of(plan.placement(), node, plan.routers()),
             new SecureRandom(),
             log);
-    NodeWal wal = NodeWal.open(storage, this, plan.placement(), node, plan.nodesHash(), log);
+    NodeWal wal = NodeWal.open(storage, this, plan.placement(), node, plan.nodesHash(), log::warn);
     deltas.ifPresent(wal::follow);
     storage.savePeersPeriodically();
     if (storage.status().loss().isPresent()) {
@@ -104,7 +104,8 @@ final class NodeStartup implements StorageEnvironment {
           new RestorePhase.Folder(directory, assignment),
           options.restore().orElseThrow(),
           tls,
-          out);
+          out,
+          log);
     }
     return Optional.empty();
   }
@@ -128,7 +129,7 @@ final class NodeStartup implements StorageEnvironment {
     try (LossPhase phase = new LossPhase(options, lost, tls)) {
       PortAnnouncement ports = phase.ports();
       options = options.withPorts(ports);
-      log.accept("waiting for a decision: " + lost.message());
+      log.error("waiting for a decision: " + lost.message());
       announce(new LossAnnouncement(lost).write());
       announce(ports.write());
       while (!isAccepted(decision)) {

@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import dev.dedalus.health.Log;
 import dev.dedalus.quota.HeapGauge;
 import dev.dedalus.quota.NodeQuota;
 import dev.dedalus.quota.Usage;
@@ -15,7 +16,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * Measures a node's memory and disk for its {@link NodeQuota}. The node's thread measures the
@@ -37,10 +37,7 @@ final class QuotaMonitor implements AutoCloseable {
   private volatile long capacityBytes = -1;
 
   QuotaMonitor(
-      Optional<WriteAheadLog> wal,
-      NodeSettings settings,
-      MeterRegistry registry,
-      Consumer<String> log) {
+      Optional<WriteAheadLog> wal, NodeSettings settings, MeterRegistry registry, Log log) {
     this.wal = wal;
     this.hasExemptRequests =
         settings.placement().program().requests().stream().anyMatch(Request::exemptFromQuota);

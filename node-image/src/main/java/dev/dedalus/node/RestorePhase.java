@@ -2,6 +2,7 @@ package dev.dedalus.node;
 
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.health.HealthServer;
+import dev.dedalus.health.Log;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.process.RestoreAnnouncement;
 import dev.dedalus.transfer.DeltaReceiver;
@@ -69,9 +70,14 @@ final class RestorePhase implements Closeable {
    * @return the receiver of a live migration's deltas, or empty if no deltas follow
    */
   static Optional<DeltaReceiver> await(
-      NodeOptions options, Folder folder, String backup, Optional<PeerTls> tls, PrintStream out)
+      NodeOptions options,
+      Folder folder,
+      String backup,
+      Optional<PeerTls> tls,
+      PrintStream out,
+      Log log)
       throws IOException {
-    System.err.println(options.node() + ": " + waitsFor(backup));
+    log.info(waitsFor(backup));
     RestorePhase rows = new RestorePhase(options, folder, backup, tls);
     Optional<DeltaReceiver> late = Optional.empty();
     try {

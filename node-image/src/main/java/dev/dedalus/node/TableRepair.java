@@ -2,6 +2,7 @@ package dev.dedalus.node;
 
 import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.health.Log;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.semantics.TableMerge;
 import dev.dedalus.transport.AddressBook;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
@@ -43,7 +43,7 @@ final class TableRepair implements AutoCloseable {
   private final NodeWal wal;
   private final int relation;
   private final BooleanSupplier lossAccepted;
-  private final Consumer<String> log;
+  private final Log log;
   private final CompletableFuture<Void> done = new CompletableFuture<>();
   private volatile String progress = "repairs its state from its peers";
   private String lastObstacle = "";
@@ -54,7 +54,7 @@ final class TableRepair implements AutoCloseable {
       NodeWal wal,
       int relation,
       BooleanSupplier lossAccepted,
-      Consumer<String> log) {
+      Log log) {
     this.settings = settings;
     this.merge = merge;
     this.wal = wal;
@@ -69,7 +69,7 @@ final class TableRepair implements AutoCloseable {
    * @param lossAccepted whether a person has decided that the node continues without some peers
    */
   static Optional<TableRepair> of(
-      NodeSettings settings, NodeWal wal, BooleanSupplier lossAccepted, Consumer<String> log) {
+      NodeSettings settings, NodeWal wal, BooleanSupplier lossAccepted, Log log) {
     // Only unsharded programs merge, so a relation's index is its number in the WAL.
     List<LoggedRelation> relations = wal.schema().orElseThrow().relations();
     return settings
@@ -104,7 +104,7 @@ final class TableRepair implements AutoCloseable {
         ask(addresses, RepairRequest.Action.CLEAR, cleared, cleared.size());
       }
       int copies = ask(addresses, RepairRequest.Action.COPY, peers(), merge.peers());
-      log.accept(
+      log.info(
           "has merged `%s` from %d of %d required peers"
               .formatted(merge.table(), copies, merge.peers()));
       done.complete(null);
@@ -161,7 +161,7 @@ final class TableRepair implements AutoCloseable {
     progress = "cannot repair `" + merge.table() + "` yet, and waits for " + obstacle;
     if (!obstacle.equals(lastObstacle)) {
       lastObstacle = obstacle;
-      log.accept(progress);
+      log.warn(progress);
     }
     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(RETRY_MILLIS));
     if (done.isCancelled()) {

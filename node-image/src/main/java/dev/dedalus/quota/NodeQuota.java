@@ -1,5 +1,6 @@
 package dev.dedalus.quota;
 
+import dev.dedalus.health.Log;
 import dev.dedalus.transport.QuotaGrant;
 import dev.dedalus.transport.QuotaQuery;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -8,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The quota of a node, which grants each router a share of the headroom. Used by the node's thread,
@@ -36,8 +36,7 @@ public final class NodeQuota {
    * @param routers the number of routers in the plan; more may be added later
    * @param log receives a message whenever a quota starts or ceases to be exceeded
    */
-  public NodeQuota(
-      long heapBytes, boolean hasDisk, int routers, MeterRegistry registry, Consumer<String> log) {
+  public NodeQuota(long heapBytes, boolean hasDisk, int routers, MeterRegistry registry, Log log) {
     this.memory = new ResourceQuota("memory", registry, log);
     this.disk = hasDisk ? Optional.of(new ResourceQuota("disk", registry, log)) : Optional.empty();
     this.routers = routers;

@@ -1,9 +1,9 @@
 package dev.dedalus.quota;
 
+import dev.dedalus.health.Log;
 import dev.dedalus.health.Metric;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Locale;
-import java.util.function.Consumer;
 
 /**
  * Decides whether the quota of one resource is exceeded. The node's thread updates the state, and
@@ -14,7 +14,7 @@ final class ResourceQuota {
   private static final int HYSTERESIS_PERCENT = 2;
 
   private final String resource;
-  private final Consumer<String> log;
+  private final Log log;
   private volatile Usage usage = new Usage(0, Long.MAX_VALUE);
   private volatile boolean exceeded;
 
@@ -23,7 +23,7 @@ final class ResourceQuota {
    *
    * @param resource {@code memory} or {@code disk}
    */
-  ResourceQuota(String resource, MeterRegistry registry, Consumer<String> log) {
+  ResourceQuota(String resource, MeterRegistry registry, Log log) {
     this.resource = resource;
     this.log = log;
     Metric.QUOTA_USED_BYTES.gauge(registry, () -> usage.usedBytes(), "resource", resource);
@@ -36,12 +36,12 @@ final class ResourceQuota {
     usage = now;
     exceeded = now.headroomBytes() <= (before ? now.limitBytes() / 100 * HYSTERESIS_PERCENT : 0);
     if (exceeded && !before) {
-      log.accept(
+      log.warn(
           describe()
               + "; routers reject requests that are not exempt until you delete data or add "
               + (resource.equals("disk") ? "disk space" : resource));
     } else if (before && !exceeded) {
-      log.accept("the " + resource + " quota is no longer exceeded");
+      log.info("the " + resource + " quota is no longer exceeded");
     }
   }
 

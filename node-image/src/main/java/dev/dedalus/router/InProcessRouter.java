@@ -1,5 +1,6 @@
 package dev.dedalus.router;
 
+import dev.dedalus.health.Log;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.router.http.CorsPolicy;
@@ -8,7 +9,6 @@ import dev.dedalus.transport.AddressBook;
 import dev.dedalus.transport.tls.PeerTls;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** A router that runs as a thread of another process, on ephemeral ports. */
 public final class InProcessRouter implements AutoCloseable {
@@ -26,8 +26,8 @@ public final class InProcessRouter implements AutoCloseable {
    * @param log receives log messages
    * @throws IOException if a port cannot be bound
    */
-  public static InProcessRouter start(
-      Plan plan, int number, Optional<PeerTls> peerTls, Consumer<String> log) throws IOException {
+  public static InProcessRouter start(Plan plan, int number, Optional<PeerTls> peerTls, Log log)
+      throws IOException {
     RouterSettings settings =
         new RouterSettings(
             plan.placement(),

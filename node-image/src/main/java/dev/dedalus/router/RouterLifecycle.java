@@ -1,5 +1,6 @@
 package dev.dedalus.router;
 
+import dev.dedalus.health.Log;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.transport.AddressFile;
 import dev.dedalus.transport.tls.PeerTls;
@@ -8,7 +9,6 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * The lifecycle of a router process: bind, announce the ports, wait for the addresses, and run
@@ -19,7 +19,7 @@ final class RouterLifecycle {
   private final Path addresses;
   private final Duration answersMax;
   private final PrintStream out;
-  private final PrintStream errors;
+  private final Log log;
 
   /**
    * Prepares a router without starting it.
@@ -27,27 +27,22 @@ final class RouterLifecycle {
    * @param answersMax how long in-flight requests may take during a graceful shutdown
    */
   RouterLifecycle(
-      RouterSettings settings,
-      Path addresses,
-      Duration answersMax,
-      PrintStream out,
-      PrintStream errors) {
+      RouterSettings settings, Path addresses, Duration answersMax, PrintStream out, Log log) {
     this.settings = settings;
     this.addresses = addresses;
     this.answersMax = answersMax;
     this.out = out;
-    this.errors = errors;
+    this.log = log;
   }
 
   /** Runs the router. Returns only if it fails, with the exit status. */
   int run() {
     String name = settings.name();
-    Consumer<String> log = line -> errors.println(name + ": " + line);
     Optional<PeerTls> peerTls;
     try {
       peerTls = PeerTls.start(System.getenv(), settings.placement(), name, log);
     } catch (IOException invalid) {
-      log.accept(String.valueOf(invalid.getMessage()));
+      log.error(String.valueOf(invalid.getMessage()));
       return ExitStatus.WRONG_INPUT;
     }
     try (RouterProcess router = RouterProcess.start(settings, peerTls, log)) {
@@ -59,9 +54,8 @@ final class RouterLifecycle {
       AddressFile file = new AddressFile(addresses);
       Duration patience = AddressFile.patience();
       if (!file.await(patience)) {
-        errors.println(
-            name
-                + ": the peer addresses did not appear in "
+        log.error(
+            "the peer addresses did not appear in "
                 + addresses
                 + " within "
                 + patience.toSeconds()
@@ -69,10 +63,10 @@ final class RouterLifecycle {
         return ExitStatus.FAILED;
       }
       router.connect(file);
-      errors.println(name + " stops: " + router.outlived().join());
+      log.error("stops: " + router.outlived().join());
       return ExitStatus.FAILED;
     } catch (IOException unbound) {
-      errors.println(name + ": " + unbound.getMessage());
+      log.error(String.valueOf(unbound.getMessage()));
       return ExitStatus.FAILED;
     }
   }

@@ -1,6 +1,8 @@
 package dev.dedalus.router;
 
 import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.health.Log;
+import dev.dedalus.health.StreamLog;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.process.ListenAddress;
@@ -22,9 +24,11 @@ public final class RouterMain {
   private static int run(String... arguments) {
     NameLookup.rememberNothing();
     RouterOptions options;
+    Log log;
     try {
       ListenAddress.defaultToAllInterfaces();
       options = RouterOptions.parse(NodeName.complete(arguments, System.getenv("HOSTNAME")));
+      log = StreamLog.ofProcess("router-" + options.router());
     } catch (IllegalArgumentException e) {
       System.err.println("dedalus-router: " + e.getMessage() + "\n" + RouterOptions.USAGE);
       return ExitStatus.WRONG_USAGE;
@@ -34,12 +38,10 @@ public final class RouterMain {
     try {
       security =
           ClientPortSecurity.load(
-              options.files().orFrom(System.getenv()),
-              InstantSource.system(),
-              line -> System.err.println("router-" + options.router() + ": " + line));
+              options.files().orFrom(System.getenv()), InstantSource.system(), log);
       plan = PlanFile.read(options.plan());
     } catch (IOException e) {
-      System.err.println("router-" + options.router() + ": " + e.getMessage());
+      log.error(String.valueOf(e.getMessage()));
       return ExitStatus.WRONG_INPUT;
     }
     RouterSettings settings =
@@ -54,8 +56,7 @@ public final class RouterMain {
             options.limits(),
             options.origins(),
             security);
-    return new RouterLifecycle(
-            settings, options.addresses(), options.answersMax(), System.out, System.err)
+    return new RouterLifecycle(settings, options.addresses(), options.answersMax(), System.out, log)
         .run();
   }
 }

@@ -5,6 +5,7 @@ import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.health.HealthServer;
+import dev.dedalus.health.Log;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.quota.CreditLedger;
@@ -51,7 +52,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /** A running router. One thread serves its peers, its clients and its timers. */
 final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoCloseable {
@@ -61,7 +61,7 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final EventLoop loop = group.next();
   private final RouterSettings settings;
-  private final Consumer<String> log;
+  private final Log log;
   private final WireRelations relations;
   private final PeerNetwork network;
   private final PeerLinks peers;
@@ -77,7 +77,7 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
   private volatile Optional<String> waitsFor =
       Optional.of("is waiting for the addresses of its peers");
 
-  private RouterProcess(RouterSettings settings, Optional<PeerTls> peerTls, Consumer<String> log)
+  private RouterProcess(RouterSettings settings, Optional<PeerTls> peerTls, Log log)
       throws IOException {
     this.settings = settings;
     this.log = log;
@@ -146,8 +146,8 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
    * @param log receives log messages
    * @throws IOException if a port is in use
    */
-  static RouterProcess start(
-      RouterSettings settings, Optional<PeerTls> peerTls, Consumer<String> log) throws IOException {
+  static RouterProcess start(RouterSettings settings, Optional<PeerTls> peerTls, Log log)
+      throws IOException {
     return new RouterProcess(settings, peerTls, log);
   }
 
@@ -202,7 +202,7 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
     CompletableFuture<Void> answered = new CompletableFuture<>();
     loop.execute(() -> {
       tracker.stop();
-      log.accept("shutting down; requests in flight: " + tracker.unanswered());
+      log.info("shutting down; requests in flight: " + tracker.unanswered());
       // After a migration's rollback, the nodes never start, and clients should retry at once.
       if (network.closeIfNeverAccepted(peer -> !peer.matches("router-[0-9]+"))) {
         tracker.refuseUnsent();
@@ -268,10 +268,10 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
       } else if (relation.equals(RouterRelations.ANSWER.name())) {
         answered(row);
       } else {
-        log.accept("dropped a message from " + sender + ": routers do not accept " + relation);
+        log.warn("dropped a message from " + sender + ": routers do not accept " + relation);
       }
     } catch (MalformedFrameException e) {
-      log.accept("dropped a malformed message from " + sender + ": " + e.getMessage());
+      log.warn("dropped a malformed message from " + sender + ": " + e.getMessage());
     }
   }
 

@@ -5,6 +5,7 @@ import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.health.StorageStatus.Cause;
 import dev.dedalus.admin.health.StorageStatus.Loss;
 import dev.dedalus.admin.health.StorageStatus.State;
+import dev.dedalus.health.Log;
 import dev.dedalus.storage.StorageState.Finding;
 import dev.dedalus.storage.StorageState.Recovery;
 import dev.dedalus.storage.WalHistory.Origin;
@@ -20,7 +21,6 @@ import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ public final class NodeStorage {
   private final Disk disk;
   private final StorageRole role;
   private final RandomGenerator random;
-  private final Consumer<String> log;
+  private final Log log;
   private final PeerPositionsFile peers;
   private volatile StorageState state = StorageState.UNKNOWN;
   private Predicate<String> accepted = lossId -> false;
@@ -46,13 +46,13 @@ public final class NodeStorage {
    *
    * @param random the source of the IDs of losses, lineages and runs
    */
-  public NodeStorage(Disk disk, StorageRole role, RandomGenerator random, Consumer<String> log)
+  public NodeStorage(Disk disk, StorageRole role, RandomGenerator random, Log log)
       throws IOException {
     this.disk = disk;
     this.role = role;
     this.random = random;
     this.log = log;
-    this.peers = new PeerPositionsFile(disk, log);
+    this.peers = new PeerPositionsFile(disk, log::warn);
   }
 
   /**
@@ -109,7 +109,7 @@ public final class NodeStorage {
       return Optional.empty();
     }
     if (state.undecided().isPresent()) {
-      log.accept("the WAL is intact again, so the recorded loss no longer applies");
+      log.info("the WAL is intact again, so the recorded loss no longer applies");
       save(state.withUndecided(Optional.empty()));
     }
     recordRun(wal, origin(exists, environment));
@@ -147,7 +147,7 @@ public final class NodeStorage {
       StorageFile.write(disk, state);
       runIsRecorded = true;
     } catch (IOException failed) {
-      log.accept(
+      log.warn(
           "cannot record this start, so peers cannot detect a rollback of its writes: "
               + failed.getMessage());
     }
@@ -166,17 +166,17 @@ public final class NodeStorage {
 
   private void decide(Finding finding, StorageEnvironment environment) throws IOException {
     if (role.recoversFromPeers()) {
-      log.accept(describe(finding) + ". It starts blank and recovers from its peers.");
+      log.warn(describe(finding) + ". It starts blank and recovers from its peers.");
     } else {
       environment.awaitAcceptance(status());
-      log.accept("loss " + finding.loss().id() + " has been accepted; starting blank");
+      log.warn("loss " + finding.loss().id() + " has been accepted; starting blank");
     }
     save(state.startingBlank(finding, !role.durableParts().isEmpty()));
     disk.delete(StorageRecords.accepted(finding.loss().id()));
   }
 
   private void setAside(Recovery recovery) throws IOException {
-    SetAsideFiles.setAside(disk, recovery.finding().loss().id(), log);
+    SetAsideFiles.setAside(disk, recovery.finding().loss().id(), log::info);
     save(
         state.withRecovery(
             Optional.of(new Recovery(recovery.finding(), false, recovery.leading()))));
@@ -233,7 +233,7 @@ public final class NodeStorage {
    * @return whether there were any
    */
   public boolean freeSpace() throws IOException {
-    return SetAsideFiles.delete(disk, log);
+    return SetAsideFiles.delete(disk, log::warn);
   }
 
   /** Starts to store the positions that peers report, in the background. */

@@ -40,7 +40,7 @@ final class AckTimeout {
       allowedMillis = network.settings().silenceMillisMax();
     } else if (!outbox.isEmpty() && link.isOpen() && attempt == link.attempt()) {
       allowedMillis = Math.min(2 * allowedMillis, MILLIS_MAX);
-      network.log(link.peerName() + " has stopped acknowledging messages; reconnecting");
+      network.log().warn(link.peerName() + " has stopped acknowledging messages; reconnecting");
       link.reconnect();
     }
     watch();

@@ -175,7 +175,7 @@ final class OutgoingLink {
     }
     peer.acceptedUs();
     if (!peer.meet(welcome.epoch())) {
-      network.log(peer.name() + " answered with an outdated epoch; closing the connection");
+      network.log().warn(peer.name() + " answered with an outdated epoch; closing the connection");
       network.counters().connectionsRefused.increment();
       var _ = by.close();
       return;

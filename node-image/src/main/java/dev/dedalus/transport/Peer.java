@@ -81,7 +81,7 @@ final class Peer {
       boolean first = epoch.equals(Epoch.NONE);
       epoch = met;
       if (!first) {
-        network.log(name + " has restarted");
+        network.log().info(name + " has restarted");
         startLife();
       }
       network.met(this);

@@ -83,7 +83,7 @@ abstract sealed class PeerConnection extends SimpleChannelInboundHandler<Frame>
       return;
     }
     if (!(cause instanceof IOException)) {
-      network.log("connection with " + peerName(context.channel()) + " closed: " + cause);
+      network.log().warn("connection with " + peerName(context.channel()) + " closed: " + cause);
     }
     var _ = context.channel().close();
   }

@@ -2,6 +2,7 @@ package dev.dedalus.transport;
 
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.health.Log;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -38,7 +38,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   private final NetworkSettings settings;
   private final WireRelations relations;
   private final Receiver receiver;
-  private final Consumer<String> log;
+  private final Log log;
   private final NetworkCounters counters;
   private final Optional<ConnectionGuard> guard;
   private final Connector connector;
@@ -73,7 +73,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
       WireRelations relations,
       Receiver receiver,
       MeterRegistry registry,
-      Consumer<String> log) {
+      Log log) {
     this(loop, settings, relations, receiver, LocalStorage.none(), registry, log);
   }
 
@@ -85,7 +85,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
       Receiver receiver,
       LocalStorage storage,
       MeterRegistry registry,
-      Consumer<String> log) {
+      Log log) {
     this.storage = storage;
     this.witnesses = new Witnesses(this, storage);
     this.loop = loop;
@@ -291,7 +291,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     if (!flowControl.isSibling(peer)) {
       fail(peer);
     } else if (flowControl.fallBehind(peer)) {
-      log(peer.name() + " is behind; pausing arrivals until it has caught up");
+      log.warn(peer.name() + " is behind; pausing arrivals until it has caught up");
       applyFlowControl();
     }
   }
@@ -424,7 +424,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
 
   /** Called when the restart group has formed. Resumes unless a sibling is behind. */
   void joined() {
-    log("all stateful parts of the logical node are connected");
+    log.info("all stateful parts of the logical node are connected");
     resumeUnlessBlocked();
   }
 
@@ -440,7 +440,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
 
   /** Drops all volatile state, because this process has become a new incarnation. */
   void startLife(String because) {
-    log(because);
+    log.warn(because);
     flowControl.clear();
     peers.values().forEach(Peer::startLife);
     receiver.startedAgain();
@@ -480,14 +480,14 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     var _ = loop.schedule(action, millis, TimeUnit.MILLISECONDS);
   }
 
-  void log(String sentence) {
-    log.accept(sentence);
+  Log log() {
+    return log;
   }
 
   /** Logs only the first message for each key. */
   void logOnce(String key, String sentence) {
     if (logged.size() < LOGGED_MAX && logged.add(key)) {
-      log(sentence);
+      log.warn(sentence);
     }
   }
 }

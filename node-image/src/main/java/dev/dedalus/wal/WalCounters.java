@@ -1,6 +1,7 @@
 package dev.dedalus.wal;
 
 import dev.dedalus.health.SingleWriterCounter;
+import dev.dedalus.health.SingleWriterHistogram;
 
 /** The counters of a WAL. The writer thread increments them. */
 public final class WalCounters {
@@ -12,4 +13,7 @@ public final class WalCounters {
 
   /** The total time spent on those writes and fsyncs. */
   public final SingleWriterCounter nanos = new SingleWriterCounter();
+
+  /** The distribution of that time over the fsyncs. */
+  public final SingleWriterHistogram latency = new SingleWriterHistogram();
 }

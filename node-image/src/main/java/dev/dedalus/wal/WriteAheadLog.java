@@ -247,7 +247,9 @@ public final class WriteAheadLog implements Closeable {
     counters.bytes.add(changes.block().readableBytes());
     durableSize.changed(changes.growthBytes());
     changes.clear();
-    counters.nanos.add(System.nanoTime() - before);
+    long nanos = System.nanoTime() - before;
+    counters.nanos.add(nanos);
+    counters.latency.add(nanos);
     marked = false;
   }
 

@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.certificates.TestAuthority;
 import dev.dedalus.engine.io.WalSchema;
+import dev.dedalus.health.Log;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.storage.NodeStorage;
@@ -29,7 +30,6 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /** Nodes of a plan in this process, on loopback, and a router that stands for clients. */
@@ -76,10 +76,9 @@ final class LoopbackNodes {
             .tls();
   }
 
-  private NodeWal openWal(Placement placement, PhysicalNode node, Consumer<String> log)
-      throws IOException {
+  private NodeWal openWal(Placement placement, PhysicalNode node, Log log) throws IOException {
     if (!tracksLosses) {
-      return NodeWal.open(directory(node), placement, node, "plan", log);
+      return NodeWal.open(directory(node), placement, node, "plan", log::warn);
     }
     boolean hasStarted = !started.add(node.name());
     StorageEnvironment environment =
@@ -107,7 +106,7 @@ final class LoopbackNodes {
     StorageRole role = StorageRole.of(placement, node, 1);
     NodeStorage storage =
         new NodeStorage(DirectoryDisk.await(directory(node)), role, new SecureRandom(), log);
-    return NodeWal.open(storage, environment, placement, node, "plan", log);
+    return NodeWal.open(storage, environment, placement, node, "plan", log::warn);
   }
 
   private Path directory(PhysicalNode node) {
@@ -140,7 +139,7 @@ final class LoopbackNodes {
 
   /** Starts a node, which does not know the others yet. */
   NodeProcess start(Placement placement, PhysicalNode node, long epoch) throws Exception {
-    Consumer<String> log = line -> System.err.println(node.name() + ": " + line);
+    Log log = line -> System.err.println(node.name() + ": " + line);
     Optional<NodeWal> wal = Optional.empty();
     long start = epoch;
     if (data.isPresent() && WalSchema.isLogged(placement, node)) {

@@ -59,10 +59,10 @@ final class NodeChild implements AutoCloseable {
     return process.exitValue();
   }
 
-  /** What the process wrote to standard error, once it has ended. */
+  /** Returns the log without its timestamps, after the process has exited. */
   String errors() throws IOException {
     try (BufferedReader reader = process.errorReader(StandardCharsets.UTF_8)) {
-      return String.join("\n", reader.lines().toList());
+      return ChildJava.withoutTimes(String.join("\n", reader.lines().toList()));
     }
   }
 

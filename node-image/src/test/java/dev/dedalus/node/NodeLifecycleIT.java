@@ -73,14 +73,14 @@ class NodeLifecycleIT {
     NodeChild child = start("blink", WAIT_MILLIS, "lamp-0-0");
     write(Map.of());
     assertEquals(3, child.status());
-    assertEquals("lamp-0-0 stops: " + BlinkProgram.ERROR, child.errors());
+    assertEquals("ERROR lamp-0-0: stops: " + BlinkProgram.ERROR, child.errors());
   }
 
   @Test
   void withoutAddressesTheProcessEndsWithASentence() throws Exception {
     NodeChild child = start("voting", 1_000, "leader-0-0");
     assertEquals(3, child.status());
-    assertEquals("leader-0-0: no addresses in " + addresses + " after 1 s", child.errors());
+    assertEquals("ERROR leader-0-0: no addresses in " + addresses + " after 1 s", child.errors());
   }
 
   @Test
@@ -90,7 +90,8 @@ class NodeLifecycleIT {
       NodeChild child = start("voting", WAIT_MILLIS, "leader-0-0", "--port", port);
       assertEquals(3, child.status());
       assertEquals(
-          "leader-0-0: cannot listen on port " + port + ": Address already in use", child.errors());
+          "ERROR leader-0-0: cannot listen on port " + port + ": Address already in use",
+          child.errors());
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import dev.dedalus.health.StreamLog;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.transport.Epoch;
 import java.time.Duration;
@@ -31,7 +32,13 @@ final class TestProgramMain {
     Duration wait = Duration.ofMillis(Long.parseLong(arguments[1]));
     NodeShutdown shutdown = NodeShutdown.install(options.parent());
     NodeLifecycle.Outcome outcome =
-        new NodeLifecycle(options, settings, Optional.empty(), shutdown, System.out, System.err)
+        new NodeLifecycle(
+                options,
+                settings,
+                Optional.empty(),
+                shutdown,
+                System.out,
+                StreamLog.ofProcess(options.node()))
             .run(wait);
     Runtime.getRuntime().halt(((NodeLifecycle.Exit) outcome).status());
   }

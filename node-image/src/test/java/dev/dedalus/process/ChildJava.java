@@ -25,4 +25,9 @@ public final class ChildJava {
     command.addAll(List.of(arguments));
     return command;
   }
+
+  /** Removes the timestamp from each entry of a child's log. */
+  public static String withoutTimes(String log) {
+    return log.replaceAll("(?m)^[0-9-]{10}T[0-9:.]{12}Z ", "");
+  }
 }

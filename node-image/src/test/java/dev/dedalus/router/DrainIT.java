@@ -10,6 +10,7 @@ import dev.dedalus.client.DedalusClient;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Reply;
 import dev.dedalus.client.RequestException;
+import dev.dedalus.process.ChildJava;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.transport.AddressFile;
 import dev.dedalus.value.Row;
@@ -58,7 +59,9 @@ class DrainIT {
           DedalusClient client = connect(port)) {
         CompletableFuture<Reply> underWay = client.send("command", Value.bytes("b"));
         List<Row> waiting = leader.await(2);
-        assertEquals("router-0: shutting down; requests in flight: 2", router.terminate());
+        assertEquals(
+            "INFO router-0: shutting down; requests in flight: 2",
+            ChildJava.withoutTimes(router.terminate()));
 
         assertTrue(get(ports.healthPort(), "/readyz").startsWith("HTTP/1.1 503"));
         assertTrue(get(ports.healthPort(), "/healthz").startsWith("HTTP/1.1 200"));

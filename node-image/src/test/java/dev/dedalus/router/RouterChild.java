@@ -1,5 +1,6 @@
 package dev.dedalus.router;
 
+import dev.dedalus.health.StreamLog;
 import dev.dedalus.process.ChildJava;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.router.http.CorsPolicy;
@@ -43,7 +44,10 @@ final class RouterChild implements AutoCloseable {
             CorsPolicy.NONE);
     Duration answersMax = Duration.ofSeconds(Long.parseLong(arguments[1]));
     Path addresses = Path.of(arguments[0]);
-    int status = new RouterLifecycle(settings, addresses, answersMax, System.out, System.err).run();
+    int status =
+        new RouterLifecycle(
+                settings, addresses, answersMax, System.out, StreamLog.ofProcess(settings.name()))
+            .run();
     Runtime.getRuntime().halt(status);
   }
 

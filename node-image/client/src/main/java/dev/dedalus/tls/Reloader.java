@@ -46,7 +46,8 @@ public final class Reloader<T> implements AutoCloseable {
   private List<FileContent> applied;
   private List<FileContent> lastRead;
   private List<FileContent> rejected = List.of();
-  private Consumer<String> log = _ -> {};
+  private Consumer<String> info = _ -> {};
+  private Consumer<String> warn = _ -> {};
   private @Nullable ScheduledExecutorService poller;
 
   private Reloader(List<Path> paths, Parser<T> parser, List<FileContent> files) throws IOException {
@@ -103,8 +104,10 @@ public final class Reloader<T> implements AutoCloseable {
    * @param name what the files are, for the log, such as {@code the peer TLS files}
    * @param afterPoll runs on that thread after every poll, whether or not the value has changed
    */
-  public synchronized void start(String name, Consumer<String> log, Runnable afterPoll) {
-    this.log = line -> log.accept(name + " " + line);
+  public synchronized void start(
+      String name, Consumer<String> info, Consumer<String> warn, Runnable afterPoll) {
+    this.info = line -> info.accept(name + " " + line);
+    this.warn = line -> warn.accept(name + " " + line);
     poller =
         Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("reloader").daemon().factory());
@@ -115,7 +118,7 @@ public final class Reloader<T> implements AutoCloseable {
             afterPoll.run();
           } catch (RuntimeException internal) {
             // An exception would cancel all further polls.
-            log.accept("internal error while reloading " + name + ": " + internal);
+            warn.accept("internal error while reloading " + name + ": " + internal);
           }
         };
     var _ = poller.scheduleWithFixedDelay(task, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
@@ -134,7 +137,7 @@ public final class Reloader<T> implements AutoCloseable {
         current = parser.parse(files, Optional.of(current));
         applied = files;
         error = Optional.empty();
-        log.accept("reloaded");
+        info.accept("reloaded");
       }
     } catch (IOException | RuntimeException invalid) {
       reject(files, invalid instanceof IOException ? invalid.getMessage() : invalid.toString());
@@ -144,7 +147,7 @@ public final class Reloader<T> implements AutoCloseable {
   private void reject(List<FileContent> files, @Nullable String reason) {
     if (error.isEmpty() || !files.equals(rejected)) {
       failures.incrementAndGet();
-      log.accept("not reloaded: " + reason + "; the previous version stays in force");
+      warn.accept("not reloaded: " + reason + "; the previous version stays in force");
     }
     rejected = files;
     error = Optional.of(String.valueOf(reason));

@@ -1,6 +1,7 @@
 package dev.dedalus.router.access;
 
 import dev.dedalus.admin.health.TlsStatus;
+import dev.dedalus.health.Log;
 import dev.dedalus.health.RateLimitedLog;
 import dev.dedalus.tls.FileContent;
 import dev.dedalus.tls.Reloader;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 
@@ -24,7 +24,7 @@ public final class ClientPortSecurity implements AutoCloseable {
   private final Optional<Reloader<ServerTls>> tls;
   private final Optional<Reloader<AccessPolicy>> policy;
   private final Optional<AccessControl> control;
-  private final Consumer<String> log;
+  private final Log log;
   private final RateLimitedLog limitedLog;
 
   /** The hash of the access file whose request names were last compared with the program. */
@@ -34,11 +34,12 @@ public final class ClientPortSecurity implements AutoCloseable {
       Optional<Reloader<ServerTls>> tls,
       Optional<Reloader<AccessPolicy>> policy,
       InstantSource clock,
-      Consumer<String> log) {
+      Log log) {
     this.tls = tls;
     this.policy = policy;
     this.log = log;
-    this.limitedLog = new RateLimitedLog(log, () -> TimeUnit.MILLISECONDS.toNanos(clock.millis()));
+    this.limitedLog =
+        new RateLimitedLog(log::warn, () -> TimeUnit.MILLISECONDS.toNanos(clock.millis()));
     this.control =
         policy.map(file -> new AccessControl(file::current, this::authorities, clock, limitedLog));
   }
@@ -54,8 +55,8 @@ public final class ClientPortSecurity implements AutoCloseable {
    *
    * @throws IOException if a file is missing or invalid; the message names it
    */
-  public static ClientPortSecurity load(
-      ClientPortFiles files, InstantSource clock, Consumer<String> log) throws IOException {
+  public static ClientPortSecurity load(ClientPortFiles files, InstantSource clock, Log log)
+      throws IOException {
     Optional<Reloader<ServerTls>> tls = Optional.empty();
     if (files.tls().isPresent()) {
       ClientPortFiles.Tls given = files.tls().get();
@@ -89,11 +90,12 @@ public final class ClientPortSecurity implements AutoCloseable {
    */
   public void start(List<String> requests) {
     if (policy.isPresent() && tls.isEmpty()) {
-      log.accept("warning: the client port has rules but no TLS, so tokens travel in plaintext");
+      log.warn("the client port has rules but no TLS, so tokens travel in plaintext");
     }
     logUnknown(requests);
-    tls.ifPresent(files -> files.start("the client TLS files", log, () -> {}));
-    policy.ifPresent(file -> file.start("the access file", log, () -> logUnknown(requests)));
+    tls.ifPresent(files -> files.start("the client TLS files", log::info, log::warn, () -> {}));
+    policy.ifPresent(
+        file -> file.start("the access file", log::info, log::warn, () -> logUnknown(requests)));
   }
 
   private synchronized void logUnknown(List<String> requests) {
@@ -103,7 +105,7 @@ public final class ClientPortSecurity implements AutoCloseable {
         .ifPresent(current -> {
           compared = current.hash();
           for (String name : current.file().unknownRequests(requests)) {
-            log.accept("warning: the access file names the unknown request " + name);
+            log.warn("the access file names the unknown request " + name);
           }
         });
   }

@@ -3,6 +3,7 @@ package dev.dedalus.transport.tls;
 import dev.dedalus.admin.health.PeerTlsMode;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.admin.plan.PeerIdentity;
+import dev.dedalus.health.Log;
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.RateLimitedLog;
 import dev.dedalus.placement.Placement;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -51,13 +51,12 @@ public final class PeerTls implements AutoCloseable {
    * @throws IOException if a file is missing or invalid, or peers would reject the certificate for
    *     another reason than its validity period
    */
-  public PeerTls(
-      Path directory, PeerNames names, String self, InstantSource clock, Consumer<String> log)
+  public PeerTls(Path directory, PeerNames names, String self, InstantSource clock, Log log)
       throws IOException {
     this.names = names;
     this.self = self;
     this.clock = clock;
-    this.log = new RateLimitedLog(log, System::nanoTime);
+    this.log = new RateLimitedLog(log::warn, System::nanoTime);
     this.reloader = Reloader.load(Credentials.paths(directory), this::parse);
   }
 
@@ -67,7 +66,7 @@ public final class PeerTls implements AutoCloseable {
    * @throws IOException if the variables or the files are invalid
    */
   public static Optional<PeerTls> start(
-      Map<String, String> environment, Placement placement, String self, Consumer<String> log)
+      Map<String, String> environment, Placement placement, String self, Log log)
       throws IOException {
     String directory = environment.get(PeerIdentity.DIRECTORY_VARIABLE);
     String domain = environment.get(PeerIdentity.DOMAIN_VARIABLE);
@@ -81,7 +80,7 @@ public final class PeerTls implements AutoCloseable {
     }
     PeerNames names = new PeerNames(placement, domain);
     PeerTls tls = new PeerTls(Path.of(directory), names, self, InstantSource.system(), log);
-    tls.reloader.start("peer TLS files", log, tls::polled);
+    tls.reloader.start("peer TLS files", log::info, log::warn, tls::polled);
     return Optional.of(tls);
   }
 

@@ -86,7 +86,7 @@ class ClientPortSecurityTest {
     Files.writeString(directory.resolve("access.json"), RULES);
     try (ClientPortSecurity security = load()) {
       security.start(List.of("get", "put"));
-      assertEquals(List.of("warning: the access file names the unknown request gte"), logged);
+      assertEquals(List.of("the access file names the unknown request gte"), logged);
     }
   }
 }
