@@ -29,6 +29,11 @@ final class SeedOptions {
     Ranges.check("--seeds", seeds, 1, MOST);
   }
 
+  /** Whether the user has asked for one particular run. */
+  boolean isSingle() {
+    return seed.isPresent();
+  }
+
   /** The first seed. */
   long first() {
     return seed.orElse(1L);

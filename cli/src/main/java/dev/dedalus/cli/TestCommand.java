@@ -11,6 +11,8 @@ import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.testing.TestResult;
 import dev.dedalus.testing.TestRunner;
+import dev.dedalus.trace.RecordedRun;
+import dev.dedalus.trace.TraceHeading;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +53,8 @@ final class TestCommand implements Callable<Integer> {
   @ArgGroup private SeedOptions seeds = new SeedOptions();
   @ArgGroup private TestTargetOptions tested = new TestTargetOptions();
 
+  @Mixin private TraceOption trace = new TraceOption();
+
   @Option(
       names = "--output",
       paramLabel = "FORMAT",
@@ -64,6 +68,7 @@ final class TestCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     seeds.check();
+    trace.check();
     Optional<Tested> found = find();
     if (found.isEmpty()) {
       return ExitStatus.WRONG_INPUT;
@@ -86,14 +91,45 @@ final class TestCommand implements Callable<Integer> {
       results.add(result);
       if (output == OutputFormat.text) {
         terminal.print(
-            TestText.of(result, terminal.command() + " test", tested.words() + source.words()));
+            TestText.of(
+                result,
+                terminal.command() + " test",
+                tested.words() + source.words(),
+                seeds.isSingle()));
       }
     }
     if (output == OutputFormat.json) {
       terminal.print(TestJson.of(source.file().toString(), found.get().plan(), results).toString());
     }
+    if (trace.isGiven()) {
+      writeTrace(placement, tests.getFirst(), results);
+    }
     boolean failed = results.stream().anyMatch(result -> result.failure().isPresent());
     return failed ? ExitStatus.WRONG_INPUT : ExitStatus.DONE;
+  }
+
+  private void writeTrace(Placement placement, ScriptedTest first, List<TestResult> results)
+      throws CommandException {
+    for (TestResult result : results) {
+      Optional<TestResult.Failure> failure = result.failure();
+      Optional<RecordedRun> recorded = failure.flatMap(TestResult.Failure::recorded);
+      if (recorded.isPresent()) {
+        String command = repeatCommand(result.name(), failure.get().seed().orElseThrow());
+        Optional<String> reason = Optional.of(failure.get().reason());
+        trace.write(recorded.get(), new TraceHeading(result.name(), reason, command), terminal);
+        return;
+      }
+    }
+    Optional<String> reason = results.getFirst().failure().map(TestResult.Failure::reason);
+    trace.write(
+        TestRunner.record(placement, first, seeds.first()),
+        new TraceHeading(first.name(), reason, repeatCommand(first.name(), seeds.first())),
+        terminal);
+  }
+
+  private String repeatCommand(String test, long seed) {
+    return "%s test --seed %s %s %s"
+        .formatted(terminal.command(), seed, tested.words() + source.words(), test);
   }
 
   /** What is tested, and the hash of its plan, if it is one. */

@@ -19,6 +19,7 @@ enum ProductModule {
       "semantics.check placement convert evaluate.ir",
       "evaluate analysis certificate",
       "evaluate.sim rewrite",
+      "trace",
       "cost testing testing.sharding",
       "plan",
       "plan.search",

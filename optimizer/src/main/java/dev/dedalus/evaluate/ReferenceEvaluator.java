@@ -41,6 +41,7 @@ final class ReferenceEvaluator {
   private final ForgettableRows forgettable = new ForgettableRows();
   private List<RowChange> carried = new ArrayList<>();
   private List<RowChange> changes = new ArrayList<>();
+  private TickListener listener = TickListener.NONE;
   private long step;
   private boolean hasTicked;
 
@@ -102,7 +103,9 @@ final class ReferenceEvaluator {
       Collection<Fact> arrivals,
       StepBatch batch,
       StepAllowance allowance,
-      Predicate<Fact> forgets) {
+      Predicate<Fact> forgets,
+      TickListener ticksListener) {
+    listener = ticksListener;
     changes = new ArrayList<>();
     messages.clear();
     standing.clear();
@@ -272,6 +275,7 @@ final class ReferenceEvaluator {
       }
     }
     meter.endTick();
+    listener.tickEnded();
   }
 
   private void settle(int number) {
@@ -297,6 +301,7 @@ final class ReferenceEvaluator {
     for (int i = 0; i < occurrences.size(); i++) {
       occurrences.get(i).run(frame, cell.row, sign);
     }
+    listener.changed(store.shape.role(), store.shape.relation(), cell.row, sign);
     switch (store.shape.role()) {
       case NEXT -> {
         RowChange change = new RowChange(store.shape.relation(), cell.row, sign);

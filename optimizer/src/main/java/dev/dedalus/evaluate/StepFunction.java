@@ -117,9 +117,22 @@ public final class StepFunction {
    */
   public StepResult step(
       NodeState state, Collection<Fact> arrivals, StepBatch batch, Predicate<Fact> forgets) {
+    return step(state, arrivals, batch, forgets, TickListener.NONE);
+  }
+
+  /** Runs one step, and reports the row changes of each tick to a listener. */
+  public StepResult step(
+      NodeState state,
+      Collection<Fact> arrivals,
+      StepBatch batch,
+      Predicate<Fact> forgets,
+      TickListener listener) {
     boolean started = state.isStarted();
     if (!started && !arrivals.isEmpty()) {
       throw new IllegalArgumentException("a node's first step takes no arrivals");
+    }
+    if (!started) {
+      listener.constants(rules.constants());
     }
     ReferenceEvaluator engine = state.take(rules);
     boolean moved = engine != null;
@@ -135,7 +148,7 @@ public final class StepFunction {
           state.recoveredRows() > 0
               ? limits.forRecovery(state.recoveredRows())
               : limits.forStep(input.size() + (long) batch.entries().size(), engine.storedRows());
-      StepCounts counts = engine.step(input, batch, allowance, forgets);
+      StepCounts counts = engine.step(input, batch, allowance, forgets, listener);
       NodeState next = NodeState.of(engine);
       if (moved) {
         state.supersede(next, engine.changes());

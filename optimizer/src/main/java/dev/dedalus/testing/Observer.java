@@ -66,7 +66,7 @@ final class Observer {
     }
     NodeState started = function.step(function.start(), List.of()).state();
     List<Message> said = function.step(started, told).sends();
-    return new Observation(rows(said, ScriptedTest.HELD), rows(said, ScriptedTest.LACKING));
+    return new Observation(rows(said, ScriptedTest.HELD), rows(said, ScriptedTest.LACKING), told);
   }
 
   private void tell(ShardedNetwork network, Component component, NodeValue node, List<Fact> told) {
@@ -114,6 +114,7 @@ final class Observer {
    *
    * @param held rows of {@code pre}, in order
    * @param lacking those of them that have no row in {@code post}
+   * @param told the facts that the rules have read
    */
-  record Observation(List<Row> held, List<Row> lacking) {}
+  record Observation(List<Row> held, List<Row> lacking, List<Fact> told) {}
 }

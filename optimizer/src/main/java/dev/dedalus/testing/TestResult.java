@@ -1,5 +1,6 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.trace.RecordedRun;
 import java.util.List;
 import java.util.Optional;
 
@@ -18,18 +19,25 @@ public record TestResult(
    * @param seed of the run that failed; empty if no single run is to blame
    * @param reason a sentence without its full stop
    * @param lacking the rows of {@code pre} that have no row in {@code post}, as text
-   * @param trace the events of that run, one per line
+   * @param trace the first and the last events of that run, one per line
    * @param sharded present if that run had shards or splits
+   * @param recorded the whole run; empty if no single run is to blame
    */
   public record Failure(
       Optional<Long> seed,
       String reason,
       List<String> lacking,
       List<String> trace,
-      Optional<ShardedFailure> sharded) {
+      Optional<ShardedFailure> sharded,
+      Optional<RecordedRun> recorded) {
     public Failure {
       lacking = List.copyOf(lacking);
       trace = List.copyOf(trace);
+    }
+
+    /** Returns all events of the run, one per line. */
+    public List<String> completeTrace() {
+      return recorded.map(RecordedRun::lines).orElse(trace);
     }
   }
 

@@ -11,6 +11,7 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ScriptPhase;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.syntax.ScriptEvent;
+import dev.dedalus.trace.RecordedRun;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import java.util.HashMap;
@@ -132,7 +133,18 @@ public final class TestRunner {
     return rules.stream().anyMatch(rule -> rule.rule().head().relation().equals(relation.name()));
   }
 
-  private Optional<TestResult.Failure> failure(long seed) {
+  /** Repeats the run of one seed, whether it passes or fails, and returns its trace. */
+  public static RecordedRun record(Placement placement, ScriptedTest test, long seed) {
+    TestRunner runner = new TestRunner(placement, test);
+    Trace trace = runner.newTrace();
+    RunOutcome outcome = runner.run(runner.trial(seed).schedule(), seed, trace);
+    return trace.finish(test, outcome, ROWS_MAX);
+  }
+
+  /** The run that counts for a seed, and whether it omits the faults of the seed's schedule. */
+  private record Trial(ShardSchedule schedule, RunOutcome outcome, boolean simplified) {}
+
+  private Trial trial(long seed) {
     ShardSchedule schedule =
         sharded
             ? ShardSchedule.of(seed, ScriptPhase.of(test.script()), keys)
@@ -143,7 +155,14 @@ public final class TestRunner {
       schedule = schedule.withScriptedFaultsOnly();
       outcome = run(schedule, seed, TestListener.NONE);
     }
-    coverage = coverage.plus(finalCount(schedule, outcome), outcome.splits(), simplified);
+    return new Trial(schedule, outcome, simplified);
+  }
+
+  private Optional<TestResult.Failure> failure(long seed) {
+    Trial trial = trial(seed);
+    ShardSchedule schedule = trial.schedule();
+    RunOutcome outcome = trial.outcome();
+    coverage = coverage.plus(finalCount(schedule, outcome), outcome.splits(), trial.simplified());
     held |= outcome instanceof RunOutcome.Quiet quiet && !quiet.observation().held().isEmpty();
     return outcome.passes() ? Optional.empty() : Optional.of(describe(schedule, seed, outcome));
   }
@@ -168,8 +187,8 @@ public final class TestRunner {
 
   /** Repeats the failed run to record a trace. */
   private TestResult.Failure describe(ShardSchedule schedule, long seed, RunOutcome outcome) {
-    Trace trace = new Trace(clients, keys);
-    var _ = run(schedule, seed, trace);
+    Trace trace = newTrace();
+    RecordedRun recorded = trace.finish(test, run(schedule, seed, trace), ROWS_MAX);
     Optional<TestResult.ShardedFailure> shards =
         finalCount(schedule, outcome) == 1
             ? Optional.empty()
@@ -179,15 +198,29 @@ public final class TestRunner {
     return switch (outcome) {
       case RunOutcome.Stopped stopped ->
           new TestResult.Failure(
-              Optional.of(seed), stopped.reason(), List.of(), trace.lines(), shards);
+              Optional.of(seed),
+              stopped.reason(),
+              List.of(),
+              recorded.excerpt(),
+              shards,
+              Optional.of(recorded));
       case RunOutcome.Quiet quiet -> {
         List<Row> lacking = quiet.observation().lacking();
         List<String> rows =
             lacking.stream().limit(ROWS_MAX).map(row -> "pre" + clients.show(row)).toList();
         yield new TestResult.Failure(
-            Optional.of(seed), reason(lacking.size() - rows.size()), rows, trace.lines(), shards);
+            Optional.of(seed),
+            reason(lacking.size() - rows.size()),
+            rows,
+            recorded.excerpt(),
+            shards,
+            Optional.of(recorded));
       }
     };
+  }
+
+  private Trace newTrace() {
+    return new Trace(functions.placement(), clients, keys);
   }
 
   private String reason(int omittedRows) {
@@ -208,6 +241,11 @@ public final class TestRunner {
         ? Optional.empty()
         : Optional.of(
             new TestResult.Failure(
-                Optional.empty(), reason, List.of(), List.of(), Optional.empty()));
+                Optional.empty(),
+                reason,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty()));
   }
 }

@@ -1,49 +1,61 @@
 package dev.dedalus.testing;
 
-import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.sim.NetworkListener;
-import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.syntax.Printer;
 import dev.dedalus.syntax.ScriptEvent;
+import dev.dedalus.trace.RecordedRun;
+import dev.dedalus.trace.RunRecorder;
 import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
-import java.util.ArrayDeque;
+import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
-/**
- * A run as text, with one line for each event. A long run is cut to its beginning and its end.
- * Shards that own none of the script's keys are left out.
- */
+/** Records a run of a test's script. Shards that own none of the script's keys are left out. */
 final class Trace implements TestListener {
-  private static final int FIRST = 40;
-  private static final int LAST = 20;
-  private static final int FACTS_MAX = 4;
-
+  private final CheckedProgram program;
+  private final RunRecorder recorder;
   private final ScriptClients clients;
   private final List<Value> keys;
-  private final List<String> first = new ArrayList<>();
-  private final Deque<String> last = new ArrayDeque<>();
   private final List<String> splits = new ArrayList<>();
-  private long between;
 
-  Trace(ScriptClients clients, List<Value> keys) {
+  Trace(Placement placement, ScriptClients clients, List<Value> keys) {
+    this.program = placement.program();
+    this.recorder = new RunRecorder(placement, clients::show);
     this.clients = clients;
     this.keys = List.copyOf(keys);
   }
 
   @Override
   public void happens(ScriptEvent event, Optional<Shard> only) {
-    add(only.map(Trace::prefix).orElse("") + Printer.print(event));
+    String line = Printer.print(event);
+    if (event.action() instanceof ScriptEvent.Ask ask) {
+      List<Value> row = new ArrayList<>(List.of(clients.session(ask.client())));
+      row.addAll(TestRun.columns(ask));
+      recorder.request(line, only, new Fact(ask.request(), Row.of(row)));
+    } else {
+      recorder.note(line, only, nodes(event.action()));
+    }
+  }
+
+  private List<NodeValue> nodes(ScriptEvent.Action action) {
+    return switch (action) {
+      case ScriptEvent.Crash(ScriptEvent.Members members) -> program.nodes(members);
+      case ScriptEvent.Start(ScriptEvent.Members members) -> program.nodes(members);
+      default -> List.of();
+    };
   }
 
   @Override
   public void splits(int count, List<ScriptEvent> next) {
-    add("split into " + count + " shards: all nodes restart");
+    recorder.note(
+        "split into " + count + " shards: all nodes restart", Optional.empty(), List.of());
     String when = next.isEmpty() ? "after the script" : "before line " + line(next);
     splits.add("split into " + count + " " + when);
   }
@@ -54,73 +66,24 @@ final class Trace implements TestListener {
 
   @Override
   public NetworkListener inShard(Shard shard) {
-    if (!keys.isEmpty() && keys.stream().noneMatch(shard::owns)) {
-      return NetworkListener.NONE;
+    return keys.isEmpty() || keys.stream().anyMatch(shard::owns)
+        ? recorder.inShard(shard)
+        : NetworkListener.NONE;
+  }
+
+  /**
+   * Ends the recording.
+   *
+   * @param violationsMax the number of offending rows of {@code pre} to explain
+   */
+  RecordedRun finish(ScriptedTest test, RunOutcome outcome, int violationsMax) {
+    if (outcome instanceof RunOutcome.Quiet quiet && !quiet.passes()) {
+      Observer.Observation seen = quiet.observation();
+      List<Fact> rows =
+          seen.lacking().stream().limit(violationsMax).map(row -> new Fact("pre", row)).toList();
+      recorder.violation(test.observer(), seen.told(), rows);
     }
-    return new NetworkListener() {
-      @Override
-      public void stepped(PhysicalNode node, List<Fact> arrivals, List<Message> sends) {
-        if (!arrivals.isEmpty() || !sends.isEmpty()) {
-          add(prefix(shard) + step(node, arrivals, sends));
-        }
-      }
-
-      @Override
-      public void lost(Message message) {
-        add(prefix(shard) + "lost: " + show(message));
-      }
-    };
-  }
-
-  private static String prefix(Shard shard) {
-    return shard.count() == 1 ? "" : "shard " + shard.index() + " of " + shard.count() + ": ";
-  }
-
-  private String step(PhysicalNode node, List<Fact> arrivals, List<Message> sends) {
-    String taken =
-        arrivals.isEmpty() ? "" : " takes " + facts(arrivals.stream().map(this::show).toList());
-    String sent = sends.isEmpty() ? "" : " sends " + facts(sends.stream().map(this::show).toList());
-    return node.logical() + taken + (taken.isEmpty() || sent.isEmpty() ? "" : ",") + sent;
-  }
-
-  private String show(Fact fact) {
-    return fact.relation() + clients.show(fact.row());
-  }
-
-  private String show(Message message) {
-    return message.relation()
-        + "@"
-        + clients.show(message.location())
-        + clients.show(message.row());
-  }
-
-  private static String facts(List<String> facts) {
-    String shown = facts.stream().limit(FACTS_MAX).collect(Collectors.joining(", "));
-    return facts.size() > FACTS_MAX
-        ? shown + " and " + (facts.size() - FACTS_MAX) + " more"
-        : shown;
-  }
-
-  private void add(String line) {
-    if (first.size() < FIRST) {
-      first.add(line);
-      return;
-    }
-    last.add(line);
-    if (last.size() > LAST) {
-      last.remove();
-      between++;
-    }
-  }
-
-  /** Returns the lines, in order. */
-  List<String> lines() {
-    List<String> lines = new ArrayList<>(first);
-    if (between > 0) {
-      lines.add(".. " + between + " more ..");
-    }
-    lines.addAll(last);
-    return lines;
+    return recorder.finish();
   }
 
   /** Summarizes the shards of the run, because the lines may omit its splits. */

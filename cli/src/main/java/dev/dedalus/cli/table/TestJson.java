@@ -33,7 +33,7 @@ public final class TestJson {
           .failure()
           .ifPresent(failure -> {
             failure.lacking().forEach(lacking::add);
-            failure.trace().forEach(trace::add);
+            failure.completeTrace().forEach(trace::add);
           });
       result.shards().ifPresent(coverage -> shards(result, coverage, test.putObject("shards")));
     }

@@ -13,8 +13,10 @@ public final class TestText {
    *
    * @param command the command's words up to its seed
    * @param program the words that name the program
+   * @param completeTrace whether to print all events of a failed run, instead of an excerpt
    */
-  public static String of(TestResult result, String command, String program) {
+  public static String of(
+      TestResult result, String command, String program, boolean completeTrace) {
     String runs = result.runs() == 1 ? "1 run" : result.runs() + " runs";
     if (result.failure().isEmpty()) {
       return result.name()
@@ -33,7 +35,11 @@ public final class TestText {
         .seed()
         .ifPresent(seed -> {
           text.append("  trace:\n");
-          lines(failure.trace(), text);
+          lines(completeTrace ? failure.completeTrace() : failure.trace(), text);
+          if (!completeTrace && !failure.trace().equals(failure.completeTrace())) {
+            text.append("  The command below prints the whole trace.");
+            text.append(" Add --trace run.html for a diagram.\n");
+          }
           text.append("  reproduce with: ").append(command).append(" --seed ").append(seed);
           text.append(' ').append(program).append(' ').append(result.name()).append('\n');
         });

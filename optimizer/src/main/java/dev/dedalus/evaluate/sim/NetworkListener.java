@@ -1,6 +1,9 @@
 package dev.dedalus.evaluate.sim;
 
 import dev.dedalus.evaluate.Message;
+import dev.dedalus.evaluate.NodeState;
+import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.evaluate.TickListener;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value.NodeValue;
@@ -30,6 +33,16 @@ public interface NetworkListener {
   /** What waited at a gate leaves; its step was before. */
   default void released(PhysicalNode node, List<Message> sends) {
     stepped(node, List.of(), sends);
+  }
+
+  /**
+   * A node is about to take a step. {@link #stepped} follows, unless the step fails.
+   *
+   * @return the listener for the ticks of that step
+   */
+  default TickListener stepping(
+      PhysicalNode node, NodeState before, List<Fact> arrivals, StepBatch batch) {
+    return TickListener.NONE;
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.dedalus.evaluate.NodeState;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepResult;
+import dev.dedalus.evaluate.TickListener;
 import dev.dedalus.evaluate.TimerRowChange;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.value.Fact;
@@ -261,7 +262,8 @@ final class SimulatedNode {
   private List<Message> step(List<Fact> arrivals, StepBatch batch) {
     arrivals.forEach(fact -> received.merge(fact.relation(), 1L, Long::sum));
     batch.entries().forEach(entry -> received.merge(entry.relation(), 1L, Long::sum));
-    StepResult result = function.step(state, arrivals, batch, fact -> random.nextBoolean());
+    TickListener rows = listener.stepping(node, state, arrivals, batch);
+    StepResult result = function.step(state, arrivals, batch, fact -> random.nextBoolean(), rows);
     state = result.state();
     awaited = awaited.filter(ready -> state.rows(ready).isEmpty());
     for (StepBatch handed : result.batches()) {

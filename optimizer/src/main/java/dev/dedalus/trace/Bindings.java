@@ -1,0 +1,107 @@
+package dev.dedalus.trace;
+
+import dev.dedalus.evaluate.ir.Variables;
+import dev.dedalus.function.FunctionRegistry;
+import dev.dedalus.syntax.Term;
+import dev.dedalus.value.Value;
+import dev.dedalus.value.Value.IntValue;
+import dev.dedalus.value.Value.TupleValue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** The values of some variables of a rule. The map is never changed. */
+record Bindings(Map<String, Value> variables) {
+  static final Bindings NONE = new Bindings(Map.of());
+
+  /** Whether the term has no wildcard and no unbound variable. */
+  boolean determines(Term term) {
+    return Variables.isValue(term) && variables.keySet().containsAll(Variables.of(term));
+  }
+
+  /** Returns the value of a term, or null if it has none, such as after a division by 0. */
+  @Nullable Value value(Term term) {
+    return switch (term) {
+      case Term.Variable variable -> variables.get(variable.name());
+      case Term.Named named -> named.value();
+      case Term.Constant constant -> constant.value();
+      case Term.Tuple tuple -> values(tuple.elements()).map(TupleValue::new).orElse(null);
+      case Term.Arithmetic arithmetic ->
+          value(arithmetic.left()) instanceof IntValue(long left)
+                  && value(arithmetic.right()) instanceof IntValue(long right)
+              ? arithmetic.operator().apply(left, right)
+              : null;
+      case Term.Call call ->
+          call(call.function(), call.arguments()).map(List::getFirst).orElse(null);
+      case Term.Wildcard _, Term.Aggregate _ -> null;
+    };
+  }
+
+  /** Returns the values of terms, or empty if one of them has none. */
+  Optional<List<Value>> values(List<Term> terms) {
+    List<Value> values = new ArrayList<>();
+    for (Term term : terms) {
+      Value value = value(term);
+      if (value == null) {
+        return Optional.empty();
+      }
+      values.add(value);
+    }
+    return Optional.of(values);
+  }
+
+  /** Returns the results of a function, or empty if it has none for these arguments. */
+  Optional<List<Value>> call(String function, List<Term> arguments) {
+    return values(arguments)
+        .flatMap(values -> FunctionRegistry.INSTALLED.find(function).orElseThrow().apply(values));
+  }
+
+  /**
+   * Matches patterns with values, and returns the extended bindings or null.
+   *
+   * @param computed receives each computed term and aggregate with the value that it must have,
+   *     because the term's variables may not be bound yet
+   */
+  @Nullable Bindings match(
+      List<Term> patterns, List<Value> values, BiConsumer<Term, Value> computed) {
+    Map<String, Value> extended = new HashMap<>(variables);
+    return matchAll(patterns, values, extended, computed) ? new Bindings(extended) : null;
+  }
+
+  private static boolean matchAll(
+      List<Term> patterns,
+      List<Value> values,
+      Map<String, Value> bound,
+      BiConsumer<Term, Value> computed) {
+    if (patterns.size() != values.size()) {
+      return false;
+    }
+    for (int i = 0; i < patterns.size(); i++) {
+      Term pattern = patterns.get(i);
+      Value value = values.get(i);
+      boolean matches =
+          switch (pattern) {
+            case Term.Wildcard _ -> true;
+            case Term.Variable variable ->
+                bound.computeIfAbsent(variable.name(), none -> value).equals(value);
+            case Term.Named named -> named.value().equals(value);
+            case Term.Constant constant -> constant.value().equals(value);
+            case Term.Tuple tuple ->
+                value instanceof TupleValue(List<Value> elements)
+                    && matchAll(tuple.elements(), elements, bound, computed);
+            case Term.Arithmetic _, Term.Call _, Term.Aggregate _ -> {
+              computed.accept(pattern, value);
+              yield true;
+            }
+          };
+      if (!matches) {
+        return false;
+      }
+    }
+    return true;
+  }
+}
