@@ -87,8 +87,21 @@ final class ManifestParameters {
       values.put(name, TypedValues.read(json, type));
     } catch (IllegalArgumentException e) {
       String message = "the parameter \"" + name + "\" is not of type " + type;
-      wrong(name, message, String.valueOf(e.getMessage()));
+      wrong(name, message, e.getMessage() + quoting(name, json, type));
     }
+  }
+
+  /** Explains why a word or digits without quotes are not text. */
+  private static String quoting(String name, JsonNode json, Type type) {
+    if (type != Type.Basic.STRING && type != Type.Basic.BYTES) {
+      return "";
+    }
+    if (json.isBoolean()) {
+      String words = json.booleanValue() ? "yes, on and true" : "no, off and false";
+      return "; YAML reads %s as a boolean, so write the word in quotes, as in %s: \"%s\""
+          .formatted(words, name, json.booleanValue() ? "yes" : "no");
+    }
+    return json.isNumber() ? "; YAML reads this value as a number, so write it in quotes" : "";
   }
 
   private void wrong(String name, String message, String help) {

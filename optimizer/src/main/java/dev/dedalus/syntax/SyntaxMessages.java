@@ -70,6 +70,7 @@ final class SyntaxMessages {
   private static String meant(String found) {
     return switch (found) {
       case "\u2212", "\u2013", "\u2014" -> "use the ASCII minus sign `-`";
+      case "\u00A0", "\u202F" -> "replace this no-break space with an ordinary space";
       case "&" -> "conditions are separated by `,`";
       case "'", "\u201C", "\u201D" -> "enclose strings in straight double quotes (`\"`)";
       case "\u2264" -> "write `<=`";

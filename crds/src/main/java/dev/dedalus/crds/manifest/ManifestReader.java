@@ -33,11 +33,25 @@ public final class ManifestReader {
    * @param file the name that diagnostics print
    */
   public static ManifestResult read(String file, String text) {
+    ManifestResult result = readAsWritten(file, text);
+    return result.problems().isEmpty() || isTooLarge(text)
+        ? result
+        : UnusualSpaces.find(
+                text, result.problems(), other -> readAsWritten(file, other).problems())
+            .map(problem -> new ManifestResult(Optional.empty(), List.of(problem)))
+            .orElse(result);
+  }
+
+  private static boolean isTooLarge(String text) {
+    return text.length() > BYTES_MAX || bytes(text) > BYTES_MAX;
+  }
+
+  private static ManifestResult readAsWritten(String file, String text) {
     List<ManifestProblem> problems = new ArrayList<>();
     Map<String, Place> places = new TreeMap<>();
     DedalusProtocol protocol = null;
     SortedMap<String, SortedMap<String, String>> configMaps = new TreeMap<>();
-    if (text.length() > BYTES_MAX || bytes(text) > BYTES_MAX) {
+    if (isTooLarge(text)) {
       problems.add(whole("the file is larger than 1 MiB", "move the program into a separate file"));
       return new ManifestResult(Optional.empty(), problems);
     }

@@ -10,6 +10,7 @@ import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -35,13 +36,25 @@ final class FaultOrderCheck {
         switch (event.action()) {
           case ScriptEvent.Ask ignored -> {}
           case ScriptEvent.Crash(Members members) ->
-              begin(faults(members), changed, event.span(), "is already down");
+              begin(faults(members), changed, event.span(), all(members) + " already down");
           case ScriptEvent.Start(Members members) ->
-              end(faults(members), changed, event.span(), "has not crashed");
+              end(
+                  faults(members),
+                  changed,
+                  event.span(),
+                  none(members) + " down here, so there is nothing to start");
           case ScriptEvent.Lose(Members from, Members to) ->
-              begin(faults(from, to), changed, event.span(), "is already cut by `lose`");
+              begin(
+                  faults(from, to),
+                  changed,
+                  event.span(),
+                  "all " + messages(from, to) + " are already being lost");
           case ScriptEvent.Heal(Members from, Members to) ->
-              end(faults(from, to), changed, event.span(), "is not currently cut by `lose`");
+              end(
+                  faults(from, to),
+                  changed,
+                  event.span(),
+                  "no " + messages(from, to) + " are being lost here, so there is nothing to heal");
         }
       }
     }
@@ -65,22 +78,41 @@ final class FaultOrderCheck {
       Predicate<Fault> possible,
       String otherwise) {
     List<Fault> affected = faults.stream().filter(possible).toList();
-    String what =
-        faults.size() == 1
-            ? faults.getFirst().shown()
-            : "each of the " + faults.size() + " targets";
-    if (faults.stream().anyMatch(fault -> !changed.add(fault))) {
+    Optional<Fault> twice = faults.stream().filter(changed::contains).findFirst();
+    changed.addAll(faults);
+    if (twice.isPresent()) {
       wrong(
           span,
-          what + " changes state twice at the same time",
+          twice.get().shown() + " changes state twice at the same time",
           "give the two events different times");
     } else if (affected.isEmpty()) {
-      wrong(
-          span,
-          what + " " + otherwise,
-          "`crash` must come before `start`, and `lose` before `heal`");
+      wrong(span, otherwise, "`crash` must come before `start`, and `lose` before `heal`");
     }
     return affected;
+  }
+
+  private String all(Members members) {
+    return isSingle(members) ? name(members) + " is" : "all instances of " + name(members) + " are";
+  }
+
+  private String none(Members members) {
+    return isSingle(members)
+        ? name(members) + " is not"
+        : "no instance of " + name(members) + " is";
+  }
+
+  private String messages(Members from, Members to) {
+    return "messages from " + name(from) + " to " + name(to);
+  }
+
+  private String name(Members members) {
+    return "`"
+        + (isSingle(members) ? program.nodes(members).getFirst() : members.component())
+        + "`";
+  }
+
+  private boolean isSingle(Members members) {
+    return program.nodes(members).size() == 1;
   }
 
   private void wrong(Span span, String message, String help) {
