@@ -70,7 +70,8 @@ public enum DiagnosticCode {
   GROWING_RELATION("DED-0904", Severity.WARNING, "relation grows without bound"),
   COUNT_EQUALITY("DED-0905", Severity.WARNING, "count compared with =="),
   CONSTANT_AS_VARIABLE("DED-0906", Severity.WARNING, "parameter or constant used as a variable"),
-  KEYS_INTERACT("DED-0907", Severity.WARNING, "keys of a sharded program interact");
+  KEYS_INTERACT("DED-0907", Severity.WARNING, "keys of a sharded program interact"),
+  INVALID_ALLOW("DED-0908", Severity.WARNING, "code cannot be silenced");
 
   private final String code;
   private final Severity severity;
@@ -90,6 +91,14 @@ public enum DiagnosticCode {
   /** Whether it stops the program. */
   public Severity severity() {
     return severity;
+  }
+
+  /**
+   * Whether an {@code allow} comment can silence it. Keys that interact give wrong replies on
+   * shards, which is never intended.
+   */
+  boolean canBeAllowed() {
+    return severity == Severity.WARNING && this != KEYS_INTERACT && this != INVALID_ALLOW;
   }
 
   /** A few words, the title of its page. */

@@ -26,6 +26,18 @@ public record Span(int line, int column, int length, Optional<IncludedText> incl
     return included.isPresent() ? 0 : line;
   }
 
+  /** Whether both start at the same place of the same text, which {@link #equals} ignores. */
+  public boolean hasSameStart(Span other) {
+    return line == other.line
+        && column == other.column
+        && included.map(IncludedText::name).equals(other.included.map(IncludedText::name));
+  }
+
+  /** {@code file:line} of a place in an included file; empty for any other place. */
+  public Optional<String> includedLine() {
+    return included.map(file -> file.name() + ":" + line);
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof Span;

@@ -21,15 +21,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ProgramLibraryTest {
-  /** Of state machines on Paxos: messages go round only as long as ballots rise. */
-  private static final List<String> PAXOS = List.of("DED-0903 library:lib/paxos/proposer.ded 27");
-
   private static final Map<String, List<String>> KNOWN_WARNINGS =
       Map.ofEntries(
           // Sets grow, and what learns only.
           entry("benchmark/hash-set", List.of("DED-0904 the program 35")),
-          // Messages go round only as long as ballots rise; every slot is kept.
-          entry("benchmark/paxos", List.of("DED-0903 the program 19")),
           entry("benchmark/set-co-hash", List.of("DED-0904 the program 26")),
           entry("benchmark/set-dependencies", List.of("DED-0904 the program 27")),
           entry("benchmark/set-functional", List.of("DED-0904 the program 29")),
@@ -38,17 +33,10 @@ class ProgramLibraryTest {
               "benchmark/set-monotone",
               List.of(
                   "DED-0904 the program 16", "DED-0904 the program 21", "DED-0904 the program 28")),
-          entry("kv", PAXOS),
-          entry("lock", PAXOS),
-          entry("log", PAXOS),
-          entry("sharded-lock", PAXOS),
-          // Keys, and a row of each session; an update goes down the chain, which ends.
-          entry(
-              "chain",
-              List.of(
-                  "DED-0904 the program 42", "DED-0904 the program 45", "DED-0903 the program 83")),
-          // A row of each session; a vote is for a request to prepare, which is sent once.
-          entry("twopc", List.of("DED-0904 the program 35", "DED-0903 the program 105")));
+          // Keys, and a row of each session.
+          entry("chain", List.of("DED-0904 the program 42", "DED-0904 the program 45")),
+          // A row of each session.
+          entry("twopc", List.of("DED-0904 the program 35")));
 
   @Test
   void listsExactlyTheFilesThatThereAre() throws IOException {

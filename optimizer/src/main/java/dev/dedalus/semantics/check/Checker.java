@@ -4,6 +4,7 @@ import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.syntax.AllowComments;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.IncludedTexts;
 import dev.dedalus.syntax.ParsedProgram;
@@ -100,6 +101,7 @@ public final class Checker {
     if (report.hasErrors()) {
       return new CheckResult(Optional.empty(), report.sorted());
     }
+    report.respect(new AllowComments(source));
     Warnings.check(checked, tests, report);
     return new CheckResult(Optional.of(checked), report.sorted());
   }

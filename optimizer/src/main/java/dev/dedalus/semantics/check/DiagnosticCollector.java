@@ -1,5 +1,6 @@
 package dev.dedalus.semantics.check;
 
+import dev.dedalus.syntax.AllowComments;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.IncludedText;
@@ -19,12 +20,19 @@ final class DiagnosticCollector {
   private final List<Diagnostic> found = new ArrayList<>();
   private final Set<String> seen = new HashSet<>();
   private boolean errors;
+  private Optional<AllowComments> allowed = Optional.empty();
+
+  /** Omits the warnings that these comments silence from now on, and reports invalid comments. */
+  void respect(AllowComments comments) {
+    allowed = Optional.of(comments);
+    addAll(comments.problems());
+  }
 
   /** Adds a diagnostic with what to do about it. */
   void add(
       DiagnosticCode code, Span span, String message, String help, Diagnostic.Related... related) {
     errors |= code.severity() == DiagnosticCode.Severity.ERROR;
-    if (isFull()) {
+    if (isFull() || allowed.filter(comments -> comments.allows(code, span)).isPresent()) {
       return;
     }
     String file = span.included().map(IncludedText::name).orElse("");

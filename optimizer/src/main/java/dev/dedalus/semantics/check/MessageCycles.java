@@ -3,14 +3,11 @@ package dev.dedalus.semantics.check;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
-import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.LoopTriggers;
 import dev.dedalus.semantics.StronglyConnected;
-import dev.dedalus.semantics.TermTree;
-import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
-import dev.dedalus.syntax.Term;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -21,8 +18,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Messages that lead to one another in a circle in which no rule waits for a timer or request, or
- * counts down. Rules that do are left out of the graph before its cycles are sought.
+ * Warns about messages that trigger each other in a cycle that nothing can stop. The graph has an
+ * edge to the head of each rule from each of its {@link LoopTriggers}.
  */
 final class MessageCycles {
   private final CheckedProgram program;
@@ -34,9 +31,11 @@ final class MessageCycles {
   private MessageCycles(CheckedProgram program) {
     this.program = program;
     for (Component component : program.components()) {
+      LoopTriggers triggers = new LoopTriggers(program, component);
       for (CheckedRule rule : component.rules()) {
-        if (!isBreak(component, rule)) {
-          add(component, rule);
+        List<String> reads = rule.implied() ? List.of() : triggers.of(rule.shown());
+        if (!reads.isEmpty()) {
+          add(component, rule.shown(), reads);
         }
       }
     }
@@ -70,13 +69,14 @@ final class MessageCycles {
                 .collect(Collectors.joining(" -> "))
             + " -> "
             + channel,
-        "make a rule in the cycle read a timer or request, or decrement a counter: `x - 1`");
+        "give a rule in the cycle a condition that ends it, or make it wait for a timer; if the loop is"
+            + " intended, write `// allow DED-0903` above this rule");
   }
 
   /**
-   * A shortest way from a relation back to it, each step of which is a rule.
+   * Finds a shortest cycle through a relation.
    *
-   * @return what is on it, the relation first; empty if there is none
+   * @return its relations, starting with the given one; empty if there is no cycle
    */
   private List<Integer> shortest(int start) {
     Map<Integer, Integer> before = new HashMap<>();
@@ -108,45 +108,15 @@ final class MessageCycles {
         .orElse(Span.NONE);
   }
 
-  private boolean isBreak(Component component, CheckedRule rule) {
-    for (String read : rule.positiveRelations()) {
-      boolean paced =
-          program
-              .relation(component, read)
-              .filter(relation ->
-                  relation.kind() == Relation.Kind.TIMER
-                      || relation.kind() == Relation.Kind.REQUEST)
-              .isPresent();
-      if (paced) {
-        return true;
-      }
-    }
-    List<Term> terms = new ArrayList<>(rule.rule().head().arguments());
-    for (BodyItem item : rule.rule().body()) {
-      if (item instanceof BodyItem.Binding binding) {
-        terms.add(binding.expression());
-      }
-    }
-    return TermTree.all(terms).stream()
-        .anyMatch(term ->
-            term instanceof Term.Arithmetic arithmetic
-                && arithmetic.operator() == Term.Operator.SUBTRACT);
-  }
-
-  private void add(Component component, CheckedRule rule) {
-    String head = rule.rule().head().relation();
+  private void add(Component component, Rule rule, List<String> triggers) {
+    String head = rule.head().relation();
     int to = number(component, head);
-    List<Integer> from = new ArrayList<>();
-    for (String read : rule.positiveRelations()) {
-      if (program.relation(component, read).isPresent()) {
-        from.add(number(component, read));
-      }
-    }
+    List<Integer> from = triggers.stream().map(read -> number(component, read)).toList();
     from.forEach(read -> successors.get(read).add(to));
-    if (rule.rule().kind() == Rule.Kind.SEND) {
+    if (rule.kind() == Rule.Kind.SEND) {
       senders
           .computeIfAbsent(head, name -> new ArrayList<>())
-          .add(new Send(rule.rule().head().span(), from));
+          .add(new Send(rule.head().span(), from));
     }
   }
 
