@@ -80,6 +80,36 @@ class CompiledConstructsTest {
   }
 
   @Test
+  void selectsTheSameMinimaAndMaximaAndRowsOfRegistersWithoutKey() {
+    CheckedProgram program =
+        program(
+                """
+                  program extremes;
+                  request add(x: int, y: int, name: string);
+                  reply numbers(low: int, high: int, part: int);
+                  reply words(low: string, high: (string, int), who: client);
+                  reply latest(x: int, y: int, name: string);
+                  component a {
+                    table held(x: int, name: string);
+                    table top(x: int, y: int, name: string) key () keep max(x);
+                    table bottom(x: int, name: string) init (2, "none") key () keep min(x);
+                    held(min(x, y), max(n, "b")) :- add(_, x, y, n).
+                    top(x % 3, y, n)             :- add(_, x, y, n).
+                    bottom(y, n)                 :+ add(_, _, y, n).
+                    peak(max(min(x, 2)))         :- held(x, _).
+                    numbers@c(min(x, y, p), max(x, 0 - y), max(x / y, 1)) :~ add(c, x, y, _), peak(p).
+                    numbers@c(x, y, 0) :~ add(c, x, y, _), held(max(x, y), _), !held(min(x, y) - 1, _).
+                    words@c(min(n, m), max((n, x), (m, y)), max(nobody, c)) :~ add(c, x, _, n), held(y, m).
+                    latest@c(x, y + z, max(n, m)) :~ add(c, _, _, _), top(x, y, n), bottom(z, m).
+                  }
+                """)
+            .orElseThrow();
+    for (long seed = 0; seed < 5; seed++) {
+      assertTrue(CompiledLibraryTest.run(Placement.asWritten(program), seed) > 0);
+    }
+  }
+
+  @Test
   void sendsTheSameWithoutRequests() {
     CheckedProgram program =
         program(

@@ -166,10 +166,8 @@ final class CarriedColumn {
       columns.add(new Declaration.Column(column.name(), type, table.span()));
     }
     String name = columns.get(places.of(table.name()).orElse(columns.size() - 1)).name();
-    List<String> key = new ArrayList<>(table.key());
-    if (!key.isEmpty() && !key.contains(name)) {
-      key.add(name);
-    }
+    Optional<List<String>> key =
+        table.key().map(names -> Stream.concat(names.stream(), Stream.of(name)).distinct().toList());
     Term value = new Term.Variable(name, table.span());
     return new Declaration.Table(
         table.name(),

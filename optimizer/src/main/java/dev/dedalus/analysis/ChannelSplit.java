@@ -123,6 +123,7 @@ public record ChannelSplit(ChannelRules rules, List<CheckedRule> others) {
           Term.Wildcard _,
           Term.Tuple _,
           Term.Arithmetic _,
+          Term.Extremum _,
           Term.Call _,
           Term.Aggregate _ ->
           Optional.empty();

@@ -121,8 +121,7 @@ public record CommonBody(List<Relation.Column> columns, SequencedMap<CheckedRule
       return item instanceof BodyItem.Literal literal
           && !literal.negated()
           && !edb.isConstant(literal.relation())
-          && TermTree.all(literal.arguments()).stream()
-              .noneMatch(term -> term instanceof Term.Arithmetic || term instanceof Term.Call);
+          && TermTree.all(literal.arguments()).stream().noneMatch(TermTree::isComputed);
     }
 
     /** Of the literals that are left, each with the first that it is like. */

@@ -84,7 +84,12 @@ public record NeededColumns(ChannelRules rules, SortedMap<Integer, Violation> ne
       boolean plain =
           switch (columns.get(i)) {
             case Term.Variable _, Term.Named _, Term.Constant _ -> true;
-            case Term.Wildcard _, Term.Tuple _, Term.Arithmetic _, Term.Call _, Term.Aggregate _ ->
+            case Term.Wildcard _,
+                Term.Tuple _,
+                Term.Arithmetic _,
+                Term.Extremum _,
+                Term.Call _,
+                Term.Aggregate _ ->
                 false;
           };
       if (!plain) {
@@ -124,6 +129,7 @@ public record NeededColumns(ChannelRules rules, SortedMap<Integer, Violation> ne
           Term.Constant _,
           Term.Tuple _,
           Term.Arithmetic _,
+          Term.Extremum _,
           Term.Call _,
           Term.Aggregate _ ->
           true;

@@ -36,6 +36,9 @@ final class RuleValues {
 
   private record Called(String function) {}
 
+  /** {@code min} or {@code max}. No {@link Computation} expresses it, so it is never a key. */
+  private record Selected(boolean max) {}
+
   /** What is read, or derived, depends on other columns so. */
   interface Dependencies {
     Collection<Dependency> of(String relation);
@@ -98,6 +101,8 @@ final class RuleValues {
       case Term.Tuple tuple -> values.value(new Congruence.Tuple(), values(tuple.elements()));
       case Term.Arithmetic(var operator, var left, var right, var _) ->
           values.value(operator, List.of(value(left), value(right)));
+      case Term.Extremum(var max, var left, var right, var _) ->
+          values.value(new Selected(max), List.of(value(left), value(right)));
       case Term.Call call -> values.value(new Called(call.function()), values(call.arguments()));
     };
   }

@@ -72,6 +72,7 @@ final class KnownFromHead {
               case Term.Constant _ -> true;
               case Term.Tuple _ -> true;
               case Term.Arithmetic _ -> true;
+              case Term.Extremum _ -> true;
               case Term.Call _ -> true;
             });
   }

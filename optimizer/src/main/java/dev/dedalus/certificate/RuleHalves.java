@@ -178,6 +178,7 @@ record RuleHalves(List<Boolean> second, List<Relation.Column> columns) {
       case Term.Constant _ -> {}
       case Term.Wildcard _ -> {}
       case Term.Arithmetic _ -> {}
+      case Term.Extremum _ -> {}
       case Term.Call _ -> {}
       case Term.Aggregate _ -> {}
     }

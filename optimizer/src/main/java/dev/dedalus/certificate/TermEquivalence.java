@@ -128,6 +128,7 @@ final class TermEquivalence {
       case Term.Wildcard _ -> false;
       case Term.Tuple _ -> false;
       case Term.Arithmetic _ -> false;
+      case Term.Extremum _ -> false;
       case Term.Call _ -> false;
       case Term.Aggregate _ -> false;
     };
@@ -171,6 +172,11 @@ final class TermEquivalence {
           && same(a.left(), b.left(), depth)
           && same(a.right(), b.right(), depth);
     }
+    if (one instanceof Term.Extremum a && other instanceof Term.Extremum b) {
+      return a.max() == b.max()
+          && same(a.left(), b.left(), depth)
+          && same(a.right(), b.right(), depth);
+    }
     return one instanceof Term.Call a
         && other instanceof Term.Call b
         && a.function().equals(b.function())
@@ -207,6 +213,7 @@ final class TermEquivalence {
               case Term.Tuple tuple -> follow(tuple.elements(), others, depth);
               case Term.Arithmetic both ->
                   follow(List.of(both.left(), both.right()), others, depth);
+              case Term.Extremum both -> follow(List.of(both.left(), both.right()), others, depth);
               case Term.Call call -> follow(call.arguments(), others, depth);
               case Term.Wildcard _ -> false;
               case Term.Aggregate _ -> false;

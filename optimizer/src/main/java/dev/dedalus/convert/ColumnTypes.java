@@ -137,6 +137,7 @@ final class ColumnTypes {
       case Term.Named ignored -> {}
       case Term.Wildcard ignored -> {}
       case Term.Tuple ignored -> {}
+      case Term.Extremum ignored -> {}
       case Term.Call ignored -> {}
     }
   }

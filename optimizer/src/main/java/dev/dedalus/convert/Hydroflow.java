@@ -276,7 +276,7 @@ final class Hydroflow {
                 draft.columns(relation, used),
                 Optional.empty(),
                 List.of(),
-                List.of(),
+                Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
                 Span.NONE)

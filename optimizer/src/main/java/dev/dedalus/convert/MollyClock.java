@@ -77,7 +77,7 @@ final class MollyClock {
               List.of(new Declaration.Column("n", Trees.type("int"), Span.NONE)),
               Optional.empty(),
               List.of(List.of(Trees.number(0))),
-              List.of(),
+              Optional.empty(),
               Optional.of(new Declaration.Keep(true, "n", Span.NONE)),
               Optional.empty(),
               Span.NONE));

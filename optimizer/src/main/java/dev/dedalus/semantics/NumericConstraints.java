@@ -177,6 +177,7 @@ final class NumericConstraints {
               .flatMap(
                   first -> sum(right, depth - 1).flatMap(second -> sum(operator, first, second)));
       case Term.Tuple ignored -> Optional.empty();
+      case Term.Extremum ignored -> Optional.empty();
       case Term.Call ignored -> Optional.empty();
       case Term.Aggregate ignored -> Optional.empty();
       case Term.Wildcard ignored -> Optional.empty();

@@ -21,6 +21,7 @@ public final class TermTree {
     return switch (term) {
       case Term.Tuple tuple -> tuple.elements();
       case Term.Arithmetic arithmetic -> List.of(arithmetic.left(), arithmetic.right());
+      case Term.Extremum extremum -> List.of(extremum.left(), extremum.right());
       case Term.Call call -> call.arguments();
       case Term.Aggregate aggregate -> {
         List<Term> children = new ArrayList<>(aggregate.arguments());
@@ -76,6 +77,20 @@ public final class TermTree {
     return bound;
   }
 
+  /** Whether a term is an expression, which needs its operands' values and binds no variable. */
+  public static boolean isComputed(Term term) {
+    return switch (term) {
+      case Term.Arithmetic _, Term.Extremum _, Term.Call _ -> true;
+      case Term.Variable _,
+          Term.Named _,
+          Term.Constant _,
+          Term.Wildcard _,
+          Term.Tuple _,
+          Term.Aggregate _ ->
+          false;
+    };
+  }
+
   /** The outermost expressions in a pattern: what needs values before it can match. */
   public static List<Term> computed(Term pattern) {
     List<Term> computed = new ArrayList<>();
@@ -84,7 +99,7 @@ public final class TermTree {
       Term term = open.pop();
       if (term instanceof Term.Tuple tuple) {
         tuple.elements().reversed().forEach(open::push);
-      } else if (term instanceof Term.Arithmetic || term instanceof Term.Call) {
+      } else if (isComputed(term)) {
         computed.add(term);
       }
     }
@@ -156,6 +171,8 @@ public final class TermTree {
       case Term.Tuple(var elements, var span) -> new Term.Tuple(map(elements, leaf), span);
       case Term.Arithmetic(var operator, var left, var right, var span) ->
           new Term.Arithmetic(operator, map(left, leaf), map(right, leaf), span);
+      case Term.Extremum(var max, var left, var right, var span) ->
+          new Term.Extremum(max, map(left, leaf), map(right, leaf), span);
       case Term.Call(var function, var arguments, var span) ->
           new Term.Call(function, map(arguments, leaf), span);
       case Term.Aggregate(var kind, var arguments, var keys, var span) ->

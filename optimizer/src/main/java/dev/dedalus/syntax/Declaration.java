@@ -93,13 +93,15 @@ public sealed interface Declaration {
   /**
    * {@code table r(k: int, v: int) key (k) keep max(v);}, {@code table r(x: int) until q(x);},
    * {@code table n(s: int) init (0);}.
+   *
+   * @param key absent without a {@code key} clause; an empty list for {@code key ()}
    */
   record Table(
       String name,
       List<Column> columns,
       Optional<BodyItem.Literal> until,
       List<List<Term>> init,
-      List<String> key,
+      Optional<List<String>> key,
       Optional<Keep> keep,
       Optional<ColumnName> shardedBy,
       Span span)
@@ -107,7 +109,7 @@ public sealed interface Declaration {
     public Table {
       columns = List.copyOf(columns);
       init = List.copyOf(init);
-      key = List.copyOf(key);
+      key = key.map(List::copyOf);
     }
   }
 

@@ -177,9 +177,7 @@ final class DeclarationPrinter {
       out.append(i == 0 ? " init " : ", ");
       TermPrinter.columns(table.init().get(i), List.of(), out);
     }
-    if (!table.key().isEmpty()) {
-      out.append(" key (").append(String.join(", ", table.key())).append(')');
-    }
+    table.key().ifPresent(key -> out.append(" key (").append(String.join(", ", key)).append(')'));
     table
         .keep()
         .ifPresent(keep ->

@@ -25,7 +25,7 @@ final class TableBuilder {
   Declaration table(DedalusParser.TableContext table, List<Declaration.Column> columns) {
     Optional<BodyItem.Literal> until = Optional.empty();
     List<List<Term>> init = List.of();
-    List<String> key = List.of();
+    Optional<List<String>> key = Optional.empty();
     Optional<Declaration.Keep> keep = Optional.empty();
     Optional<Declaration.ColumnName> shardedBy = Optional.empty();
     Set<String> seen = new HashSet<>();
@@ -42,7 +42,7 @@ final class TableBuilder {
         DedalusParser.NameContext column = clause.shardKey().name();
         shardedBy = Optional.of(new Declaration.ColumnName(column.getText(), spans.of(column)));
       } else {
-        key = clause.name().stream().map(RuleContext::getText).toList();
+        key = Optional.of(clause.name().stream().map(RuleContext::getText).toList());
       }
     }
     String name = table.relation().getText();

@@ -34,6 +34,17 @@ public sealed interface Term {
   /** Arithmetic over integers. */
   record Arithmetic(Operator operator, Term left, Term right, Span span) implements Term {}
 
+  /**
+   * {@code min(a, b)} or {@code max(a, b)}: one of two values of the same type, by the order of
+   * values. It has no value if an operand has none.
+   */
+  record Extremum(boolean max, Term left, Term right, Span span) implements Term {
+    /** The name in a program. */
+    public String function() {
+      return max ? "max" : "min";
+    }
+  }
+
   /** A function of the registry as an expression; the function has exactly one result. */
   record Call(String function, List<Term> arguments, Span span) implements Term {
     public Call {

@@ -212,6 +212,9 @@ final class TermBuilder {
           "`|` is not allowed in an expression",
           "use `|` only before the row columns of a channel");
     }
+    if (isExtremum(name, arguments)) {
+      return extremum(name.equals("max"), primary, arguments.values.term(), level);
+    }
     List<Term> values =
         arguments.values == null ? List.of() : each(arguments.values.term(), level + 1);
     List<Term> keys = arguments.keys == null ? List.of() : each(arguments.keys.term(), level + 1);
@@ -221,6 +224,28 @@ final class TermBuilder {
     }
     onlyColumns(name, arguments);
     return new Term.Call(name, values, span);
+  }
+
+  /** With a single argument, {@code min} and {@code max} are aggregates. */
+  private static boolean isExtremum(String name, DedalusParser.ArgumentsContext arguments) {
+    return (name.equals("min") || name.equals("max"))
+        && arguments.keys == null
+        && arguments.values != null
+        && arguments.values.term().size() > 1;
+  }
+
+  /** {@code min(a, b, c)} is {@code min(min(a, b), c)}. */
+  private Term extremum(
+      boolean max, ParserRuleContext call, List<DedalusParser.TermContext> operands, int level) {
+    int deepest = level + operands.size() - 1;
+    if (rejectIfTooDeep(deepest, call)) {
+      return new Term.Wildcard(spans.of(call));
+    }
+    Term left = term(operands.getFirst(), deepest);
+    for (int i = 1; i < operands.size(); i++) {
+      left = new Term.Extremum(max, left, term(operands.get(i), deepest - i + 1), spans.of(call));
+    }
+    return left;
   }
 
   /** Refuses what only aggregates have. */

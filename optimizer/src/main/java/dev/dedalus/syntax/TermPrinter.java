@@ -28,6 +28,11 @@ final class TermPrinter {
         out.append(' ').append(arithmetic.operator().symbol()).append(' ');
         operand(arithmetic.right(), precedence + 1, out);
       }
+      case Term.Extremum extremum -> {
+        out.append(extremum.function()).append('(');
+        print(List.of(extremum.left(), extremum.right()), out);
+        out.append(')');
+      }
       case Term.Call call -> {
         out.append(call.function()).append('(');
         print(call.arguments(), out);
@@ -68,6 +73,7 @@ final class TermPrinter {
           case Term.Wildcard ignored -> true;
           case Term.Tuple ignored -> true;
           case Term.Arithmetic ignored -> false;
+          case Term.Extremum ignored -> false;
           case Term.Call ignored -> false;
           case Term.Aggregate ignored -> false;
         };

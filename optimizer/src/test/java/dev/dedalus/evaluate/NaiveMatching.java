@@ -214,6 +214,7 @@ final class NaiveMatching {
     return switch (term) {
       case Term.Tuple tuple -> tuple.elements().stream().allMatch(e -> hasValues(e, known));
       case Term.Arithmetic ignored -> value(term, known) != null;
+      case Term.Extremum ignored -> value(term, known) != null;
       case Term.Call ignored -> value(term, known) != null;
       default -> true;
     };
@@ -254,6 +255,10 @@ final class NaiveMatching {
                   && value(arithmetic.right(), known) instanceof IntValue(long right)
               ? compute(arithmetic.operator(), left, right)
               : null;
+      case Term.Extremum extremum -> {
+        List<Value> values = values(List.of(extremum.left(), extremum.right()), known);
+        yield values == null ? null : values.stream().sorted().toList().get(extremum.max() ? 1 : 0);
+      }
       case Term.Call call -> {
         List<Value> values = values(call.arguments(), known);
         yield values == null

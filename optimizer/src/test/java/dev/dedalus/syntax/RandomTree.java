@@ -72,7 +72,7 @@ final class RandomTree {
         columns(),
         optional(() -> literal(false, false)),
         some(2, () -> some(2, () -> term(2))),
-        some(2, this::word),
+        optional(() -> some(2, this::word)),
         optional(() -> new Declaration.Keep(random.nextBoolean(), word(), NONE)),
         optional(this::columnName),
         NONE);
@@ -143,14 +143,17 @@ final class RandomTree {
       case 3, 4 -> new Term.Variable(name(), NONE);
       case 5 -> tuple(depth - 1);
       case 6 -> new Term.Call("f", some(2, () -> term(depth - 1)), NONE);
-      case 7 ->
-          new Term.Aggregate(
-              pick(List.of(Term.AggregateKind.values())),
-              some(2, () -> term(depth - 1)),
-              some(2, () -> term(depth - 1)),
-              NONE);
+      case 7 -> aggregate(depth - 1);
       default -> arithmetic(depth - 1);
     };
+  }
+
+  /** With several arguments, {@code min} and {@code max} are not aggregates. */
+  private Term aggregate(int depth) {
+    Term.AggregateKind kind = pick(List.of(Term.AggregateKind.values()));
+    boolean single = kind == Term.AggregateKind.MIN || kind == Term.AggregateKind.MAX;
+    return new Term.Aggregate(
+        kind, some(single ? 1 : 2, () -> term(depth)), some(2, () -> term(depth)), NONE);
   }
 
   private Term tuple(int depth) {
@@ -160,6 +163,9 @@ final class RandomTree {
   }
 
   private Term arithmetic(int depth) {
+    if (random.nextInt(4) == 0) {
+      return new Term.Extremum(random.nextBoolean(), term(depth), term(depth), NONE);
+    }
     return new Term.Arithmetic(
         pick(List.of(Term.Operator.values())), term(depth), term(depth), NONE);
   }

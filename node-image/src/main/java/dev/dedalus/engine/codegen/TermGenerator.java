@@ -115,6 +115,7 @@ final class TermGenerator {
         yield new Operand(new Type.Tuple(types), pieces);
       }
       case Expression.Arithmetic arithmetic -> compute(arithmetic, fail);
+      case Expression.Extremum extremum -> select(extremum, fail);
       case Expression.Call(ProgramFunction function, List<Expression> arguments) -> {
         List<Operand> values = new ArrayList<>();
         arguments.forEach(argument -> values.add(value(argument, fail)));
@@ -154,6 +155,27 @@ final class TermGenerator {
     }
     code.lstore(result);
     return new Operand(Type.Basic.INT, List.of(new Operand.Piece.Local(result)));
+  }
+
+  private Operand select(Expression.Extremum extremum, Label fail) {
+    Operand left = value(extremum.left(), fail);
+    Operand right = value(extremum.right(), fail);
+    List<Operand.Piece.Local> result = new ArrayList<>();
+    left.pieces()
+        .forEach(_ -> result.add(new Operand.Piece.Local(code.allocateLocal(TypeKind.LONG))));
+    Label selected = code.newLabel();
+    assign(result, right);
+    compare(extremum.max() ? Comparator.GREATER : Comparator.LESS, left, right, selected);
+    assign(result, left);
+    code.labelBinding(selected);
+    return new Operand(left.type(), List.copyOf(result));
+  }
+
+  private void assign(List<Operand.Piece.Local> locals, Operand value) {
+    for (int i = 0; i < locals.size(); i++) {
+      load(value.pieces().get(i));
+      code.lstore(locals.get(i).number());
+    }
   }
 
   /** Emits a function call, which jumps to {@code fail} if the function has no value. */

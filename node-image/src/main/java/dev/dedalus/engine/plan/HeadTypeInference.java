@@ -116,6 +116,7 @@ final class HeadTypeInference {
       case Term.Named named -> LeafCodec.typeOf(named.value());
       case Term.Constant constant -> LeafCodec.typeOf(constant.value());
       case Term.Arithmetic _ -> Type.Basic.INT;
+      case Term.Extremum extremum -> type(extremum.left());
       case Term.Call call ->
           functions
               .find(call.function())

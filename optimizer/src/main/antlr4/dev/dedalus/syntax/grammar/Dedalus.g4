@@ -89,7 +89,7 @@ table
 tableClause
   : UNTIL atom
   | INIT row ( COMMA row )*
-  | KEY LEFT_PARENTHESIS name ( COMMA name )* RIGHT_PARENTHESIS
+  | KEY LEFT_PARENTHESIS ( name ( COMMA name )* )? RIGHT_PARENTHESIS
   | keep
   | shardKey
   ;

@@ -133,6 +133,7 @@ public final class BodyTranslation {
       case Term.Tuple tuple ->
           new Term.Tuple(tuple.elements().stream().map(this::lifted).toList(), tuple.span());
       case Term.Arithmetic ignored -> letFresh(term);
+      case Term.Extremum ignored -> letFresh(term);
       case Term.Call ignored -> letFresh(term);
       default -> term;
     };

@@ -70,6 +70,19 @@ public sealed interface Expression {
     }
   }
 
+  /** The greater or the lesser of two values. */
+  record Extremum(boolean max, Expression left, Expression right) implements Expression {
+    @Override
+    public @Nullable Value value(Value[] slots) {
+      Value first = left.value(slots);
+      Value second = first == null ? null : right.value(slots);
+      if (first == null || second == null) {
+        return null;
+      }
+      return (first.compareTo(second) > 0) == max ? first : second;
+    }
+  }
+
   /** A function with one result. */
   record Call(ProgramFunction function, List<Expression> arguments) implements Expression {
     @Override

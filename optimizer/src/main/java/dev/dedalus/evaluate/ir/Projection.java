@@ -60,6 +60,7 @@ final class Projection {
       case Term.Tuple tuple ->
           new Term.Tuple(tuple.elements().stream().map(this::renamed).toList(), Span.NONE);
       case Term.Arithmetic ignored -> share(((Term.Variable) letFresh.apply(term)).name());
+      case Term.Extremum ignored -> share(((Term.Variable) letFresh.apply(term)).name());
       case Term.Call ignored -> share(((Term.Variable) letFresh.apply(term)).name());
       case Term.Wildcard ignored -> term;
       case Term.Named ignored -> term;

@@ -38,6 +38,9 @@ public final class TermCompiler {
       case Term.Arithmetic arithmetic ->
           new Expression.Arithmetic(
               arithmetic.operator(), expression(arithmetic.left()), expression(arithmetic.right()));
+      case Term.Extremum extremum ->
+          new Expression.Extremum(
+              extremum.max(), expression(extremum.left()), expression(extremum.right()));
       case Term.Call call ->
           new Expression.Call(function(call.function()), expressions(call.arguments()));
       case Term.Wildcard ignored -> throw new IllegalArgumentException("_ has no value");
@@ -74,6 +77,7 @@ public final class TermCompiler {
       case Term.Named ignored -> new Pattern.Equal(expression(term));
       case Term.Constant ignored -> new Pattern.Equal(expression(term));
       case Term.Arithmetic ignored -> new Pattern.Equal(expression(term));
+      case Term.Extremum ignored -> new Pattern.Equal(expression(term));
       case Term.Call ignored -> new Pattern.Equal(expression(term));
       case Term.Aggregate ignored -> throw new IllegalArgumentException("an aggregate in a body");
     };

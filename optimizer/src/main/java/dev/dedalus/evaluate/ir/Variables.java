@@ -31,6 +31,7 @@ public final class Variables {
       case Term.Named ignored -> true;
       case Term.Constant ignored -> true;
       case Term.Arithmetic ignored -> true;
+      case Term.Extremum ignored -> true;
       case Term.Call ignored -> true;
       case Term.Aggregate ignored -> false;
     };
@@ -45,6 +46,10 @@ public final class Variables {
         collect(arithmetic.left(), names, true);
         collect(arithmetic.right(), names, true);
       }
+      case Term.Extremum extremum when computed -> {
+        collect(extremum.left(), names, true);
+        collect(extremum.right(), names, true);
+      }
       case Term.Call call when computed ->
           call.arguments().forEach(argument -> collect(argument, names, true));
       case Term.Aggregate aggregate -> {
@@ -52,6 +57,7 @@ public final class Variables {
         aggregate.keys().forEach(key -> collect(key, names, true));
       }
       case Term.Arithmetic ignored -> {}
+      case Term.Extremum ignored -> {}
       case Term.Call ignored -> {}
       case Term.Named ignored -> {}
       case Term.Constant ignored -> {}

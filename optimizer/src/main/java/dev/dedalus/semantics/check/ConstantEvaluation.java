@@ -10,6 +10,7 @@ import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.IntValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,7 @@ final class ConstantEvaluation {
       case Term.Variable variable -> named(variable);
       case Term.Tuple tuple -> each(tuple.elements()).map(Value.TupleValue::new);
       case Term.Arithmetic arithmetic -> arithmetic(arithmetic);
+      case Term.Extremum extremum -> extremum(extremum);
       case Term.Call call -> call(call);
       case Term.Wildcard wildcard -> none(wildcard.span(), "`_` cannot be used as a value", FIXED);
       case Term.Aggregate aggregate ->
@@ -135,6 +137,20 @@ final class ConstantEvaluation {
     }
     Value result = term.operator().apply(a, b);
     return result == null ? byZero(term) : Optional.of(result);
+  }
+
+  private Optional<Value> extremum(Term.Extremum term) {
+    Optional<List<Value>> operands = each(List.of(term.left(), term.right()));
+    if (operands.isEmpty()) {
+      return Optional.empty();
+    }
+    if (!Typing.haveSameType(operands.get().getFirst(), operands.get().getLast())) {
+      return none(
+          term.span(),
+          "`" + term.function() + "` needs values of one type",
+          "use the same type for all arguments");
+    }
+    return operands.map(values -> term.max() ? Collections.max(values) : Collections.min(values));
   }
 
   private Optional<Value> byZero(Term.Arithmetic term) {

@@ -64,6 +64,7 @@ final class CountEqualityWarning {
         case Term.Named named -> warn(named.span());
         case Term.Constant constant -> warn(constant.span());
         case Term.Arithmetic arithmetic -> warn(arithmetic.span());
+        case Term.Extremum extremum -> warn(extremum.span());
         case Term.Wildcard ignored -> {}
         case Term.Tuple ignored -> {}
         case Term.Call ignored -> {}

@@ -25,7 +25,7 @@ final class Registers {
 
   private Optional<Relation.Register> register() {
     if (table.keep().isEmpty()) {
-      if (!table.key().isEmpty()) {
+      if (table.key().isPresent()) {
         wrong(table.span(), "has a `key` clause but no `keep` clause", "add `keep max(column)`");
       }
       return Optional.empty();
@@ -33,7 +33,7 @@ final class Registers {
     Declaration.Keep keep = table.keep().get();
     int value = column(keep.column(), keep.span());
     List<Integer> key = new ArrayList<>();
-    for (String name : table.key()) {
+    for (String name : table.key().orElse(List.of())) {
       key.add(column(name, table.span()));
     }
     if (value < 0 || key.contains(-1)) {

@@ -161,6 +161,11 @@ final class RuleTypes {
         integer(arithmetic.right(), operator);
         yield graph.basic(Type.Basic.INT, arithmetic.span());
       }
+      case Term.Extremum extremum -> {
+        int type = term(extremum.left());
+        agree(type, extremum.right(), "the first argument of `" + extremum.function() + "`");
+        yield type;
+      }
       case Term.Call call -> call(call);
       case Term.Aggregate aggregate -> aggregate(aggregate);
     };

@@ -164,7 +164,7 @@ final class TerminationCheck {
     Set<String> computed = new HashSet<>();
     for (BodyItem item : rule.body()) {
       switch (item) {
-        case BodyItem.Binding binding when changes(TermTree.computed(binding.expression())) ->
+        case BodyItem.Binding binding when makesValues(binding.expression()) ->
             TermTree.binds(binding.pattern()).forEach(found -> computed.add(found.name()));
         case BodyItem.Range range when changes(List.of(range.low(), range.high())) ->
             TermTree.binds(range.variable()).forEach(found -> computed.add(found.name()));
@@ -184,6 +184,7 @@ final class TerminationCheck {
             case Term.Call ignored -> changes(List.of(term));
             case Term.Variable variable -> computed.contains(variable.name());
             case Term.Aggregate aggregate -> aggregate.kind() == Term.AggregateKind.SUM;
+            case Term.Extremum ignored -> false;
             case Term.Tuple ignored -> false;
             case Term.Named ignored -> false;
             case Term.Constant ignored -> false;
@@ -194,6 +195,13 @@ final class TerminationCheck {
       }
     }
     return false;
+  }
+
+  /** {@code min} and {@code max} only select one of their operands. */
+  private static boolean makesValues(Term expression) {
+    return TermTree.all(List.of(expression)).stream()
+        .filter(term -> term instanceof Term.Arithmetic || term instanceof Term.Call)
+        .anyMatch(term -> changes(List.of(term)));
   }
 
   private static boolean changes(List<Term> expressions) {
