@@ -203,6 +203,7 @@ public record PlanningOutcome(
 
   private static String sentence(List<Advice> advice) {
     return advice.stream()
+        .filter(one -> !one.tests().breaksTest())
         .findFirst()
         .map(one ->
             String.format(

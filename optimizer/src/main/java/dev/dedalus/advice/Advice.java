@@ -1,17 +1,19 @@
 package dev.dedalus.advice;
 
+import dev.dedalus.syntax.Span;
 import java.util.List;
 
 /**
- * A change of a program that lets a rewrite through which is refused now.
+ * An edit of a program that enables a rewrite which is now refused.
  *
- * @param component whose nodes share their work then
- * @param change what to do, one sentence
- * @param meaning what else changes for clients, one sentence
- * @param lines declarations and rules that read otherwise, in the order of the text
- * @param pods of the plan with it, as many as without it at the most
- * @param throughputPerSecond that the plan with it reaches
- * @param gain how many times as much that is as without it
+ * @param component the component that can then be split
+ * @param change what to do, as one sentence
+ * @param meaning how the behavior changes for clients, in complete sentences
+ * @param lines the changed and new statements, in the order of the text
+ * @param pods the size of the plan after the edit, within the same budget as before
+ * @param throughputPerSecond the predicted throughput of that plan
+ * @param gain the speed-up over the plan without the edit
+ * @param tests the results of the program's own tests after the edit
  */
 public record Advice(
     String component,
@@ -20,16 +22,21 @@ public record Advice(
     List<Line> lines,
     int pods,
     double throughputPerSecond,
-    double gain) {
+    double gain,
+    TestReport tests) {
   public Advice {
     lines = List.copyOf(lines);
   }
 
   /**
-   * A declaration or rule as it would read.
+   * A statement after the edit.
    *
-   * @param number of the line on which it stands now; 0 for one that is new
-   * @param text as the program would have it
+   * @param span where the statement is now; {@link Span#NONE} for a new one
    */
-  public record Line(int number, String text) {}
+  public record Line(Span span, String text) {
+    /** {@code line 7}, {@code FILE:7} for an included file, or {@code new}. */
+    public String place() {
+      return span.includedLine().orElse(span.line() == 0 ? "new" : "line " + span.line());
+    }
+  }
 }

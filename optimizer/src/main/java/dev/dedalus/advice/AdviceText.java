@@ -25,9 +25,11 @@ public final class AdviceText {
               String.format(Locale.ROOT, "  %3.1f x  ", one.gain()),
               one.component() + ": " + one.change()));
       lines.addAll(Paragraph.of(INDENTATION, one.meaning()));
+      if (!one.tests().text().isEmpty()) {
+        lines.addAll(Paragraph.of(INDENTATION, one.tests().text()));
+      }
       for (Advice.Line line : one.lines()) {
-        String place = line.number() == 0 ? "" : "line " + line.number();
-        lines.add(String.format(Locale.ROOT, "%s%-9s %s", INDENTATION, place, line.text()));
+        lines.add(String.format(Locale.ROOT, "%s%-9s %s", INDENTATION, line.place(), line.text()));
       }
     }
     return String.join("\n", lines) + "\n";

@@ -12,6 +12,7 @@ import dev.dedalus.plan.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -20,29 +21,44 @@ import java.util.SequencedSet;
 import java.util.SortedMap;
 import java.util.stream.Stream;
 
-/** Finds small changes of a program that would bring more, by trying them. */
+/** Finds small edits that would let a program scale, by planning and testing each candidate. */
 public final class Adviser {
-  /** How much more a change has to bring: the model is not exact enough for less. */
+  /** The smallest speed-up to report. The cost model is not precise enough for less. */
   private static final double WORTH = 1.15;
 
-  /** The share of the busiest node's load from which on a node counts as one of the busiest. */
+  /** A node is a bottleneck if it has at least this share of the busiest node's load. */
   private static final double AS_BUSY = 0.9;
 
   private static final int ADVICE_MAX = 3;
   private static final int PLANNED_MAX = 6;
 
-  /** Nodes beyond those of the program as written, where no goals say how many there may be. */
+  /** The pods to add to the unoptimized program if the goals set no budget. */
   private static final int MORE_PODS = 8;
 
-  private Adviser() {}
+  private static final Comparator<Advice> BREAKING_LAST =
+      Comparator.comparing(advice -> advice.tests().breaksTest());
+
+  private final Plan now;
+  private final int pods;
+  private final MachineProfile profile;
+  private final CancellationToken cancellation;
+  private final EditTester tester;
+
+  private Adviser(Plan now, int pods, MachineProfile profile, CancellationToken cancellation) {
+    this.now = now;
+    this.pods = pods;
+    this.profile = profile;
+    this.cancellation = cancellation;
+    this.tester = new EditTester(now.program(), cancellation);
+  }
 
   /**
-   * The changes that bring the most, at most three, the best first. Each was planned for as many
-   * pods as the plan has; for some more than the program as written where there are no goals. There
-   * is no advice if that plan is sharded, since every component then scales. A {@code sharded by}
-   * declaration comes last, because only tests support it.
+   * Returns up to three edits, the best first, and then a {@code sharded by} declaration, which
+   * only tests support. Edits that break a test of the program come after all others. Each edit is
+   * planned for the plan's budget of pods. There is no advice if that plan is sharded, since every
+   * component then scales.
    *
-   * @param profile the prices that the plan was made for
+   * @param profile the cost coefficients that the plan was made for
    * @throws dev.dedalus.plan.search.PlanningStoppedException if the search is cancelled
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
    */
@@ -57,46 +73,56 @@ public final class Adviser {
     if (now.placement().shards() > 1) {
       return List.of();
     }
-    List<Advice> found = new ArrayList<>();
-    int planned = 0;
-    double enough = WORTH;
-    for (String component : holding(now)) {
-      List<CandidateEdit> drafts = CandidateEdits.of(plan.program(), component);
-      double ifSplit =
-          drafts.stream().anyMatch(CandidateEdit::rescheduled)
-              ? Planner.throughputIfSplit(now, profile, component)
-              : 0;
-      for (CandidateEdit edit : drafts) {
-        Optional<Plan> then =
-            planned++ < PLANNED_MAX
-                ? tried(now, edit, pods, profile, cancellation)
-                : Optional.empty();
-        Optional<Advice> advice =
-            then.map(changed -> advice(now, changed, component, edit, ifSplit));
-        if (advice.isPresent() && advice.get().gain() >= enough) {
-          found.addFirst(advice.get());
-          enough = WORTH * advice.get().gain();
-        }
-      }
-    }
-    return Stream.concat(
-            found.stream().limit(ADVICE_MAX), sharding(now, pods, profile, cancellation).stream())
+    Adviser adviser = new Adviser(now, pods, profile, cancellation);
+    return Stream.concat(adviser.edits().stream(), adviser.sharding().stream())
+        .sorted(BREAKING_LAST)
         .toList();
   }
 
+  /** A larger edit is listed only if it gains clearly more than the smaller ones that are safe. */
+  private List<Advice> edits() {
+    List<Advice> found = new ArrayList<>();
+    int planned = 0;
+    double enough = WORTH;
+    for (String component : bottlenecks(now)) {
+      List<CandidateEdit> edits =
+          CandidateEdits.of(now.program(), component).stream()
+              .limit(PLANNED_MAX - planned)
+              .toList();
+      planned += edits.size();
+      double ifSplit =
+          edits.stream().anyMatch(CandidateEdit::rescheduled)
+              ? Planner.throughputIfSplit(now, profile, component)
+              : 0;
+      for (CandidateEdit edit : edits) {
+        Optional<Plan> then = tried(edit);
+        // The simulation cannot compare programs whose timers fire at different rates.
+        double throughput =
+            then.map(plan -> edit.rescheduled() ? ifSplit : throughput(plan)).orElse(0.0);
+        if (then.isPresent() && throughput >= enough * throughput(now)) {
+          Advice advice = advice(component, edit, then.get(), throughput);
+          found.add(advice);
+          enough = advice.tests().breaksTest() ? enough : WORTH * advice.gain();
+        }
+      }
+    }
+    found.sort(BREAKING_LAST.thenComparingDouble(advice -> -advice.gain()));
+    return found.stream().limit(ADVICE_MAX).toList();
+  }
+
   /** Returns the first {@code sharded by} declaration that is worthwhile and passes its test. */
-  private static Optional<Advice> sharding(
-      Plan now, int pods, MachineProfile profile, CancellationToken cancellation) {
-    SequencedSet<String> busiest = holding(now);
+  private Optional<Advice> sharding() {
+    SequencedSet<String> busiest = bottlenecks(now);
     if (busiest.isEmpty()) {
       return Optional.empty();
     }
     for (CandidateEdit edit : ShardKeys.candidates(now.program())) {
       Optional<Advice> advice =
-          tried(now, edit, pods, profile, cancellation)
+          tried(edit)
               .filter(then -> then.placement().shards() > 1)
-              .map(then -> advice(now, then, busiest.getFirst(), edit, 0))
-              .filter(tested -> tested.gain() >= WORTH && ShardKeys.passesTest(edit));
+              .filter(then -> throughput(then) >= WORTH * throughput(now))
+              .filter(_ -> ShardKeys.passesTest(edit))
+              .map(then -> advice(busiest.getFirst(), edit, then, throughput(then)));
       if (advice.isPresent()) {
         return advice;
       }
@@ -104,13 +130,8 @@ public final class Adviser {
     return Optional.empty();
   }
 
-  /** The plan with a change; empty if the program does not come to an end any more. */
-  private static Optional<Plan> tried(
-      Plan now,
-      CandidateEdit edit,
-      int pods,
-      MachineProfile profile,
-      CancellationToken cancellation) {
+  /** Plans an edited program; empty if it no longer becomes quiet. */
+  private Optional<Plan> tried(CandidateEdit edit) {
     try {
       return Optional.of(planned(now, edit.program(), pods, profile, cancellation));
     } catch (StepException | FunctionException neverQuiet) {
@@ -144,8 +165,8 @@ public final class Adviser {
     };
   }
 
-  /** Components whose busiest node keeps the plan from bringing more, as nothing splits it. */
-  private static SequencedSet<String> holding(Plan plan) {
+  /** Components with an unpartitioned part that limits the plan's throughput. */
+  private static SequencedSet<String> bottlenecks(Plan plan) {
     SortedMap<String, Double> loads = plan.predicted().loadMicrosPerRequest();
     double most = loads.values().stream().mapToDouble(Double::doubleValue).max().orElse(0);
     SequencedSet<String> components = new LinkedHashSet<>();
@@ -157,13 +178,7 @@ public final class Adviser {
     return components;
   }
 
-  /**
-   * What a change brings. How often timers fire is not known, so that programs in which they wait
-   * for other things cannot be compared; there it is what splitting the component brings.
-   */
-  private static Advice advice(
-      Plan now, Plan then, String component, CandidateEdit edit, double ifSplit) {
-    double throughput = edit.rescheduled() ? ifSplit : then.predicted().throughputPerSecond();
+  private Advice advice(String component, CandidateEdit edit, Plan then, double throughput) {
     return new Advice(
         component,
         String.join("; ", edit.changes()),
@@ -171,6 +186,11 @@ public final class Adviser {
         ChangedLines.of(CandidateEdit.of(now.program()), edit),
         then.predicted().pods(),
         throughput,
-        throughput / now.predicted().throughputPerSecond());
+        throughput / throughput(now),
+        tester.test(edit));
+  }
+
+  private static double throughput(Plan plan) {
+    return plan.predicted().throughputPerSecond();
   }
 }

@@ -1,13 +1,13 @@
 package dev.dedalus.advice;
 
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.ParsedProgram;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An edited program that passes all checks.
@@ -28,23 +28,44 @@ record CandidateEdit(
     return new CandidateEdit(program, List.of(), List.of(), false);
   }
 
-  /** Applies a further edit that replaces the declarations; empty if the result has errors. */
+  /**
+   * Applies a further edit that replaces the declarations; empty if the result has errors. Tests
+   * that no longer compile are left out.
+   */
   Optional<CandidateEdit> with(
       List<Declaration> declarations, String change, List<String> meaning) {
-    ParsedProgram source = program.source();
-    ParsedProgram changed =
-        new ParsedProgram(
-            source.file(), source.text(), source.name(), source.parameters(), declarations);
-    CheckResult checked = Checker.check(changed, program.parameters());
     List<String> longer = new ArrayList<>(changes);
     longer.add(change);
     List<String> more = new ArrayList<>(meanings);
     more.addAll(meaning);
-    return checked
-        .program()
+    return checked(declarations)
+        .or(() -> withCompilingTests(declarations))
         .map(next ->
             new CandidateEdit(
                 program.durable() ? next.logged() : next.ephemeral(), longer, more, rescheduled));
+  }
+
+  private Optional<CheckedProgram> withCompilingTests(List<Declaration> declarations) {
+    List<Declaration> tests =
+        declarations.stream().filter(Declaration.Test.class::isInstance).toList();
+    List<Declaration> others =
+        declarations.stream().filter(one -> !(one instanceof Declaration.Test)).toList();
+    if (tests.isEmpty() || checked(others).isEmpty()) {
+      return Optional.empty();
+    }
+    Stream<Declaration> compiling =
+        tests.stream()
+            .filter(test ->
+                checked(Stream.concat(others.stream(), Stream.of(test)).toList()).isPresent());
+    return checked(Stream.concat(others.stream(), compiling).toList());
+  }
+
+  private Optional<CheckedProgram> checked(List<Declaration> declarations) {
+    ParsedProgram source = program.source();
+    ParsedProgram changed =
+        new ParsedProgram(
+            source.file(), source.text(), source.name(), source.parameters(), declarations);
+    return Checker.check(changed, program.parameters()).program();
   }
 
   /** Returns a copy that is marked as changing what timers wait for. */

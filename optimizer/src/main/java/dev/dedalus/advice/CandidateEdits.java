@@ -50,9 +50,7 @@ final class CandidateEdits {
       KeyedTimers.of(written, component).ifPresent(starts::add);
       for (CandidateEdit start : starts) {
         found.add(start);
-        columns()
-            .forEach((column, type) ->
-                CarriedColumn.of(start, component, column, type).ifPresent(found::add));
+        columns().forEach((column, type) -> found.addAll(byColumn(start, column, type)));
       }
       found.removeIf(Predicate.not(this::isPartitioned));
       SplitChannels.of(written, component).ifPresent(found::add);
@@ -63,6 +61,16 @@ final class CandidateEdits {
     found.sort(
         Comparator.comparingInt(this::changedRequests)
             .thenComparingInt(edit -> ChangedLines.of(written, edit).size()));
+    return found;
+  }
+
+  /** The edits that make one column the key of the whole component. */
+  private List<CandidateEdit> byColumn(CandidateEdit start, Relation.Column column, TypeName type) {
+    List<CandidateEdit> found = new ArrayList<>();
+    Optional<CandidateEdit> split = KeyedMessages.of(start, component, column.name(), type);
+    split.ifPresent(found::add);
+    CarriedColumn.of(start, component, column, type).ifPresent(found::add);
+    split.flatMap(edit -> CarriedColumn.of(edit, component, column, type)).ifPresent(found::add);
     return found;
   }
 

@@ -7,6 +7,7 @@ import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.syntax.TypeName;
+import dev.dedalus.value.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,6 +26,7 @@ final class CarriedColumn {
   private final TypeName type;
   private final KeyPlaces places;
   private final SequencedSet<String> widened = new TreeSet<>();
+  private final SequencedSet<String> initialized = new TreeSet<>();
   private boolean possible = true;
 
   private CarriedColumn(
@@ -48,7 +50,9 @@ final class CarriedColumn {
     if (!possible) {
       return Optional.empty();
     }
-    List<Declaration> changed = statements.stream().map(this::statement).toList();
+    List<Declaration> carrying = statements.stream().map(this::statement).toList();
+    List<Declaration> changed =
+        carrying.stream().flatMap(one -> initialized(one, carrying)).toList();
     List<Declaration> whole = edit.replaced(component, changed);
     for (String arrival : widened) {
       if (!places.isLocal(arrival)) {
@@ -67,10 +71,16 @@ final class CarriedColumn {
   private List<String> meaning() {
     List<String> asked = widened.stream().filter(this::isRequest).toList();
     String apart = "Facts with different values of `" + column.name() + "` no longer join.";
-    return asked.isEmpty()
-        ? List.of(apart)
-        : List.of(
-            apart, "Clients must send `" + column.name() + "` with " + Names.listed(asked) + ".");
+    List<String> meaning = new ArrayList<>(List.of(apart));
+    if (!initialized.isEmpty()) {
+      meaning.add(
+          "Each `%s` has its own %s, starting from `init`, so the values are ordered and unique only within one `%s`."
+              .formatted(column.name(), Names.listed(initialized), column.name()));
+    }
+    if (!asked.isEmpty()) {
+      meaning.add("Clients must send `" + column.name() + "` with " + Names.listed(asked) + ".");
+    }
+    return meaning;
   }
 
   private boolean isRequest(String name) {
@@ -160,14 +170,16 @@ final class CarriedColumn {
 
   private Declaration table(Declaration.Table table) {
     boolean lacks = widened.contains(table.name());
-    possible &= !lacks || table.init().isEmpty();
+
     List<Declaration.Column> columns = new ArrayList<>(table.columns());
     if (lacks) {
       columns.add(new Declaration.Column(column.name(), type, table.span()));
     }
     String name = columns.get(places.of(table.name()).orElse(columns.size() - 1)).name();
     Optional<List<String>> key =
-        table.key().map(names -> Stream.concat(names.stream(), Stream.of(name)).distinct().toList());
+        table
+            .key()
+            .map(names -> Stream.concat(names.stream(), Stream.of(name)).distinct().toList());
     Term value = new Term.Variable(name, table.span());
     return new Declaration.Table(
         table.name(),
@@ -178,6 +190,41 @@ final class CarriedColumn {
         table.keep(),
         table.shardedBy(),
         table.span());
+  }
+
+  /** Replaces the {@code init} rows of a table that gets the column with rules. */
+  private Stream<Declaration> initialized(Declaration statement, List<Declaration> statements) {
+    if (!(statement instanceof Declaration.Table table)
+        || !widened.contains(table.name())
+        || table.init().isEmpty()) {
+      return Stream.of(statement);
+    }
+    initialized.add(table.name());
+    Optional<List<Declaration>> replaced =
+        InitialRowsPerKey.of(table, statements, column.name(), this::keyOfArrival);
+    possible &= replaced.isPresent() && isChosenByClients();
+    return replaced.orElse(List.of()).stream();
+  }
+
+  /**
+   * Whether the column can name a thing that deserves its own counter. A session, a payload, or a
+   * value of the protocol such as a ballot does not.
+   */
+  private boolean isChosenByClients() {
+    return column.type() != Type.Basic.CLIENT
+        && column.type() != Type.Basic.BYTES
+        && edit.program().requests().stream()
+            .anyMatch(
+                request -> edit.program().global(request.relation()).columns().contains(column));
+  }
+
+  /** The position of the column in a literal of a request or channel; empty for other literals. */
+  private Optional<Integer> keyOfArrival(BodyItem.Literal literal) {
+    String name = literal.relation();
+    if (places.isLocal(name)) {
+      return Optional.empty();
+    }
+    return widened.contains(name) ? Optional.of(literal.arguments().size() - 1) : places.of(name);
   }
 
   private BodyItem.Literal ending(BodyItem.Literal until, Term value) {

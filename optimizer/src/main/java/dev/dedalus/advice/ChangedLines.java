@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The statements of a program that read otherwise after a change. */
+/** Lists the statements that an edit changes or adds. */
 final class ChangedLines {
   private ChangedLines() {}
 
-  /** The statements of a draft that another does not have, in the order of the text. */
+  /** The statements that only the second program has, in the order of the text. */
   static List<Advice.Line> of(CandidateEdit before, CandidateEdit after) {
     Set<String> old = new HashSet<>();
     statements(before).forEach(statement -> old.add(Printer.print(statement)));
@@ -21,7 +21,7 @@ final class ChangedLines {
         .forEach(statement -> {
           String text = Printer.print(statement);
           if (old.add(text)) {
-            lines.add(new Advice.Line(statement.span().ownLine(), text));
+            lines.add(new Advice.Line(statement.span(), text));
           }
         });
     return lines;

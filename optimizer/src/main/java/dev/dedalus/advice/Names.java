@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Names in the text of a program, where constants look like variables. */
 final class Names {
@@ -46,6 +47,13 @@ final class Names {
     return one instanceof Term.Variable(String name, var ignored)
         && other instanceof Term.Variable(String twin, var alike)
         && name.equals(twin);
+  }
+
+  /** The literals among the items of a body. */
+  static Stream<BodyItem.Literal> literals(List<? extends BodyItem> body) {
+    return body.stream()
+        .filter(BodyItem.Literal.class::isInstance)
+        .map(BodyItem.Literal.class::cast);
   }
 
   /** A literal with another relation and other columns. */

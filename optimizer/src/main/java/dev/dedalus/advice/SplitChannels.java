@@ -105,9 +105,7 @@ final class SplitChannels {
   }
 
   private static Stream<String> read(List<? extends BodyItem> body) {
-    return body.stream()
-        .filter(BodyItem.Literal.class::isInstance)
-        .map(item -> ((BodyItem.Literal) item).relation());
+    return Names.literals(body).map(BodyItem.Literal::relation);
   }
 
   private List<String> channels(Piece piece) {
@@ -143,7 +141,8 @@ final class SplitChannels {
     List<Span> spans = piece.rules().stream().map(Rule::span).toList();
     List<String> rules =
         changed.program().component(component).rules().stream()
-            .filter(rule -> !rule.implied() && spans.contains(rule.shown().span()))
+            .filter(rule ->
+                !rule.implied() && spans.stream().anyMatch(rule.shown().span()::hasSameStart))
             .map(CheckedRule::id)
             .toList();
     Step step =

@@ -220,7 +220,7 @@ public final class KeyInference {
           .append(message.indexOf(named) < 0 ? named : "it");
     }
     return new Violation(
-        first.condition(), first.rule(), first.text(), first.line(), message.toString());
+        first.condition(), first.rule(), first.text(), first.place(), message.toString());
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Printer;
 import dev.dedalus.syntax.Rule;
+import dev.dedalus.syntax.Span;
 
 /**
  * A condition that does not hold, and where.
@@ -12,10 +13,10 @@ import dev.dedalus.syntax.Rule;
  * @param condition its short name: that of a section of docs/rewrites.md
  * @param rule id of the rule; empty where it is no single rule
  * @param text the literal or head as the program writes it; may be empty
- * @param line where that stands; 0 for what no text contains
+ * @param place where that is written; {@link Span#NONE} for generated rules
  * @param message one sentence
  */
-public record Violation(String condition, String rule, String text, int line, String message) {
+public record Violation(String condition, String rule, String text, Span place, String message) {
 
   /** A literal breaks a condition. */
   public static Violation of(
@@ -29,8 +30,7 @@ public record Violation(String condition, String rule, String text, int line, St
             literal.arguments(),
             literal.rows(),
             literal.span());
-    return new Violation(
-        condition, rule.id(), Printer.print(shown), literal.span().ownLine(), message);
+    return new Violation(condition, rule.id(), Printer.print(shown), literal.span(), message);
   }
 
   /** A rule's head breaks a condition. */
@@ -43,6 +43,6 @@ public record Violation(String condition, String rule, String text, int line, St
             found.arguments(),
             found.rows(),
             found.span());
-    return new Violation(condition, rule.id(), Printer.print(head), head.span().ownLine(), message);
+    return new Violation(condition, rule.id(), Printer.print(head), head.span(), message);
   }
 }

@@ -10,7 +10,6 @@ import dev.dedalus.plan.explain.NodeCost;
 import dev.dedalus.plan.explain.RefusalGroup;
 import dev.dedalus.plan.explain.ShardNotes;
 import dev.dedalus.semantics.CheckedRule;
-import dev.dedalus.syntax.Printer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,18 +116,20 @@ final class PartSection {
       if (one.component().equals(part.name())) {
         SequencedMap<String, String> lines = new LinkedHashMap<>();
         one.lines()
-            .forEach(line ->
-                lines.merge(
-                    line.number() == 0 ? "new" : "line " + line.number(),
-                    line.text(),
-                    (text, more) -> text + "\n" + more));
+            .forEach(
+                line -> lines.merge(line.place(), line.text(), (text, more) -> text + "\n" + more));
         String gain =
             String.format(
                 Locale.ROOT, "%.1f times as many requests on %d pods. ", one.gain(), one.pods());
-        items.add(
+        Markup item =
             Markup.of("li")
                 .prose(one.change())
-                .add(Markup.of("p", "class", "soft").prose(gain + one.meaning()), rules(lines)));
+                .add(Markup.of("p", "class", "soft").prose(gain + one.meaning()));
+        if (!one.tests().text().isEmpty()) {
+          String style = one.tests().breaksTest() ? "warning" : "soft";
+          item = item.add(Markup.of("p", "class", style).prose(one.tests().text()));
+        }
+        items.add(item.add(rules(lines)));
       }
     }
     return items.isEmpty()
@@ -207,7 +208,7 @@ final class PartSection {
     SequencedMap<String, String> rules = new LinkedHashMap<>();
     for (CheckedRule rule : part.rules()) {
       if (!rule.implied()) {
-        rules.put(rule.id(), Printer.print(rule.shown()));
+        rules.put(rule.id(), ExplainedStep.text(rule));
       }
     }
     return folded(Box.plural(rules.size(), "rule"), rules(rules), rules.size() <= RULES_SHOWN);

@@ -6,6 +6,7 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
+import dev.dedalus.syntax.Span;
 import java.util.List;
 import java.util.Optional;
 
@@ -38,7 +39,7 @@ final class Readiness {
               CONDITION,
               "",
               relation,
-              0,
+              Span.NONE,
               "`"
                   + component.name()
                   + "` uses this relation as its readiness condition,"

@@ -11,8 +11,9 @@ import java.util.List;
  * @param condition which precondition fails: a short name such as {@code independence}, {@code
  *     functional}, {@code S1}, {@code S4}, {@code key}
  * @param literal the literal, head or column that breaks it, as the program writes it; may be empty
- * @param line where that stands; 0 for what no text contains
- * @param message one sentence
+ * @param line its line in the program's own text; 0 for generated and included rules
+ * @param message one sentence. For an included rule it ends with the file and line, because
+ *     released nodes reject a plan with an additional field.
  * @param wouldHelp whether the planner found that the plan would be better without this refusal
  */
 public record Refusal(

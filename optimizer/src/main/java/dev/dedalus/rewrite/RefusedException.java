@@ -43,8 +43,9 @@ final class RefusedException extends Exception {
             step.rules(),
             violation.condition(),
             violation.text(),
-            violation.line(),
-            violation.message(),
+            violation.place().ownLine(),
+            violation.message()
+                + violation.place().includedLine().map(line -> " (" + line + ")").orElse(""),
             false));
   }
 

@@ -20,9 +20,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Protocols as people write them first, planned for 12 pods, and what they are told. */
 class AdviserTest {
@@ -38,9 +40,38 @@ class AdviserTest {
     "gossip, 1.25",
     "votes, 1.2",
     "sessions, 4.0",
-    "visits, 2.0"
+    "visits, 2.0",
+    "invoices, 3.0",
+    "presence, 2.5",
+    "accounts, 3.0"
   })
   void namesTheChangeThatBringsTheMost(String name, double gain) throws IOException {
+    assertAdvice(name, gain);
+  }
+
+  @ParameterizedTest
+  @Tag("slow-simulation")
+  @ValueSource(strings = {"replicas", "likes"})
+  void partitionsReplicasThatGossipKeyedState(String name) throws IOException {
+    assertAdvice(name, 1.25);
+  }
+
+  @Test
+  void anEditThatPassesTheTestsComesBeforeASmallerOneThatBreaksThem() throws IOException {
+    String text = Files.readString(FOLDER.resolve("accounts.ded"));
+    for (String kept : List.of("an_address_is_used_once", "a_name_is_used_once")) {
+      String oneTest = text.replaceAll("test (?!" + kept + ")\\w+ \\{[^}]*}", "");
+
+      List<Advice> advice =
+          Adviser.of(plan(oneTest), MachineProfile.SHIPPED, CancellationToken.NONE);
+
+      assertEquals(List.of(kept), advice.getFirst().tests().passing());
+      assertTrue(
+          advice.stream().skip(1).allMatch(one -> one.tests().breaksTest()), advice::toString);
+    }
+  }
+
+  private static void assertAdvice(String name, double gain) throws IOException {
     List<Advice> advice =
         Adviser.of(
             plan(Files.readString(FOLDER.resolve(name + ".ded"))),

@@ -37,12 +37,12 @@ class ShardKeysTest {
     assertEquals(1, edits.size());
     assertEquals(
         List.of(
-            new Advice.Line(
-                2, "request post(id: int, user: string, other: string) sharded by user -> posted;"),
-            new Advice.Line(
-                3, "request peek(id: int, user: string) sharded by user -> full, empty;"),
-            new Advice.Line(8, "table mail(user: string) sharded by user;")),
-        ChangedLines.of(CandidateEdit.of(program), edits.getFirst()));
+            "line 2: request post(id: int, user: string, other: string) sharded by user -> posted;",
+            "line 3: request peek(id: int, user: string) sharded by user -> full, empty;",
+            "line 8: table mail(user: string) sharded by user;"),
+        ChangedLines.of(CandidateEdit.of(program), edits.getFirst()).stream()
+            .map(line -> line.place() + ": " + line.text())
+            .toList());
     assertTrue(ShardKeys.passesTest(edits.getFirst()));
   }
 

@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.advice.Advice;
+import dev.dedalus.advice.TestReport;
 import dev.dedalus.plan.explain.ExplainedPlan;
 import dev.dedalus.plan.explain.RefusalGroup;
+import dev.dedalus.syntax.Span;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
@@ -91,10 +93,13 @@ class ExplanationPageTest {
             "leader",
             "let `vote` carry the client",
             "Clients see no difference.",
-            List.of(new Advice.Line(7, "channel vote(c: client);"), new Advice.Line(0, "a < b")),
+            List.of(
+                new Advice.Line(new Span(7, 1, 1), "channel vote(c: client);"),
+                new Advice.Line(Span.NONE, "a < b")),
             8,
             100_000,
-            2.5);
+            2.5,
+            new TestReport(List.of(), List.of("one_vote"), List.of(), List.of()));
     String page =
         ExplanationPage.of(
             Explained.small(),
@@ -102,6 +107,7 @@ class ExplanationPageTest {
             List.of(advice));
     String leader = section(page, "part-leader");
     assertTrue(leader.contains("let vote carry the client"), leader);
+    assertTrue(leader.contains("Warning: this change breaks the test one_vote."), leader);
     assertTrue(leader.contains("2.5 times as many requests on 8 pods."), leader);
     assertTrue(leader.contains("line 7channel vote(c: client);"), leader);
     assertTrue(leader.contains("newa < b"), leader);

@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param after what the plan makes of it; empty if it runs as written
  * @param costs what a request costs each node that runs: routers first
  * @param steps the rewrites, in order
- * @param obstacles what stands in the way of others: what would have helped first
+ * @param obstacles the refused rewrites, the most important first
  * @param profile the prices of the machine that all of this was predicted for
  */
 public record ExplainedPlan(
@@ -68,7 +68,7 @@ public record ExplainedPlan(
         after,
         NodeCost.of(after.orElse(before), profile),
         ExplainedStep.of(plan),
-        RefusalGroup.of(plan.refusals()),
+        RefusalGroup.of(plan.refusals(), plan.predicted().loadMicrosPerRequest()),
         profile);
   }
 

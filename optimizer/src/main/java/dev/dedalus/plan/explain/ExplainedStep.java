@@ -7,6 +7,7 @@ import dev.dedalus.plan.Plan;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.rewrite.Step;
+import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.Printer;
 import java.util.ArrayList;
@@ -78,7 +79,13 @@ public record ExplainedStep(
     return part.rules().stream()
         .filter(rule -> rule.id().equals(id))
         .findFirst()
-        .map(rule -> Printer.print(rule.shown()));
+        .map(ExplainedStep::text);
+  }
+
+  /** Prints a rule, with its file and line in a comment if it was included. */
+  public static String text(CheckedRule rule) {
+    return Printer.print(rule.shown())
+        + rule.shown().span().includedLine().map(line -> " // " + line).orElse("");
   }
 
   private static Placement after(Placement before, Step step, int number) {

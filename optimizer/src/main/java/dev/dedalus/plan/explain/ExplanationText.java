@@ -29,7 +29,7 @@ public final class ExplanationText {
 
   private void explain() {
     Optional<CostedPlacement> after = plan.after();
-    String before = after.isPresent() ? "Before: " + plan.before().summary() : "Unoptimized";
+    String before = (after.isPresent() ? "Before: " : "Unoptimized: ") + plan.before().summary();
     section(before, TextDiagram.of(plan.before()));
     after.ifPresent(shown -> section("After: " + shown.summary(), TextDiagram.of(shown)));
     section(

@@ -2,8 +2,10 @@ package dev.dedalus.plan.explain;
 
 import dev.dedalus.rewrite.Refusal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 
 /**
@@ -21,19 +23,38 @@ public record RefusalGroup(String component, String attempt, String reason, bool
     }
   }
 
-  /** Groups the refusals of a plan, in their order. */
-  static List<RefusalGroup> of(List<Refusal> refusals) {
+  /**
+   * Groups refusals by reason, and ranks the groups: those that would have helped, then busier
+   * parts, then partitioning, which can gain more than any decoupling, then the reasons that block
+   * more rewrites.
+   *
+   * @param loads the CPU time per request on one node of each part
+   */
+  static List<RefusalGroup> of(List<Refusal> refusals, Map<String, Double> loads) {
     SequencedMap<Reason, List<Refusal>> byReason = new LinkedHashMap<>();
     for (Refusal refusal : refusals) {
       Reason reason = new Reason(refusal.component(), refusal.line(), refusal.message());
       byReason.computeIfAbsent(reason, none -> new ArrayList<>()).add(refusal);
     }
-    List<RefusalGroup> obstacles = new ArrayList<>();
-    byReason.forEach((reason, same) ->
-        obstacles.add(
+    Comparator<List<Refusal>> rank =
+        Comparator.comparing((List<Refusal> same) -> !same.getFirst().wouldHelp())
+            .thenComparingDouble(same -> -loads.getOrDefault(same.getFirst().component(), 0.0))
+            .thenComparing(same -> same.getFirst().component())
+            .thenComparing(same -> same.stream().noneMatch(RefusalGroup::isPartitioning))
+            .thenComparingInt(same -> -same.size());
+    return byReason.entrySet().stream()
+        .sorted(Map.Entry.comparingByValue(rank))
+        .map(group ->
             new RefusalGroup(
-                reason.component(), attempt(same), reason.text(), same.getFirst().wouldHelp())));
-    return obstacles;
+                group.getKey().component(),
+                attempt(group.getValue()),
+                group.getKey().text(),
+                group.getValue().getFirst().wouldHelp()))
+        .toList();
+  }
+
+  private static boolean isPartitioning(Refusal refusal) {
+    return refusal.rewrite().endsWith("-partitioning");
   }
 
   private static String attempt(List<Refusal> same) {
