@@ -142,6 +142,7 @@ public final class Adviser {
   /** Components that could share their work after a small change, found without planning. */
   public static List<String> improvable(CheckedProgram program) {
     return program.components().stream()
+        .filter(component -> !component.rules().isEmpty())
         .map(Component::name)
         .filter(component -> !CandidateEdits.of(program, component).isEmpty())
         .toList();
