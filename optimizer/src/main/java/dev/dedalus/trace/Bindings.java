@@ -7,6 +7,7 @@ import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.IntValue;
 import dev.dedalus.value.Value.TupleValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,10 @@ record Bindings(Map<String, Value> variables) {
                   && value(arithmetic.right()) instanceof IntValue(long right)
               ? arithmetic.operator().apply(left, right)
               : null;
+      case Term.Extremum extremum ->
+          values(List.of(extremum.left(), extremum.right()))
+              .map(both -> extremum.max() ? Collections.max(both) : Collections.min(both))
+              .orElse(null);
       case Term.Call call ->
           call(call.function(), call.arguments()).map(List::getFirst).orElse(null);
       case Term.Wildcard _, Term.Aggregate _ -> null;
@@ -93,7 +98,7 @@ record Bindings(Map<String, Value> variables) {
             case Term.Tuple tuple ->
                 value instanceof TupleValue(List<Value> elements)
                     && matchAll(tuple.elements(), elements, bound, computed);
-            case Term.Arithmetic _, Term.Call _, Term.Aggregate _ -> {
+            case Term.Arithmetic _, Term.Extremum _, Term.Call _, Term.Aggregate _ -> {
               computed.accept(pattern, value);
               yield true;
             }

@@ -142,7 +142,7 @@ final class BodySearch {
   private static boolean isDefined(Term pattern, Bindings known) {
     return switch (pattern) {
       case Term.Tuple tuple -> tuple.elements().stream().allMatch(one -> isDefined(one, known));
-      case Term.Arithmetic _, Term.Call _ -> known.value(pattern) != null;
+      case Term.Arithmetic _, Term.Extremum _, Term.Call _ -> known.value(pattern) != null;
       default -> true;
     };
   }
