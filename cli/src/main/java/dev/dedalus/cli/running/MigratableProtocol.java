@@ -141,6 +141,10 @@ public final class MigratableProtocol implements AutoCloseable {
       terminal.errors().println(outcome + failed.getMessage());
       if (move.waits()) {
         before.close();
+        if (signal.isTold()) {
+          // The data directory records which plan the next start runs.
+          return;
+        }
         current = start(move.isDone() ? next.plan() : before.plan(), ports);
       }
     } finally {
