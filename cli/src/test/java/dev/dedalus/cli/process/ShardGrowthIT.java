@@ -52,7 +52,7 @@ class ShardGrowthIT {
   /** The number of requests in flight while all keys are written or read. */
   private static final int BULK_OUTSTANDING = 2_000;
 
-  private static final Duration IDEMPOTENCY_KEY_PERIOD = Duration.ofMillis(100);
+  private static final Duration IDEMPOTENCY_KEY_PERIOD = Duration.ofSeconds(2);
   private static final Duration MIGRATION_MAX = Duration.ofMinutes(30);
   private static final String HINT =
       "kv would scale with more pods after adopting library revision";
