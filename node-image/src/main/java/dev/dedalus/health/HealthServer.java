@@ -4,16 +4,23 @@ import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.process.ListenAddress;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.codec.http.HttpObjectAggregator;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.timeout.ReadTimeoutHandler;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -76,7 +83,41 @@ public final class HealthServer implements AutoCloseable {
     if (!bound.isSuccess()) {
       throw new IOException("cannot listen on port " + port + ": " + bound.cause().getMessage());
     }
+    warmUp(group, (InetSocketAddress) bound.channel().localAddress());
     return new HealthServer(bound.channel());
+  }
+
+  /**
+   * Sends the server one request, and ignores the outcome. That loads the classes for connections
+   * and buffers now. In a migration, they would otherwise be loaded while clients wait.
+   */
+  private static void warmUp(EventLoopGroup group, InetSocketAddress own) {
+    InetAddress host =
+        own.getAddress().isAnyLocalAddress() ? InetAddress.getLoopbackAddress() : own.getAddress();
+    var _ =
+        new Bootstrap()
+            .group(group)
+            .channel(NioSocketChannel.class)
+            .handler(new WarmUpClient())
+            .connect(host, own.getPort());
+  }
+
+  private static final class WarmUpClient extends SimpleChannelInboundHandler<ByteBuf> {
+    @Override
+    public void channelActive(ChannelHandlerContext context) {
+      String request = "GET /healthz HTTP/1.1\r\nHost: localhost\r\n\r\n";
+      var _ = context.writeAndFlush(ByteBufUtil.writeAscii(context.alloc(), request));
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, ByteBuf response) {
+      var _ = context.close();
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+      var _ = context.close();
+    }
   }
 
   /** The port that it listens on. */

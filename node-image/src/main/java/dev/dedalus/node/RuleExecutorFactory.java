@@ -72,15 +72,18 @@ final class RuleExecutorFactory {
       return interpreted(life, kept);
     }
     counters.interpreted.set(0);
-    if (barrier.schema().isPresent()) {
-      load(compiled, kept, barrier.changes().orElseThrow());
-    }
     int[] requests =
         settings.placement().program().requests().stream()
             .map(Request::relation)
             .mapToInt(relations::number)
             .toArray();
-    return perShard(at -> new CompiledExecutor(compiled.get(at), counters, context(at), requests));
+    List<RuleExecutor> executors =
+        perShard(at -> new CompiledExecutor(compiled.get(at), counters, context(at), requests));
+    // Loading comes last, because in a migration it ends only at the cutover, while clients wait.
+    if (barrier.schema().isPresent()) {
+      load(compiled, kept, barrier.changes().orElseThrow());
+    }
+    return executors;
   }
 
   /**

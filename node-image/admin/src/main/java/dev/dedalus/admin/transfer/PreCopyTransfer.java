@@ -90,6 +90,9 @@ public final class PreCopyTransfer implements Closeable {
     for (RestoreTargets targets : parts) {
       targets.each(RestoreClient::release);
     }
+    for (RestoreTargets targets : parts) {
+      targets.each(RestoreClient::awaitReleased);
+    }
   }
 
   /** Ends the transfer. Unreleased target nodes exit, and source nodes stop serving deltas. */

@@ -101,6 +101,10 @@ final class RestoreClient implements Closeable {
   /** Tells the node to start. All nodes must have their rows. */
   void release() throws IOException {
     connection.writeLine(TransferProtocol.GO_ON);
+  }
+
+  /** Blocks until the node has confirmed its {@link #release}. */
+  void awaitReleased() throws IOException {
     require(TransferProtocol.RUNS);
   }
 

@@ -188,6 +188,7 @@ public final class RestoreCoordinator {
     }
     try (RestoreClient waiting = ask(name)) {
       waiting.release();
+      waiting.awaitReleased();
       return true;
     }
   }
