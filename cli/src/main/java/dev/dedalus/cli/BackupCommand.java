@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
       "  dedalus backup twopc -o twopc.backup",
       "  dedalus run --data copy --restore twopc.backup crds/samples/twopc.yaml",
       "",
-      "Exits with status 3 if a node cannot be copied or the file cannot be written."
+      "Exits with status 3 if a necessary node cannot be copied or the backup cannot be stored."
     })
 final class BackupCommand implements Callable<Integer> {
   private final Terminal terminal;

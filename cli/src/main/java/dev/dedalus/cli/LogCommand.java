@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.admin.health.StorageStatus.Loss;
+import dev.dedalus.cli.running.BackupTarget;
 import dev.dedalus.cli.running.DataDirectory;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
@@ -161,6 +162,7 @@ final class LogCommand implements Callable<Integer> {
               .toList();
     }
     try (BackupFile backup = BackupFile.open(folder)) {
+      BackupTarget.warnOfOmissions(backup.contents(), terminal);
       return backup.contents().nodes().keySet().stream()
           .map(node -> new KeptSource(folder + ", " + node, () -> ofBackup(node)))
           .toList();

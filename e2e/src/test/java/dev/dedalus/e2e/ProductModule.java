@@ -29,7 +29,7 @@ enum ProductModule {
   ADMIN(
       List.of(VALUES, OPTIMIZER),
       "admin.access admin.health admin.transfer",
-      "admin.plan",
+      "admin.backup admin.plan",
       "admin.watch"),
   NODE_IMAGE(
       List.of(VALUES, CLIENT, OPTIMIZER, ADMIN),

@@ -63,7 +63,7 @@ final class NodeLifecycle {
       NodeProcess node = NodeProcess.start(settings, kept, log);
       shutdown.watch(node);
       Outcome outcome;
-      try (SnapshotServer copies = SnapshotServer.start(options.copyPort(), kept)) {
+      try (SnapshotServer copies = SnapshotServer.start(options.copyPort(), node.pausable())) {
         outcome = serve(node, copies, addressesMax);
       } finally {
         shutdown.closeNode();

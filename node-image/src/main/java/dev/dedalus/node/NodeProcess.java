@@ -11,6 +11,7 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.storage.NodeStorage;
 import dev.dedalus.storage.StorageGuard;
 import dev.dedalus.storage.StorageRole;
+import dev.dedalus.transfer.PausableNode;
 import dev.dedalus.transport.AddressBook;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.PeerNetwork;
@@ -175,6 +176,11 @@ public final class NodeProcess implements Receiver, AutoCloseable {
     executors.recovering(recovery.startLife());
     List<RuleExecutor> shards = readiness.startLife(executors.start(life, rows));
     return StepLoop.of(settings, life, shards, sender, clock, counters, barrier);
+  }
+
+  /** Returns the node as a source of copies, or empty if it has no WAL. */
+  Optional<PausableNode> pausable() {
+    return wal.map(own -> own.withReadiness(this::waitsFor));
   }
 
   private Optional<String> waitsFor() {

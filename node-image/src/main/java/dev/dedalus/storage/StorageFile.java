@@ -12,7 +12,9 @@ import dev.dedalus.wal.Disk;
 import dev.dedalus.wal.MetadataFile;
 import dev.dedalus.wal.WalFloor;
 import java.io.IOException;
+import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -78,6 +80,16 @@ public final class StorageFile {
         finding(json),
         json.path("settingAside").booleanValue(),
         json.path("leading").booleanValue());
+  }
+
+  /**
+   * Initializes the directory of a node that a restored backup omits. The node then finds a loss at
+   * its first start, so it cannot take its empty state for a complete one.
+   */
+  public static void writeOmitted(Disk disk) throws IOException {
+    Loss loss = new Loss(Cause.EMPTY, HexFormat.of().toHexDigits(new SecureRandom().nextLong()));
+    Finding finding = new Finding(loss, "the restored backup omits this node", false);
+    write(disk, StorageState.UNKNOWN.withUndecided(Optional.of(finding)));
   }
 
   /** Replaces the file atomically and durably. */

@@ -1,7 +1,10 @@
 package dev.dedalus.transfer;
 
+import dev.dedalus.admin.backup.BackupArchive;
+import dev.dedalus.admin.backup.BackupManifest;
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.SnapshotSource;
+import dev.dedalus.value.Value.NodeValue;
 import dev.dedalus.wal.SnapshotFile;
 import dev.dedalus.wal.UnreadableWalException;
 import dev.dedalus.wal.WalSummary;
@@ -10,38 +13,19 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
 
-/**
- * A backup: a ZIP file with the {@link BackupManifest}, the active plan, and a snapshot of each
- * node that has durable state (docs/backups.md).
- */
+/** A {@link BackupArchive} whose rows can be read. */
 public final class BackupFile implements SnapshotSource, StoredState, Closeable {
-  /** The name of the manifest's ZIP entry. */
-  static final String CONTENTS = "backup.json";
+  private final BackupArchive archive;
 
-  /** The name of the plan's ZIP entry. */
-  static final String PLAN = "plan.json";
-
-  private static final String NODES = "nodes/";
-
-  private final Path file;
-  private final ZipFile zip;
-  private final BackupManifest manifest;
-
-  private BackupFile(Path file, ZipFile zip) throws IOException {
-    this.file = file;
-    this.zip = zip;
-    try (InputStream stated = entry(CONTENTS)) {
-      this.manifest = BackupManifest.read(stated.readAllBytes());
-    }
+  private BackupFile(BackupArchive archive) {
+    this.archive = archive;
   }
 
   /**
@@ -49,64 +33,38 @@ public final class BackupFile implements SnapshotSource, StoredState, Closeable 
    *
    * @throws IOException if the file is unreadable or not a backup; the message names the file
    */
-  @SuppressWarnings("resource") // the file is closed with the backup
   public static BackupFile open(Path file) throws IOException {
-    ZipFile zip;
-    try {
-      zip = new ZipFile(file.toFile());
-    } catch (NoSuchFileException absent) {
-      throw new IOException("there is no file " + file, absent);
-    } catch (ZipException other) {
-      throw new IOException(
-          file + " is not a backup, or is incomplete: " + other.getMessage(), other);
-    }
-    try {
-      return new BackupFile(file, zip);
-    } catch (IOException other) {
-      zip.close();
-      throw new IOException(file + " cannot be used: " + other.getMessage(), other);
-    }
+    return open(file, file.toString());
   }
 
-  /** Returns the name of the ZIP entry with a node's snapshot. */
-  static String snapshot(String node) {
-    return NODES + node;
-  }
-
-  private InputStream entry(String name) throws IOException {
-    ZipEntry entry = zip.getEntry(name);
-    if (entry == null) {
-      throw new IOException("the entry " + name + " is missing");
-    }
-    return zip.getInputStream(entry);
+  /** Opens a downloaded backup, to which messages refer by another name. */
+  public static BackupFile open(Path file, String name) throws IOException {
+    return new BackupFile(BackupArchive.open(file, name));
   }
 
   /** Returns the backup's manifest. */
   public BackupManifest contents() {
-    return manifest;
+    return archive.contents();
   }
 
   @Override
   public SortedMap<String, ShardHost> nodes() {
-    return manifest.nodes();
+    return archive.nodes();
+  }
+
+  @Override
+  public Set<NodeValue> omitted() {
+    return archive.omitted();
   }
 
   @Override
   public long size(String node) throws IOException {
-    ZipEntry entry = zip.getEntry(snapshot(node));
-    if (entry == null) {
-      throw new IOException(file + " is incomplete: the entry " + snapshot(node) + " is missing");
-    }
-    return entry.getSize();
+    return archive.size(node);
   }
 
   @Override
   public void write(String node, OutputStream to) throws IOException {
-    try (InputStream packed = entry(snapshot(node))) {
-      packed.transferTo(to);
-    } catch (ZipException damaged) {
-      throw UnreadableWalException.of(file + ", " + snapshot(node), damaged);
-    }
+    archive.write(node, to);
   }
 
   @Override
@@ -114,7 +72,7 @@ public final class BackupFile implements SnapshotSource, StoredState, Closeable 
     Path unpacked = Files.createTempFile("dedalus-" + node, ".snapshot");
     try {
       // Writing into the temporary file retains its owner-only permissions; replacing it would not.
-      try (InputStream packed = entry(snapshot(node));
+      try (InputStream packed = archive.read(node);
           OutputStream to = Files.newOutputStream(unpacked)) {
         packed.transferTo(to);
       }
@@ -122,7 +80,7 @@ public final class BackupFile implements SnapshotSource, StoredState, Closeable 
         reader.read(rows);
       }
     } catch (UnreadableWalException | ZipException damaged) {
-      throw UnreadableWalException.of(file + ", " + snapshot(node), damaged);
+      throw UnreadableWalException.of(archive.describe(node), damaged);
     } finally {
       Files.delete(unpacked);
     }
@@ -141,6 +99,6 @@ public final class BackupFile implements SnapshotSource, StoredState, Closeable 
 
   @Override
   public void close() throws IOException {
-    zip.close();
+    archive.close();
   }
 }

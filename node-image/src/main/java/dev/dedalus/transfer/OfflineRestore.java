@@ -1,12 +1,16 @@
 package dev.dedalus.transfer;
 
+import dev.dedalus.admin.backup.FaultTolerance;
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.TransferRoute;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.SchemaChange;
+import dev.dedalus.storage.StorageFile;
 import dev.dedalus.value.Value.NodeValue;
+import dev.dedalus.wal.DirectoryDisk;
+import dev.dedalus.wal.Disk;
 import dev.dedalus.wal.SegmentHeader;
 import dev.dedalus.wal.SnapshotFile;
 import java.io.IOException;
@@ -42,12 +46,13 @@ public final class OfflineRestore {
   }
 
   /**
-   * Writes the WALs of all nodes.
+   * Writes the WALs of all nodes. A node that the source omits gets the record of a loss instead.
    *
    * @param nodes the parent of the nodes' WAL directories, which must not exist yet
    * @throws IOException if the rows are corrupt or do not fit the program, or a write fails
    */
   public void write(Path nodes) throws IOException {
+    new FaultTolerance(placement).requireRecoverable(rows.omitted());
     List<NodeValue> all = placement.nodes().stream().map(PhysicalNode::logical).distinct().toList();
     SortedMap<String, ShardHost> targets = Backup.hosts(placement);
     List<NodeValue> logged = targets.values().stream().map(ShardHost::logical).toList();
@@ -59,6 +64,14 @@ public final class OfflineRestore {
         rows.read(source.getKey(), found -> requireNoRows(logical, found));
       }
     }
+    for (Map.Entry<String, ShardHost> target : targets.entrySet()) {
+      if (rows.omitted().contains(target.getValue().logical())) {
+        try (Disk disk = DirectoryDisk.take(nodes.resolve(target.getKey()))) {
+          StorageFile.writeOmitted(disk);
+        }
+      }
+    }
+    targets.values().removeIf(target -> rows.omitted().contains(target.logical()));
     for (TransferRoute route : TransferRoute.between(rows.nodes(), targets)) {
       write(route, nodes);
     }

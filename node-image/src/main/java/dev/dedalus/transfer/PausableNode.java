@@ -1,7 +1,9 @@
 package dev.dedalus.transfer;
 
 import dev.dedalus.wal.Disk;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 /** A node that can pause briefly, so that several nodes are copied at the same point in time. */
 public interface PausableNode {
@@ -26,6 +28,37 @@ public interface PausableNode {
    * @return a future that completes when the node has paused
    */
   CompletableFuture<Copy> pause(Extent extent);
+
+  /** Returns why the node is not ready, as a phrase that follows its name; empty if it is ready. */
+  default Optional<String> unready() {
+    return Optional.of("does not report its readiness");
+  }
+
+  /** Returns this node with the readiness of the process that runs it. */
+  default PausableNode withReadiness(Supplier<Optional<String>> unready) {
+    PausableNode node = this;
+    return new PausableNode() {
+      @Override
+      public CompletableFuture<Copy> pause(Extent extent) {
+        return node.pause(extent);
+      }
+
+      @Override
+      public Optional<String> unready() {
+        return unready.get();
+      }
+
+      @Override
+      public void resume() {
+        node.resume();
+      }
+
+      @Override
+      public void endCopies() {
+        node.endCopies();
+      }
+    };
+  }
 
   /** Resumes running steps. */
   void resume();

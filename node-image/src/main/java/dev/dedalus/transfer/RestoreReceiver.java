@@ -1,5 +1,6 @@
 package dev.dedalus.transfer;
 
+import dev.dedalus.admin.backup.BackupManifest;
 import dev.dedalus.admin.transfer.Listener;
 import dev.dedalus.admin.transfer.TransferConnection;
 import dev.dedalus.admin.transfer.TransferProtocol;
@@ -43,7 +44,7 @@ public final class RestoreReceiver implements Closeable {
   }
 
   /** A blank as long as a backup id, so that the id can overwrite it in place. */
-  private static final String NONE = " ".repeat(2 * Backup.ID_BYTES);
+  private static final String NONE = " ".repeat(2 * BackupManifest.ID_BYTES);
 
   private static final int SILENCE_MILLIS_MAX = 30_000;
 
@@ -212,6 +213,9 @@ public final class RestoreReceiver implements Closeable {
       if (line.equals(TransferProtocol.LOAD)) {
         return Outcome.LOAD;
       }
+    } else if (line.equals(TransferProtocol.LOST)) {
+      takeLoss(connection);
+      line = connection.readLine();
     }
     if (!line.equals(TransferProtocol.GO_ON) || !hasRows()) {
       return Outcome.WAIT;
@@ -251,13 +255,7 @@ public final class RestoreReceiver implements Closeable {
   /** Receives the snapshots of the logical node's source nodes, and imports this node's rows. */
   private void take(TransferConnection connection) throws IOException {
     try (Disk disk = directory.lock()) {
-      mark(disk, NONE);
-      for (String name : disk.names()) {
-        if (isOwnFile(name)) {
-          disk.delete(name);
-        }
-      }
-      disk.force();
+      clear(disk);
       for (int copy = 0; copy < copies; copy++) {
         var _ = ReceivedFile.receive(connection, disk, ReceivedFile.name(0, copy));
       }
@@ -275,6 +273,30 @@ public final class RestoreReceiver implements Closeable {
       mark(disk, backup);
       disk.force();
     }
+  }
+
+  /** Records a loss in place of rows, because the backup omits this node. */
+  private void takeLoss(TransferConnection connection) throws IOException {
+    try (Disk disk = directory.lock()) {
+      clear(disk);
+      StorageFile.writeOmitted(disk);
+      mark(disk, backup);
+    } catch (IOException failed) {
+      connection.writeLine(TransferProtocol.FAILED + failed.getMessage());
+      throw failed;
+    }
+    connection.writeLine(TransferProtocol.KEPT);
+  }
+
+  /** Deletes the files of an earlier attempt. */
+  private static void clear(Disk disk) throws IOException {
+    mark(disk, NONE);
+    for (String name : disk.names()) {
+      if (isOwnFile(name)) {
+        disk.delete(name);
+      }
+    }
+    disk.force();
   }
 
   private static boolean isOwnFile(String name) {

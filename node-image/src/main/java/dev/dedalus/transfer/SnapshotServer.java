@@ -36,6 +36,8 @@ public final class SnapshotServer implements AutoCloseable {
   /** The interval of the keep-alive lines that are sent while a copy is being written. */
   private static final int WAIT_MILLIS = 5_000;
 
+  private static final int REASON_CHARS_MAX = 330;
+
   private final Optional<Listener> server;
 
   private SnapshotServer(Optional<Listener> server) {
@@ -95,9 +97,11 @@ public final class SnapshotServer implements AutoCloseable {
     try (TransferConnection connection = new TransferConnection(stream, FIRST_MILLIS_MAX)) {
       String asked = connection.readLine();
       connection.setReadTimeout(STAND_MILLIS_MAX);
-      if (asked.equals(TransferProtocol.COPY)) {
-        copies(connection, node);
-      } else if (asked.startsWith(TransferProtocol.RESTORE)) {
+      Optional<CopyReporter> reporter = CopyReporter.of(asked, connection);
+      if (asked.equals(TransferProtocol.COPY) || reporter.isPresent()) {
+        copies(connection, node, reporter);
+      } else if (asked.startsWith(TransferProtocol.RESTORE)
+          || asked.equals(TransferProtocol.PING)) {
         connection.writeLine(TransferProtocol.RUNS);
       }
     } catch (IOException gone) {
@@ -106,13 +110,15 @@ public final class SnapshotServer implements AutoCloseable {
   }
 
   /** Serves a full copy, and then as many deltas as the client requests. */
-  private static void copies(TransferConnection connection, PausableNode node) throws IOException {
+  private static void copies(
+      TransferConnection connection, PausableNode node, Optional<CopyReporter> reporter)
+      throws IOException {
     try {
-      copy(connection, node, PausableNode.Extent.ALL);
+      copy(connection, node, PausableNode.Extent.ALL, reporter);
       connection.setReadTimeout(NEXT_MILLIS_MAX);
       while (connection.readLine().equals(TransferProtocol.COPY_CHANGES)) {
         connection.setReadTimeout(STAND_MILLIS_MAX);
-        copy(connection, node, PausableNode.Extent.CHANGES);
+        copy(connection, node, PausableNode.Extent.CHANGES, Optional.empty());
         connection.setReadTimeout(NEXT_MILLIS_MAX);
       }
     } finally {
@@ -121,19 +127,29 @@ public final class SnapshotServer implements AutoCloseable {
   }
 
   private static void copy(
-      TransferConnection connection, PausableNode node, PausableNode.Extent extent)
+      TransferConnection connection,
+      PausableNode node,
+      PausableNode.Extent extent,
+      Optional<CopyReporter> reporter)
       throws IOException {
     CompletableFuture<PausableNode.Copy> standing = node.pause(extent);
     CompletableFuture<Disk.DiskFile> file = standing.thenCompose(PausableNode.Copy::file);
     try {
+      Optional<String> unready;
       try {
         var _ = standing.get(STAND_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        // No step runs now, so this is the readiness of the copied state.
+        unready = node.unready();
         connection.writeLine(TransferProtocol.STANDS);
         var _ = connection.readLine();
       } finally {
         node.resume();
       }
       connection.writeLine(TransferProtocol.STOOD);
+      if (reporter.isPresent()) {
+        reporter.get().sendReadiness(unready);
+        reporter.get().sendMaxima(await(file, connection));
+      }
       send(await(file, connection), connection);
     } catch (SocketTimeoutException late) {
       connection.writeLine(
@@ -175,7 +191,12 @@ public final class SnapshotServer implements AutoCloseable {
     Throwable cause = failed instanceof ExecutionException ? failed.getCause() : failed;
     return cause instanceof TimeoutException
         ? "it did not pause within " + STAND_MILLIS_MAX / 1_000 + " s"
-        : String.valueOf(cause == null ? failed : cause.getMessage()).replace('\n', ' ');
+        : oneLine(String.valueOf(cause == null ? failed : cause.getMessage()));
+  }
+
+  /** Fits a text into a line of the protocol. A character takes at most three bytes. */
+  static String oneLine(String text) {
+    return text.substring(0, Math.min(text.length(), REASON_CHARS_MAX)).replace('\n', ' ');
   }
 
   @Override

@@ -1,14 +1,14 @@
 /**
- * The node's side of backups, restores and live migrations, and the backup file format.
+ * The node's side of backups, restores and live migrations.
  *
  * <p>On a source node, {@link SnapshotServer} serves a snapshot and later deltas. On a target node,
  * {@link RestoreReceiver} imports the snapshots, and {@link DeltaReceiver} applies the deltas of a
  * live migration. {@link RowAssignment} selects the target's rows, so the source and the target may
  * run different plans.
  *
- * <p>{@link Backup} writes a {@link BackupFile}, and {@link OfflineRestore} creates WALs without
- * running nodes. The coordinator is in {@code dev.dedalus.admin.transfer}. See docs/backups.md and
- * docs/moves.md.
+ * <p>{@link Backup} writes a local {@link BackupFile}, and {@link OfflineRestore} creates WALs
+ * without running nodes. The coordinator is in {@code dev.dedalus.admin.transfer}. See
+ * docs/backups.md and docs/moves.md.
  */
 @NullMarked
 package dev.dedalus.transfer;

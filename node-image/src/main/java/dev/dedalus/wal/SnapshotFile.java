@@ -61,6 +61,11 @@ public final class SnapshotFile implements Closeable {
     }
   }
 
+  /** Reads a file that is already open. Closing the result does not close that file. */
+  public static SnapshotFile open(Disk.DiskFile file) throws IOException {
+    return open(new SingleFileDisk(file), SingleFileDisk.NAME);
+  }
+
   /** Opens the same file again, positioned before its first row. */
   public SnapshotFile reopen() throws IOException {
     return open(disk, name);

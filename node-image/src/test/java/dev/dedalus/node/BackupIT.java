@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.admin.backup.BackupManifest;
+import dev.dedalus.admin.backup.BackupWriter;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.admin.transfer.ShardHost;
@@ -12,7 +14,6 @@ import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.transfer.Backup;
 import dev.dedalus.transfer.BackupFile;
-import dev.dedalus.transfer.BackupManifest;
 import dev.dedalus.transfer.OfflineRestore;
 import dev.dedalus.transfer.RestoreDirectory;
 import dev.dedalus.transfer.RestoreReceiver;
@@ -193,7 +194,7 @@ class BackupIT {
             log.getKey(),
             new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port().orElseThrow()));
       }
-      Backup.Taken taken = Backup.take("test", plan, Endpoint.at(addresses), file);
+      BackupWriter.Taken taken = Backup.take("test", plan, Endpoint.at(addresses), file);
       assertEquals(addresses.keySet(), taken.contents().nodes().keySet());
       assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     } finally {

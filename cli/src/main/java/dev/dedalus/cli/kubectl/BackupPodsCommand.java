@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  kubectl dedalus backup twopc -o twopc.backup",
       "",
-      "Exits with status 3 if a node cannot be copied or the file cannot be written."
+      "Exits with status 3 if a necessary node cannot be copied or the backup cannot be stored."
     })
 final class BackupPodsCommand implements Callable<Integer> {
   private final Terminal terminal;

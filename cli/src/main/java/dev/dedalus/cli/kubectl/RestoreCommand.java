@@ -1,7 +1,9 @@
 package dev.dedalus.cli.kubectl;
 
+import dev.dedalus.admin.backup.FaultTolerance;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.admin.transfer.ShardHost;
+import dev.dedalus.cli.running.BackupTarget;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.crds.Restore;
@@ -66,6 +68,8 @@ final class RestoreCommand implements Callable<Integer> {
           new RestorePlan(connected, name, terminal)
               .await(protocol, backup.contents().sharding().count());
       Plan plan = connected.wholePlan(active);
+      new FaultTolerance(plan.placement()).requireRecoverable(backup.omitted());
+      BackupTarget.warnOfOmissions(backup.contents(), terminal);
       SortedMap<String, ShardHost> nodes = Backup.hosts(plan.placement());
       var endpoints = connected.transferPorts(active, List.copyOf(nodes.keySet()));
       int started =

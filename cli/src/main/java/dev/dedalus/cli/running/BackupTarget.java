@@ -1,6 +1,10 @@
 package dev.dedalus.cli.running;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.admin.backup.BackupManifest;
+import dev.dedalus.admin.backup.BackupWriter;
+import dev.dedalus.admin.backup.BackupWriter.Coverage;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
@@ -24,6 +28,13 @@ public final class BackupTarget {
   private Path file = Path.of("");
 
   @Option(
+      names = "--all-nodes",
+      description =
+          "Fail if any node with durable state is unavailable. By default, the backup omits the "
+              + "nodes that the program can rebuild from the others.")
+  private boolean allNodes;
+
+  @Option(
       names = "--output",
       paramLabel = "FORMAT",
       description = "Output format: text (default) or json.")
@@ -38,12 +49,15 @@ public final class BackupTarget {
    */
   public int take(String name, Plan plan, Map<String, Endpoint> endpoints, Terminal terminal)
       throws CommandException {
-    Backup.Taken taken;
+    BackupWriter.Taken taken;
     try {
-      taken = Backup.take(name, plan, endpoints, file);
+      taken =
+          new BackupWriter(name, plan, endpoints)
+              .take(allNodes ? Coverage.ALL_NODES : Coverage.AVAILABLE_NODES, Backup.to(file));
     } catch (IOException e) {
       throw CommandException.failed("cannot back up " + name + ": " + e.getMessage());
     }
+    warnOfOmissions(taken.contents(), terminal);
     switch (output) {
       case text -> terminal.print(text(name, taken));
       case json -> terminal.print(json(taken) + "\n");
@@ -51,7 +65,19 @@ public final class BackupTarget {
     return ExitStatus.DONE;
   }
 
-  private String text(String name, Backup.Taken taken) {
+  /** Prints one line for each logical node that a backup omits. */
+  public static void warnOfOmissions(BackupManifest backup, Terminal terminal) {
+    backup.omitted().values().stream()
+        .distinct()
+        .forEach(omission ->
+            terminal
+                .errors()
+                .printf(
+                    "warning: backup %s omits %s, which a restore rebuilds from its peers: %s%n",
+                    backup.id(), omission.logical(), omission.reason()));
+  }
+
+  private String text(String name, BackupWriter.Taken taken) {
     int shards = taken.contents().sharding().count();
     return "%s: backup %s of %d nodes%s in %s, %,d bytes; the nodes paused for %d ms%n"
         .formatted(
@@ -59,21 +85,23 @@ public final class BackupTarget {
             taken.contents().id(),
             taken.contents().nodes().size(),
             shards == 1 ? "" : " with " + shards + " shards",
-            file,
-            taken.bytes(),
-            taken.stoodMillis());
+            taken.stored().location(),
+            taken.stored().bytes(),
+            taken.pauseMillis());
   }
 
-  private String json(Backup.Taken taken) {
-    return JsonNodeFactory.instance
-        .objectNode()
-        .put("file", file.toString())
-        .put("id", taken.contents().id())
-        .put("taken", taken.contents().taken().toString())
-        .put("nodes", taken.contents().nodes().size())
-        .put("shards", taken.contents().sharding().count())
-        .put("bytes", taken.bytes())
-        .put("stoodMillis", taken.stoodMillis())
-        .toString();
+  private String json(BackupWriter.Taken taken) {
+    ObjectNode json =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("file", taken.stored().location())
+            .put("id", taken.contents().id())
+            .put("taken", taken.contents().taken().toString())
+            .put("nodes", taken.contents().nodes().size())
+            .put("shards", taken.contents().sharding().count())
+            .put("bytes", taken.stored().bytes())
+            .put("stoodMillis", taken.pauseMillis());
+    taken.contents().omitted().keySet().forEach(json.putArray("omitted")::add);
+    return json.toString();
   }
 }

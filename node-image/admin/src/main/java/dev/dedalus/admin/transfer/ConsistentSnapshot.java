@@ -4,6 +4,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
@@ -32,17 +33,44 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
    * Takes a consistent cut. The nodes have resumed when this method returns.
    *
    * @param endpoints the state transfer port of each node, by name
-   * @throws IOException if a node is unreachable or did not pause in time
+   * @throws NodeUnavailableException if a node is unreachable or did not pause in time
    */
   public static ConsistentSnapshot copy(
       SortedMap<String, ShardHost> nodes, Map<String, Endpoint> endpoints) throws IOException {
+    return take(nodes, endpoints, TransferProtocol.COPY);
+  }
+
+  /**
+   * Like {@link #copy}, and also requests the {@link #reports}.
+   *
+   * @param relations the relations whose maxima the nodes report
+   */
+  public static ConsistentSnapshot copyAndReport(
+      SortedMap<String, ShardHost> nodes, Map<String, Endpoint> endpoints, List<String> relations)
+      throws IOException {
+    String request = TransferProtocol.COPY_AND_REPORT + " " + String.join(" ", relations);
+    return take(nodes, endpoints, request.strip());
+  }
+
+  /** Blocks until all nodes have written their copies. Call this once, before reading a copy. */
+  public SortedMap<String, CopyReport> reports() throws IOException {
+    SortedMap<String, CopyReport> reports = new TreeMap<>();
+    for (SnapshotClient node : copies.values()) {
+      reports.put(node.name(), node.report());
+    }
+    return reports;
+  }
+
+  private static ConsistentSnapshot take(
+      SortedMap<String, ShardHost> nodes, Map<String, Endpoint> endpoints, String request)
+      throws IOException {
     ConsistentSnapshot snapshot = new ConsistentSnapshot(nodes);
     try {
       for (String name : nodes.keySet()) {
         snapshot.copies.put(
             name, SnapshotClient.connect(name, Objects.requireNonNull(endpoints.get(name), name)));
       }
-      snapshot.pauseAll(TransferProtocol.COPY);
+      snapshot.pauseAll(request);
       return snapshot;
     } catch (IOException failed) {
       snapshot.close();
@@ -63,10 +91,18 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
   private void pauseAll(String what) throws IOException {
     long from = System.nanoTime();
     for (SnapshotClient node : copies.values()) {
-      node.ask(what);
+      try {
+        node.ask(what);
+      } catch (IOException gone) {
+        throw new NodeUnavailableException(node.name(), gone);
+      }
     }
     for (SnapshotClient node : copies.values()) {
-      node.awaitPaused();
+      try {
+        node.awaitPaused();
+      } catch (IOException refused) {
+        throw new NodeUnavailableException(node.name(), refused);
+      }
     }
     for (SnapshotClient node : copies.values()) {
       node.release();

@@ -61,6 +61,20 @@ final class RestoreClient implements Closeable {
     connection.writeLine(TransferProtocol.COPIES + copies);
   }
 
+  /** Blocks until the node has durably recorded that it starts as after the loss of its disk. */
+  void markLost() throws IOException {
+    connection.writeLine(TransferProtocol.LOST);
+    try {
+      require(TransferProtocol.KEPT);
+    } catch (EOFException closed) {
+      throw new IOException(
+          name
+              + " closed the connection; it has exited, or its image is too old to restore a backup"
+              + " that omits nodes",
+          closed);
+    }
+  }
+
   /** Announces the size in bytes of the next file. */
   void next(long size) throws IOException {
     connection.writeLine(TransferProtocol.BYTES + size);

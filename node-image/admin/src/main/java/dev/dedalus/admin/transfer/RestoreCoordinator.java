@@ -95,7 +95,15 @@ public final class RestoreCoordinator {
    */
   private void hand(SnapshotSource copies) throws IOException {
     awaitAll();
-    for (TransferRoute route : routes(copies)) {
+    List<TransferRoute> routes = routes(copies);
+    for (Map.Entry<String, ShardHost> node : nodes.entrySet()) {
+      if (copies.omitted().contains(node.getValue().logical())) {
+        try (RestoreClient omitted = ask(node.getKey())) {
+          omitted.markLost();
+        }
+      }
+    }
+    for (TransferRoute route : routes) {
       try (RestoreTargets targets = targets(route)) {
         targets.begin(copies, discard, _ -> {});
         targets.each(RestoreClient::awaitKept);
@@ -104,7 +112,7 @@ public final class RestoreCoordinator {
   }
 
   /**
-   * Returns the route of each logical node.
+   * Returns the route of each logical node that the source does not omit.
    *
    * @throws IOException if rows of a source node would have no target, or a shard has no source
    */
@@ -119,7 +127,9 @@ public final class RestoreCoordinator {
             "the source has rows of " + copied + ", but the target has no such node with a WAL");
       }
     }
-    return TransferRoute.between(copies.nodes(), nodes);
+    SortedMap<String, ShardHost> receivers = new TreeMap<>(nodes);
+    receivers.values().removeIf(node -> copies.omitted().contains(node.logical()));
+    return TransferRoute.between(copies.nodes(), receivers);
   }
 
   /** Returns the relations whose rows are dropped. */

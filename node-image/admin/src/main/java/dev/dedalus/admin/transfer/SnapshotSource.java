@@ -1,13 +1,23 @@
 package dev.dedalus.admin.transfer;
 
+import dev.dedalus.value.Value.NodeValue;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Set;
 import java.util.SortedMap;
 
 /** Snapshots of the nodes of a protocol, all taken at the same point in time. */
 public interface SnapshotSource {
   /** Returns the logical node and shards of each copied physical node, by physical name. */
   SortedMap<String, ShardHost> nodes();
+
+  /**
+   * Returns the logical nodes that have no snapshot, and must start as if they had lost their
+   * disks.
+   */
+  default Set<NodeValue> omitted() {
+    return Set.of();
+  }
 
   /** Returns the size of a node's snapshot in bytes. Call this once, before {@link #write}. */
   long size(String node) throws IOException;

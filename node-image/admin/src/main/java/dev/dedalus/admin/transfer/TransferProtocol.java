@@ -15,6 +15,24 @@ public final class TransferProtocol {
   /** Coordinator: pause, and copy all durable rows. */
   public static final String COPY = "copy 1";
 
+  /**
+   * Coordinator: like {@link #COPY}, and also send a {@link CopyReport}. The names of the relations
+   * to report follow, each after a space.
+   */
+  public static final String COPY_AND_REPORT = "copy and report 1";
+
+  /** Node: it was ready while it was paused. */
+  public static final String READY = "ready";
+
+  /** Node: it was not ready while it was paused. The rest of the line is the reason. */
+  public static final String UNREADY = "unready: ";
+
+  /** Node: a shard, a relation, and the largest value of that relation's only column follow. */
+  public static final String MAX = "max ";
+
+  /** Coordinator: asks whether the process responds. A running node answers {@link #RUNS}. */
+  public static final String PING = "ping";
+
   /** Coordinator: pause again, and copy the rows that changed since the previous copy. */
   public static final String COPY_CHANGES = "changes 1";
 
@@ -50,6 +68,9 @@ public final class TransferProtocol {
 
   /** Coordinator: the number of copies that follow. The node selects its own rows from them. */
   public static final String COPIES = "copies ";
+
+  /** Coordinator: the backup omits the node, which must start as if it had lost its disk. */
+  public static final String LOST = "lost";
 
   /** Coordinator: load the rows while the source nodes still run. The changes follow later. */
   public static final String LOAD = "load";

@@ -1,4 +1,4 @@
-package dev.dedalus.transfer;
+package dev.dedalus.admin.backup;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -11,7 +11,9 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.Collections;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
 
 /**
@@ -21,28 +23,59 @@ import java.util.TreeMap;
  * @param protocol the name of the source protocol
  * @param sharding the shards of the source. A restore needs as many shards or more.
  * @param nodes the logical node and shards of each copied physical node, by physical name
+ * @param omitted the physical nodes with a WAL that were not copied, by name. These are all such
+ *     nodes of their logical nodes.
  */
 public record BackupManifest(
     String id,
     Instant taken,
     String protocol,
     ShardScheme sharding,
-    SortedMap<String, ShardHost> nodes) {
+    SortedMap<String, ShardHost> nodes,
+    SortedMap<String, Omission> omitted) {
+  /** The size of a backup id in bytes. The id is written in hexadecimal. */
+  public static final int ID_BYTES = 6;
+
   /** The format of a backup with one shard. Every later release can read this format. */
   public static final int FORMAT = 1;
 
   /** The format of a backup with several shards, which earlier releases refuse. */
   public static final int SHARDED_FORMAT = 2;
 
+  /**
+   * The format of a backup that omits nodes. Earlier releases refuse it, and must: they would start
+   * the omitted nodes as new ones.
+   */
+  public static final int OMITTING_FORMAT = 3;
+
   private static final ObjectMapper MAPPER = new ObjectMapper();
 
   public BackupManifest {
     nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+    omitted = Collections.unmodifiableSortedMap(new TreeMap<>(omitted));
+    for (Omission omission : omitted.values()) {
+      if (nodes.values().stream().anyMatch(node -> node.logical().equals(omission.logical()))) {
+        throw new IllegalArgumentException(omission.logical() + " is both copied and omitted");
+      }
+    }
   }
 
-  byte[] write() throws IOException {
+  /** Returns the logical nodes that the backup omits. */
+  public SortedSet<NodeValue> omittedLogicalNodes() {
+    return Omission.logicalNodes(omitted.values());
+  }
+
+  private int format() {
+    if (!omitted.isEmpty()) {
+      return OMITTING_FORMAT;
+    }
+    return sharding.isSharded() ? SHARDED_FORMAT : FORMAT;
+  }
+
+  /** Encodes the manifest as JSON. */
+  public byte[] write() throws IOException {
     ObjectNode json = MAPPER.createObjectNode();
-    json.put("format", sharding.isSharded() ? SHARDED_FORMAT : FORMAT).put("id", id);
+    json.put("format", format()).put("id", id);
     json.put("taken", taken.toString()).put("protocol", protocol);
     if (sharding.isSharded()) {
       var _ = sharding.write(json.putObject("shards"));
@@ -55,6 +88,12 @@ public record BackupManifest(
         node.put("firstShard", host.shards().first()).put("endShard", host.shards().end());
       }
     });
+    omitted.forEach((name, omission) ->
+        json.withObjectProperty("omitted")
+            .putObject(name)
+            .put("component", omission.logical().component())
+            .put("instance", omission.logical().ordinal())
+            .put("reason", omission.reason()));
     return MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(json);
   }
 
@@ -66,12 +105,12 @@ public record BackupManifest(
   static BackupManifest read(byte[] bytes) throws IOException {
     JsonNode json = MAPPER.readTree(bytes);
     int format = json.path("format").asInt();
-    if (format != FORMAT && format != SHARDED_FORMAT) {
+    if (format < FORMAT || format > OMITTING_FORMAT) {
       throw new IOException(
           "it has backup format "
               + format
               + ", but this version reads formats up to "
-              + SHARDED_FORMAT);
+              + OMITTING_FORMAT);
     }
     ShardScheme sharding = ShardScheme.read(json.path("shards"));
     try {
@@ -79,12 +118,19 @@ public record BackupManifest(
       json.path("nodes")
           .properties()
           .forEach(node -> nodes.put(node.getKey(), host(node.getValue(), sharding.count())));
+      SortedMap<String, Omission> omitted = new TreeMap<>();
+      for (Map.Entry<String, JsonNode> node : json.path("omitted").properties()) {
+        omitted.put(
+            node.getKey(),
+            new Omission(logical(node.getValue()), node.getValue().path("reason").asText()));
+      }
       return new BackupManifest(
           json.path("id").asText(),
           Instant.parse(json.path("taken").asText()),
           json.path("protocol").asText(),
           sharding,
-          nodes);
+          nodes,
+          omitted);
     } catch (DateTimeParseException e) {
       throw new IOException("its manifest has no valid timestamp", e);
     } catch (IllegalArgumentException e) {
@@ -92,9 +138,13 @@ public record BackupManifest(
     }
   }
 
+  private static NodeValue logical(JsonNode node) {
+    return new NodeValue(node.path("component").asText(), node.path("instance").asInt());
+  }
+
   private static ShardHost host(JsonNode node, int shards) {
     return new ShardHost(
-        new NodeValue(node.path("component").asText(), node.path("instance").asInt()),
+        logical(node),
         new ShardRange(node.path("firstShard").asInt(0), node.path("endShard").asInt(1), shards));
   }
 }
