@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Backs up the durable state of a running local protocol to a file.",
+      "Backs up the durable state of a running local protocol to a file or to S3.",
       "The protocol keeps running, apart from a brief pause. The backup includes every "
           + "request that was answered before the backup started."
     },
@@ -26,7 +26,11 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  dedalus backup twopc -o twopc.backup",
+      "  dedalus backup twopc -o s3://backups/twopc/",
       "  dedalus run --data copy --restore twopc.backup crds/samples/twopc.yaml",
+      "",
+      "An S3 URL needs the environment variables DEDALUS_S3_ENDPOINT, DEDALUS_S3_ACCESS_KEY_ID and "
+          + "DEDALUS_S3_SECRET_ACCESS_KEY.",
       "",
       "Exits with status 3 if a necessary node cannot be copied or the backup cannot be stored."
     })

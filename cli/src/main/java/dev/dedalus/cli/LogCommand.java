@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.admin.health.StorageStatus.Loss;
+import dev.dedalus.admin.s3.S3Url;
+import dev.dedalus.cli.running.BackupSource;
 import dev.dedalus.cli.running.BackupTarget;
 import dev.dedalus.cli.running.DataDirectory;
 import dev.dedalus.cli.terminal.CommandException;
@@ -73,8 +75,8 @@ final class LogCommand implements Callable<Integer> {
       index = "1",
       paramLabel = "FOLDER",
       description =
-          "A node's directory, a data directory of 'dedalus run --data', or a backup file.")
-  private Path folder = Path.of("");
+          "A node's directory, a data directory of 'dedalus run --data', or a backup: a file or s3://BUCKET/PATH.")
+  private String location = "";
 
   @Option(
       names = "--output",
@@ -88,10 +90,25 @@ final class LogCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
-    return action == Action.ACCEPT_LOSS ? acceptLoss() : read();
+    if (action == Action.ACCEPT_LOSS) {
+      return acceptLoss(Path.of(location));
+    }
+    if (!S3Url.isUrl(location) && !Files.isRegularFile(Path.of(location))) {
+      return read(ofDirectory(Path.of(location)));
+    }
+    try (BackupSource source = BackupSource.of(location, terminal);
+        BackupFile backup = source.open()) {
+      BackupTarget.warnOfOmissions(backup.contents(), terminal);
+      return read(
+          backup.nodes().keySet().stream()
+              .map(node -> new KeptSource(source + ", " + node, () -> backup.log(node)))
+              .toList());
+    } catch (IOException e) {
+      throw CommandException.input(String.valueOf(e.getMessage()));
+    }
   }
 
-  private int acceptLoss() throws CommandException {
+  private int acceptLoss(Path folder) throws CommandException {
     Loss loss;
     try {
       loss =
@@ -117,10 +134,10 @@ final class LogCommand implements Callable<Integer> {
     return ExitStatus.DONE;
   }
 
-  private int read() throws CommandException {
+  private int read(List<KeptSource> sources) throws CommandException {
     int status = ExitStatus.DONE;
     ArrayNode found = JsonNodeFactory.instance.arrayNode();
-    for (KeptSource node : sources()) {
+    for (KeptSource node : sources) {
       try {
         WalSummary log = node.read();
         switch (output) {
@@ -152,29 +169,13 @@ final class LogCommand implements Callable<Integer> {
     }
   }
 
-  private List<KeptSource> sources() throws CommandException {
-    if (!Files.isRegularFile(folder)) {
-      return new DataDirectory(folder)
-          .logs().stream()
-              .map(node ->
-                  new KeptSource(
-                      node.toString(), () -> new StoredNode(node).read(terminal.errors()::println)))
-              .toList();
-    }
-    try (BackupFile backup = BackupFile.open(folder)) {
-      BackupTarget.warnOfOmissions(backup.contents(), terminal);
-      return backup.contents().nodes().keySet().stream()
-          .map(node -> new KeptSource(folder + ", " + node, () -> ofBackup(node)))
-          .toList();
-    } catch (IOException e) {
-      throw CommandException.input(String.valueOf(e.getMessage()));
-    }
-  }
-
-  private WalSummary ofBackup(String node) throws IOException {
-    try (BackupFile backup = BackupFile.open(folder)) {
-      return backup.log(node);
-    }
+  private List<KeptSource> ofDirectory(Path folder) throws CommandException {
+    return new DataDirectory(folder)
+        .logs().stream()
+            .map(node ->
+                new KeptSource(
+                    node.toString(), () -> new StoredNode(node).read(terminal.errors()::println)))
+            .toList();
   }
 
   private String text(WalSummary log) {

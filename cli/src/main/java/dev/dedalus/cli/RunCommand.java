@@ -3,6 +3,7 @@ package dev.dedalus.cli;
 import dev.dedalus.cli.bench.BenchJson;
 import dev.dedalus.cli.bench.BenchOptions;
 import dev.dedalus.cli.bench.BenchReport;
+import dev.dedalus.cli.running.BackupSource;
 import dev.dedalus.cli.running.DataDirectory;
 import dev.dedalus.cli.running.LoadRun;
 import dev.dedalus.cli.running.LocalProtocol;
@@ -18,7 +19,6 @@ import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.StopSignal;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.inputs.Inputs;
-import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.router.access.ClientPortFiles;
 import java.net.InetAddress;
@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -100,8 +101,10 @@ final class RunCommand implements Callable<Integer> {
   @Option(
       names = "--restore",
       paramLabel = "FILE",
-      description = "Restore this backup before starting. Requires --data with a new directory.")
-  private Optional<Path> restore = Optional.empty();
+      description =
+          "Restore this backup before starting: a file, or s3://BUCKET/PATH. A URL that ends with / "
+              + "selects the latest backup there. Requires --data with a new directory.")
+  private Optional<String> restore = Optional.empty();
 
   @Option(
       names = "--discard",
@@ -145,30 +148,45 @@ final class RunCommand implements Callable<Integer> {
           "--load connects without TLS and credentials; use dedalus bench with --tls-cert or --access");
     }
     Optional<ProgramLoader.Prepared> prepared =
-        new ProgramLoader(terminal, source, output).prepare(choice, this::forData);
+        restore.isPresent() ? loadAndRestore(restore.get()) : load(this::forData);
     return prepared.isEmpty()
         ? ExitStatus.WRONG_INPUT
         : run(prepared.get(), new RouterAccess(address, prepared.get().origins(), files));
   }
 
+  private Optional<ProgramLoader.Prepared> load(UnaryOperator<Inputs> adapt)
+      throws CommandException {
+    Optional<ProgramLoader.Prepared> prepared =
+        new ProgramLoader(terminal, source, output).prepare(choice, adapt);
+    if (data.isPresent() && prepared.isPresent() && !prepared.get().plan().program().durable()) {
+      throw CommandException.usage(
+          source.file() + " is a plan without WALs; --data needs one with durability.mode Log");
+    }
+    return prepared;
+  }
+
+  private Optional<ProgramLoader.Prepared> loadAndRestore(String location) throws CommandException {
+    try (BackupSource backup = BackupSource.of(location, terminal)) {
+      Optional<ProgramLoader.Prepared> prepared =
+          load(inputs -> StoredShards.afterBackup(inputs.logged(), backup));
+      if (prepared.isPresent()) {
+        new DataDirectory(data.orElseThrow()).restore(backup, prepared.get().plan(), terminal);
+      }
+      return prepared;
+    }
+  }
+
   /** Adapts the inputs to the data that the protocol starts with. */
   private Inputs forData(Inputs inputs) {
-    if (data.isEmpty()) {
-      return inputs;
-    }
-    return restore.isPresent()
-        ? StoredShards.afterBackup(inputs.logged(), restore.get())
+    return data.isEmpty()
+        ? inputs
         : StoredShards.afterPlan(inputs.logged(), new DataDirectory(data.get()).planFile());
   }
 
   private int run(ProgramLoader.Prepared prepared, RouterAccess access) throws CommandException {
-    if (data.isPresent() && !prepared.plan().program().durable()) {
-      throw CommandException.usage(
-          source.file() + " is a plan without WALs; --data needs one with durability.mode Log");
-    }
     Optional<DataDirectory> folder = data.map(DataDirectory::new);
     if (folder.isPresent()) {
-      prepare(folder.get(), prepared.plan(), prepared.discarding(others));
+      folder.get().prepare(prepared.plan(), prepared.discarding(others), terminal);
     }
     String name = prepared.inputs().name();
     signal.attend();
@@ -202,14 +220,6 @@ final class RunCommand implements Callable<Integer> {
       }
       throw e;
     }
-  }
-
-  private void prepare(DataDirectory folder, Plan wanted, List<String> discard)
-      throws CommandException {
-    if (restore.isPresent()) {
-      folder.restore(restore.get(), wanted);
-    }
-    folder.prepare(wanted, discard, terminal);
   }
 
   private int wait(

@@ -109,6 +109,13 @@ class ArchitectureTest {
             .or(in("dev.dedalus.cli.bench", "dev.dedalus.cli.local")));
   }
 
+  /** The node image lacks the SDK, and one class must control all of its defaults. */
+  @Test
+  void onlyTheBackupStoreUsesTheAwsSdk() {
+    confine("software.amazon..", in("dev.dedalus.admin.s3"));
+    forbid(in(ProductModule.NODE_IMAGE), in("dev.dedalus.admin.s3"));
+  }
+
   @Test
   void onlyTheCommandUsesPicocli() {
     confine("picocli..", in(ProductModule.CLI));

@@ -30,7 +30,7 @@ enum ProductModule {
       List.of(VALUES, OPTIMIZER),
       "admin.access admin.health admin.transfer",
       "admin.backup admin.plan",
-      "admin.watch"),
+      "admin.s3 admin.watch"),
   NODE_IMAGE(
       List.of(VALUES, CLIENT, OPTIMIZER, ADMIN),
       "process",

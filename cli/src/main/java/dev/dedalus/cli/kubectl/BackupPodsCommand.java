@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "backup",
     description = {
-      "Backs up the durable state of a running protocol to a local file.",
+      "Backs up the durable state of a running protocol to a local file or to S3.",
       "The protocol keeps running, apart from a brief pause. The backup includes every "
           + "request that was answered before the backup started."
     },
@@ -24,6 +24,9 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  kubectl dedalus backup twopc -o twopc.backup",
+      "",
+      "An S3 URL needs the environment variables DEDALUS_S3_ENDPOINT, DEDALUS_S3_ACCESS_KEY_ID and "
+          + "DEDALUS_S3_SECRET_ACCESS_KEY.",
       "",
       "Exits with status 3 if a necessary node cannot be copied or the backup cannot be stored."
     })

@@ -3,6 +3,7 @@ package dev.dedalus.cli.kubectl;
 import dev.dedalus.admin.backup.FaultTolerance;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.admin.transfer.ShardHost;
+import dev.dedalus.cli.running.BackupSource;
 import dev.dedalus.cli.running.BackupTarget;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
@@ -14,7 +15,6 @@ import dev.dedalus.transfer.Backup;
 import dev.dedalus.transfer.BackupFile;
 import java.io.IOException;
 import java.net.SocketException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -50,8 +50,11 @@ final class RestoreCommand implements Callable<Integer> {
   @Parameters(index = "0", paramLabel = "NAME", description = "Name of the DedalusProtocol.")
   private String name = "";
 
-  @Parameters(index = "1", paramLabel = "FILE", description = "Backup file to restore.")
-  private Path file = Path.of("");
+  @Parameters(
+      index = "1",
+      paramLabel = "FILE",
+      description = "Backup to restore: a file, or s3://BUCKET/PATH.")
+  private String file = "";
 
   RestoreCommand(Terminal terminal) {
     this.terminal = terminal;
@@ -59,7 +62,8 @@ final class RestoreCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
-    try (BackupFile backup = BackupFile.open(file);
+    try (BackupSource source = BackupSource.of(file, terminal);
+        BackupFile backup = source.open();
         Cluster connected = cluster.connect()) {
       ProtocolResource protocol = connected.protocol(name);
       String id = backup.contents().id();

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.admin.backup.BackupManifest;
 import dev.dedalus.admin.backup.BackupWriter;
 import dev.dedalus.admin.backup.BackupWriter.Coverage;
+import dev.dedalus.admin.s3.BackupStore;
+import dev.dedalus.admin.s3.S3Url;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
@@ -13,19 +15,19 @@ import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.transfer.Backup;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Map;
 import picocli.CommandLine.Option;
 
-/** The file that a backup is written to, and the report about it. */
+/** The file or object that a backup is written to, and the report about it. */
 public final class BackupTarget {
   @Option(
       names = {"-o", "--to"},
       paramLabel = "FILE",
       required = true,
       description =
-          "File to write. An existing file is replaced atomically once the backup is complete.")
-  private Path file = Path.of("");
+          "File or s3://BUCKET/PATH to write. An existing one is replaced atomically once the backup is "
+              + "complete. A URL that ends with / gets a new object, named by time and ID.")
+  private String location = "";
 
   @Option(
       names = "--all-nodes",
@@ -45,15 +47,13 @@ public final class BackupTarget {
    *
    * @param endpoints the state transfer port of each node, by name
    * @return the exit status
-   * @throws CommandException if a node cannot be copied, or the file not be written
+   * @throws CommandException if a necessary node cannot be copied, or the backup not be stored
    */
   public int take(String name, Plan plan, Map<String, Endpoint> endpoints, Terminal terminal)
       throws CommandException {
     BackupWriter.Taken taken;
     try {
-      taken =
-          new BackupWriter(name, plan, endpoints)
-              .take(allNodes ? Coverage.ALL_NODES : Coverage.AVAILABLE_NODES, Backup.to(file));
+      taken = store(new BackupWriter(name, plan, endpoints));
     } catch (IOException e) {
       throw CommandException.failed("cannot back up " + name + ": " + e.getMessage());
     }
@@ -63,6 +63,17 @@ public final class BackupTarget {
       case json -> terminal.print(json(taken) + "\n");
     }
     return ExitStatus.DONE;
+  }
+
+  private BackupWriter.Taken store(BackupWriter writer) throws IOException, CommandException {
+    Coverage coverage = allNodes ? Coverage.ALL_NODES : Coverage.AVAILABLE_NODES;
+    if (!S3Url.isUrl(location)) {
+      return writer.take(coverage, Backup.to(BackupArguments.file(location)));
+    }
+    S3Url url = BackupArguments.url(location);
+    try (BackupStore store = BackupArguments.store()) {
+      return writer.take(coverage, store.destination(url));
+    }
   }
 
   /** Prints one line for each logical node that a backup omits. */

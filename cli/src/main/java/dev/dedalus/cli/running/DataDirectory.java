@@ -272,8 +272,8 @@ public final class DataDirectory {
    * @throws CommandException if the directory is not empty, the backup does not fit the program, or
    *     files cannot be read or written
    */
-  public void restore(Path file, Plan plan) throws CommandException {
-    try (BackupFile backup = BackupFile.open(file);
+  public void restore(BackupSource source, Plan plan, Terminal terminal) throws CommandException {
+    try (BackupFile backup = source.open();
         Disk disk = DirectoryDisk.take(folder)) {
       requireEmpty(disk);
       try {
@@ -283,6 +283,7 @@ public final class DataDirectory {
         throw e;
       }
       write(PlanJson.write(plan), disk);
+      BackupTarget.warnOfOmissions(backup.contents(), terminal);
     } catch (IOException e) {
       throw CommandException.input(String.valueOf(e.getMessage()));
     }

@@ -24,11 +24,11 @@ public final class StoredShards {
   }
 
   /** Returns the inputs for a plan into which a backup is restored. */
-  public static Inputs afterBackup(Inputs inputs, Path file) {
+  public static Inputs afterBackup(Inputs inputs, BackupSource source) {
     return atLeast(
         inputs,
         () -> {
-          try (BackupFile backup = BackupFile.open(file)) {
+          try (BackupFile backup = source.open()) {
             return backup.contents().sharding().count();
           }
         });

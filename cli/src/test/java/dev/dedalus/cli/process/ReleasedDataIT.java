@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(900)
 @Tag("slow-storage")
 class ReleasedDataIT {
-  private static final Path FILES =
+  static final Path FILES =
       CliProcess.ROOT.resolve("cli/src/test/resources/dev/dedalus/cli/process/released");
 
   @TempDir private Path temporary = Path.of("");

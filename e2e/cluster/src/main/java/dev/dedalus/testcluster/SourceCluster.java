@@ -138,7 +138,7 @@ final class SourceCluster implements TestCluster {
     return new Command(words, Map.of("TESTCLUSTER_DIR", folder.toString()), LIMIT);
   }
 
-  private static Path script() {
+  static Path script() {
     Path root = Path.of("").toAbsolutePath();
     while (!Files.exists(root.resolve("mvnw"))) {
       root = Objects.requireNonNull(root.getParent(), "not inside a clone");

@@ -1,0 +1,42 @@
+package dev.dedalus.admin.s3;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The name of a backup in a directory, such as {@code 20261226T230000.000Z-b39a2c71d80e.backup}.
+ * Names sort by time, and a listing alone shows which backup is the latest.
+ */
+public record BackupName(Instant taken, String id) {
+  /** Oldest first. */
+  static final Comparator<BackupName> ORDER = Comparator.comparing(BackupName::toString);
+
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
+
+  private static final Pattern NAME = Pattern.compile("([0-9T.]{19}Z)-(b[0-9a-f]{11})\\.backup");
+
+  /** Returns the name's parts, or empty if the object is not a backup with a generated name. */
+  static Optional<BackupName> parse(String name) {
+    Matcher parts = NAME.matcher(name);
+    try {
+      return parts.matches()
+          ? Optional.of(new BackupName(Instant.from(TIME.parse(parts.group(1))), parts.group(2)))
+              .filter(parsed -> parsed.toString().equals(name))
+          : Optional.empty();
+    } catch (DateTimeParseException otherObject) {
+      return Optional.empty();
+    }
+  }
+
+  @Override
+  public String toString() {
+    return TIME.format(taken) + "-" + id + ".backup";
+  }
+}
