@@ -586,6 +586,25 @@ spec:
                     - message: "autoscale cannot be combined with throughput or maxPods: remove those fields"
                       rule: '!has(self.autoscale) || (!has(self.throughput) && !has(self.maxPods))'
                   default: {}
+                logging:
+                  description: The level and the format of the logs of nodes and routers. The operator applies a change as a rolling update.
+                  properties:
+                    format:
+                      default: Text
+                      description: "With `Text`, log entries are plain text. With `Json`, each entry is a JSON object on one line."
+                      enum:
+                        - Json
+                        - Text
+                      type: string
+                    level:
+                      default: Info
+                      description: "The lowest level that is logged: `Info`, `Warn` or `Error`."
+                      enum:
+                        - Error
+                        - Info
+                        - Warn
+                      type: string
+                  type: object
                 mesh:
                   description: Extends the NetworkPolicies so that a service mesh can work.
                   properties:
@@ -871,6 +890,22 @@ spec:
                       maxItems: 1000
                   type: object
                   default: {}
+                zones:
+                  description: "Spreads the logical nodes of each component, and the routers, over availability zones. If omitted, logical nodes prefer different zones. The operator applies a change as a rolling update."
+                  properties:
+                    count:
+                      description: "The number of zones to use. Logical nodes whose numbers are equal modulo `count` share a zone. If omitted, each logical node of a component has a zone of its own."
+                      minimum: 2.0
+                      type: integer
+                    spread:
+                      description: "With `Required`, a pod stays `Pending` unless it can run in a suitable zone. With `Preferred`, the scheduler may choose any zone."
+                      enum:
+                        - Preferred
+                        - Required
+                      type: string
+                  required:
+                    - spread
+                  type: object
               required:
                 - program
               type: object

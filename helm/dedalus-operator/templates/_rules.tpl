@@ -41,6 +41,10 @@ where there is nothing yet.
 - apiGroups: [""]
   resources: [pods]
   verbs: [list]
+# EndpointSlices give the zone of each pod.
+- apiGroups: [discovery.k8s.io]
+  resources: [endpointslices]
+  verbs: [list, watch]
 # A live migration copies durable state through port forwarding. API servers differ in the verb that they require.
 - apiGroups: [""]
   resources: [pods/portforward]

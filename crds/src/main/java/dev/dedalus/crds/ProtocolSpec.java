@@ -63,7 +63,7 @@ public record ProtocolSpec(
         @Nullable Restore restore,
     @JsonPropertyDescription("How clients reach the protocol: the Service, the routers and CORS.")
         Access access,
-    // The next two have no default in the schema. The API server would add a default to every
+    // The next four have no default in the schema. The API server would add a default to every
     // resource, and an operator that predates the field would then reject the spec.
     @JsonPropertyDescription(
             "Mutual TLS between the pods. If omitted, it is enabled, with a CA that the operator"
@@ -71,6 +71,15 @@ public record ProtocolSpec(
         @Nullable Tls tls,
     @JsonPropertyDescription("Extends the NetworkPolicies so that a service mesh can work.")
         @Nullable Mesh mesh,
+    @JsonPropertyDescription(
+            "Spreads the logical nodes of each component, and the routers, over availability"
+                + " zones. If omitted, logical nodes prefer different zones. The operator applies"
+                + " a change as a rolling update.")
+        @Nullable Zones zones,
+    @JsonPropertyDescription(
+            "The level and the format of the logs of nodes and routers. The operator applies a"
+                + " change as a rolling update.")
+        @Nullable Logging logging,
     @JsonPropertyDescription(
             "The settings of all pods, including routers. `spec.access.routers` and"
                 + " `spec.components` take precedence over them. The operator applies a change as"

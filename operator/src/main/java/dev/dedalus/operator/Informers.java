@@ -4,9 +4,11 @@ import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.fetch.OwnedKinds;
+import dev.dedalus.operator.fetch.PodZones;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -22,15 +24,31 @@ final class Informers {
   private Informers() {}
 
   static List<EventSource<?, ProtocolResource>> with(
-      EventSource<?, ProtocolResource> more, EventSourceContext<ProtocolResource> context) {
-    List<EventSource<?, ProtocolResource>> sources = new ArrayList<>();
-    sources.add(more);
+      List<EventSource<?, ProtocolResource>> more, EventSourceContext<ProtocolResource> context) {
+    List<EventSource<?, ProtocolResource>> sources = new ArrayList<>(more);
     OwnedKinds.ALL.forEach(kind -> sources.add(informer(kind, context)));
     sources.add(informer(ConfigMap.class, context));
     sources.add(informer(PlanResource.class, context));
     // Claims have only the labels of their template, which cannot change.
     sources.add(informer(PersistentVolumeClaim.class, ObjectLabels.PROTOCOL, context));
+    sources.add(slices(context));
     return sources;
+  }
+
+  /** EndpointSlices inherit the labels of their Service. Only a change of zones is an event. */
+  private static InformerEventSource<EndpointSlice, ProtocolResource> slices(
+      EventSourceContext<ProtocolResource> context) {
+    return new InformerEventSource<>(
+        configuration(EndpointSlice.class, ObjectLabels.SELECTOR)
+            .withOnAddFilter(slice -> !zones(slice).isEmpty())
+            .withOnUpdateFilter((slice, before) -> !zones(slice).equals(zones(before)))
+            .withOnDeleteFilter((slice, _) -> !zones(slice).isEmpty())
+            .build(),
+        context);
+  }
+
+  private static Map<String, String> zones(EndpointSlice slice) {
+    return PodZones.of(List.of(slice)).zones();
   }
 
   private static <T extends HasMetadata> InformerEventSource<T, ProtocolResource> informer(
@@ -40,14 +58,16 @@ final class Informers {
 
   private static <T extends HasMetadata> InformerEventSource<T, ProtocolResource> informer(
       Class<T> kind, String selector, EventSourceContext<ProtocolResource> context) {
-    return new InformerEventSource<>(
-        InformerEventSourceConfiguration.from(kind, ProtocolResource.class)
-            .withName(kind.getSimpleName())
-            .withLabelSelector(selector)
-            .withNamespacesInheritedFromController()
-            .withSecondaryToPrimaryMapper(Informers::protocol)
-            .build(),
-        context);
+    return new InformerEventSource<>(configuration(kind, selector).build(), context);
+  }
+
+  private static <T extends HasMetadata> InformerEventSourceConfiguration.Builder<T> configuration(
+      Class<T> kind, String selector) {
+    return InformerEventSourceConfiguration.from(kind, ProtocolResource.class)
+        .withName(kind.getSimpleName())
+        .withLabelSelector(selector)
+        .withNamespacesInheritedFromController()
+        .withSecondaryToPrimaryMapper(Informers::protocol);
   }
 
   private static Set<ResourceID> protocol(HasMetadata object) {

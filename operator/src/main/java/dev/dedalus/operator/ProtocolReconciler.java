@@ -113,7 +113,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     migrations.listen(finished::propagateEvent);
     autoscaler.listen(finished::propagateEvent);
     quotas.listen(finished::propagateEvent);
-    return Informers.with(finished, context);
+    return Informers.with(List.of(finished), context);
   }
 
   @Override

@@ -147,6 +147,11 @@ public record ProtocolStatus(
         summary);
   }
 
+  /** Returns a copy with other conditions. */
+  public ProtocolStatus withConditions(List<Condition> all) {
+    return withTls(tls, all);
+  }
+
   /** Returns a copy with another active plan and no migration in progress. */
   public ProtocolStatus withActivePlan(String plan) {
     return committed(plan, null);

@@ -87,6 +87,13 @@ public enum Reason {
       "A certificate has expired, a pod cannot load its files, or the operator cannot read or write"
           + " a Secret, a ConfigMap or the token issuer's keys."),
 
+  // ZoneRedundant.
+  SpreadOverZones(
+      "No zone runs more logical nodes of a component than it survives, or all routers."),
+  QuorumInOneZone("One zone runs more logical nodes of a component than it survives."),
+  NoRedundancy("A component survives no failure, or all routers run in one zone."),
+  ZonesUnknown("The zone of some pods is not known. The status is `Unknown`."),
+
   // Paused.
   PausedBySpec("`spec.paused` is true."),
   NotPaused("`spec.paused` is false."),

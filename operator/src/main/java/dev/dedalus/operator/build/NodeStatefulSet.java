@@ -34,7 +34,7 @@ public final class NodeStatefulSet {
             blueprint,
             blueprint.labels().ofNode(part.component(), part.name(), instance),
             settings(blueprint.spec(), part.component()),
-            PodAffinities.ofNode(blueprint, part.component(), instance),
+            PodAffinities.ofNode(blueprint, part, instance),
             Resources.of(part.loadMicrosPerRequest(), blueprint.spec().goals()));
     PodTemplateSpec template = pod.template(program, List.of());
     if (part.ready() != null) {

@@ -1,62 +1,112 @@
 package dev.dedalus.operator.build;
 
+import dev.dedalus.crds.Zones;
+import dev.dedalus.crds.resource.PlanSpec.PlannedPart;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.AffinityBuilder;
 import io.fabric8.kubernetes.api.model.LabelSelector;
 import io.fabric8.kubernetes.api.model.LabelSelectorBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodAffinityTerm;
 import io.fabric8.kubernetes.api.model.PodAffinityTermBuilder;
+import io.fabric8.kubernetes.api.model.PodAntiAffinityBuilder;
 import io.fabric8.kubernetes.api.model.WeightedPodAffinityTerm;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds scheduling constraints. Different logical nodes of a component must not share a host, or
- * one host failure would take down several. They prefer different zones, while the parts of one
- * logical node, which exchange the most messages, prefer the same zone.
+ * one host failure would take down several.
+ *
+ * <p>For zones, the logical nodes of a component form groups, by default one for each. The pods of
+ * a group attract each other and repel the other groups. The attraction keeps most messages within
+ * a zone, and keeps one group from occupying the zones that the others need. A topology spread
+ * constraint cannot do this, because it counts pods and a logical node can have many.
  */
-final class PodAffinities {
+public final class PodAffinities {
+  /** The label of a host that names its zone. */
+  public static final String ZONE = "topology.kubernetes.io/zone";
+
   private static final String HOST = "kubernetes.io/hostname";
-  private static final String ZONE = "topology.kubernetes.io/zone";
   private static final int APART = 100;
   private static final int TOGETHER = 50;
 
   private PodAffinities() {}
 
-  static Affinity ofNode(Blueprint blueprint, String component, int instance) {
-    Map<String, String> labels = blueprint.labels().ofComponent(component);
-    LabelSelector others = selector(labels, "NotIn", instance);
-    LabelSelector same = selector(labels, "In", instance);
+  static Affinity ofNode(Blueprint blueprint, PlannedPart part, int instance) {
+    Map<String, String> labels = blueprint.labels().ofComponent(part.component());
+    Zones zones = blueprint.spec().zones();
+    List<String> group = group(zones, part.instances(), instance);
+    PodAffinityTerm ownHost = term(HOST, selector(labels, "NotIn", List.of("" + instance)));
+    PodAffinityTerm apart = term(ZONE, selector(labels, "NotIn", group));
+    PodAffinityTerm together = term(ZONE, selector(labels, "In", group));
+    if (zones != null && zones.spread() == Zones.Spread.Required) {
+      // The scheduler exempts the first pod of a group from the affinity to its own group.
+      return new AffinityBuilder()
+          .withNewPodAntiAffinity()
+          .withRequiredDuringSchedulingIgnoredDuringExecution(ownHost, apart)
+          .endPodAntiAffinity()
+          .withNewPodAffinity()
+          .withRequiredDuringSchedulingIgnoredDuringExecution(together)
+          .endPodAffinity()
+          .build();
+    }
     return new AffinityBuilder()
         .withNewPodAntiAffinity()
-        .withRequiredDuringSchedulingIgnoredDuringExecution(term(HOST, others))
+        .withRequiredDuringSchedulingIgnoredDuringExecution(ownHost)
         .withPreferredDuringSchedulingIgnoredDuringExecution(
-            new WeightedPodAffinityTerm(term(ZONE, others), APART))
+            new WeightedPodAffinityTerm(apart, APART))
         .endPodAntiAffinity()
         .withNewPodAffinity()
         .withPreferredDuringSchedulingIgnoredDuringExecution(
-            new WeightedPodAffinityTerm(term(ZONE, same), TOGETHER))
+            new WeightedPodAffinityTerm(together, TOGETHER))
         .endPodAffinity()
         .build();
   }
 
+  /** Returns the numbers of the logical nodes that share a zone with one of them. */
+  private static List<String> group(@Nullable Zones zones, int instances, int instance) {
+    int count = zones == null || zones.count() == null ? instances : zones.count();
+    return IntStream.range(0, instances)
+        .filter(other -> other % count == instance % count)
+        .mapToObj(Integer::toString)
+        .toList();
+  }
+
+  /** Routers may outnumber the zones and the hosts, so they have only preferences. */
   static Affinity ofRouters(Blueprint blueprint) {
     LabelSelector routers =
         new LabelSelectorBuilder().withMatchLabels(blueprint.labels().ofRouters()).build();
-    return new AffinityBuilder()
-        .withNewPodAntiAffinity()
-        .withPreferredDuringSchedulingIgnoredDuringExecution(
-            new WeightedPodAffinityTerm(term(HOST, routers), APART))
-        .endPodAntiAffinity()
-        .build();
+    PodAntiAffinityBuilder apart = new PodAntiAffinityBuilder();
+    for (String topology : blueprint.spec().zones() == null ? List.of(HOST) : List.of(HOST, ZONE)) {
+      apart.addToPreferredDuringSchedulingIgnoredDuringExecution(
+          new WeightedPodAffinityTerm(term(topology, routers), APART));
+    }
+    return new AffinityBuilder().withPodAntiAffinity(apart.build()).build();
   }
 
-  private static LabelSelector selector(Map<String, String> labels, String operator, int instance) {
+  /** Returns whether a pod must avoid the zones of other pods. */
+  public static boolean requiresZone(Pod pod) {
+    Affinity affinity = pod.getSpec() == null ? null : pod.getSpec().getAffinity();
+    return affinity != null
+        && affinity.getPodAntiAffinity() != null
+        && affinity
+            .getPodAntiAffinity()
+            .getRequiredDuringSchedulingIgnoredDuringExecution()
+            .stream()
+            .anyMatch(term -> ZONE.equals(term.getTopologyKey()));
+  }
+
+  private static LabelSelector selector(
+      Map<String, String> labels, String operator, List<String> instances) {
     return new LabelSelectorBuilder()
         .withMatchLabels(labels)
         .addNewMatchExpression()
         .withKey(ObjectLabels.INSTANCE)
         .withOperator(operator)
-        .withValues(Integer.toString(instance))
+        .withValues(instances)
         .endMatchExpression()
         .build();
   }

@@ -1,5 +1,7 @@
 package dev.dedalus.operator.build;
 
+import dev.dedalus.admin.health.LogVariables;
+import dev.dedalus.crds.Logging;
 import dev.dedalus.crds.PodSettings;
 import dev.dedalus.crds.resource.PlanResource;
 import io.fabric8.kubernetes.api.model.Affinity;
@@ -7,6 +9,7 @@ import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerBuilder;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.ContainerPortBuilder;
+import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.PodSecurityContext;
 import io.fabric8.kubernetes.api.model.PodSecurityContextBuilder;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
@@ -101,6 +104,7 @@ record ProcessPod(
         .withName("node")
         .withImage(blueprint.plan().nodeImage())
         .withArgs(arguments)
+        .withEnv(logging())
         .addToPorts(port("peers", Ports.PEERS), port("health", Ports.HEALTH))
         .addAllToPorts(ports)
         .withResources(
@@ -121,6 +125,15 @@ record ProcessPod(
         .withReadOnly(true)
         .endVolumeMount()
         .build();
+  }
+
+  private List<EnvVar> logging() {
+    Logging logging = blueprint.spec().logging();
+    return logging == null
+        ? List.of()
+        : List.of(
+            new EnvVar(LogVariables.LEVEL, logging.level().name(), null),
+            new EnvVar(LogVariables.FORMAT, logging.format().name(), null));
   }
 
   private static ContainerPort port(String name, int number) {

@@ -6,6 +6,7 @@ import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.InitialState;
 import dev.dedalus.operator.build.NodeStatefulSet;
 import dev.dedalus.operator.build.ObjectLabels;
+import dev.dedalus.operator.build.PodAffinities;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -171,7 +172,12 @@ public final class PodProblems {
                     + " cannot be scheduled ("
                     + condition.getMessage()
                     + "); logical nodes of one component must not share a host, so add hosts or"
-                    + " reduce the goals"));
+                    + " reduce the goals"
+                    + (PodAffinities.requiresZone(pod)
+                        ? "; it also requires a zone without other logical nodes (see spec.zones),"
+                            + " and a host with the label "
+                            + PodAffinities.ZONE
+                        : "")));
   }
 
   private static Optional<PodProblem> waiting(Pod pod) {

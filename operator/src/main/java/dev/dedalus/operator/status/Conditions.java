@@ -30,6 +30,18 @@ final class Conditions {
     add(type, "Unknown", reason, message);
   }
 
+  /** Adds a condition of the previous status again, for the current generation. */
+  void retain(Condition last) {
+    all.add(
+        new Condition(
+            last.type(),
+            last.status(),
+            generation,
+            last.lastTransitionTime(),
+            last.reason(),
+            last.message()));
+  }
+
   private void add(ConditionType type, String status, Reason reason, String message) {
     String since =
         before.stream()

@@ -14,10 +14,12 @@ import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.decide.Verdict;
 import dev.dedalus.operator.fetch.ClientExposure;
 import dev.dedalus.operator.fetch.Fetched;
+import dev.dedalus.operator.fetch.PodZones;
 import dev.dedalus.operator.scale.ScaledSpec;
 import dev.dedalus.operator.tls.TlsReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -117,7 +119,14 @@ public final class ProtocolStatusWriter {
 
   private ProtocolStatus build(StatusInputs inputs, Optional<TlsReport> tls) {
     Instant now = clock.instant();
-    return TlsCondition.add(StatusBuilder.of(inputs, now), inputs.before(), tls, now);
+    ProtocolStatus status = StatusBuilder.of(inputs, now);
+    status = TlsCondition.add(status, inputs.before(), tls, specHas("logging"), now);
+    PodZones zones = PodZones.of(context.getSecondaryResources(EndpointSlice.class));
+    return ZoneCondition.add(status, inputs, zones, specHas("zones"), now);
+  }
+
+  private boolean specHas(String field) {
+    return protocol.getSpec() != null && protocol.getSpec().hasNonNull(field);
   }
 
   private static boolean isReady(ProtocolStatus status) {

@@ -51,6 +51,7 @@ final class StatusEvents {
     turned(before, after, ConditionType.Degraded)
         .ifPresent(one -> events.add(new ProtocolEvent(true, one.reason(), one.message())));
     TlsCondition.warning(before, after).ifPresent(events::add);
+    ZoneCondition.warning(before, after).ifPresent(events::add);
     turned(before, after, ConditionType.Ready)
         .ifPresent(one -> events.add(new ProtocolEvent(false, "Ready", one.message())));
     for (String object : applied.corrected()) {

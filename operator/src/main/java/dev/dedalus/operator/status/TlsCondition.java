@@ -17,7 +17,11 @@ final class TlsCondition {
 
   /** Without a report, the status keeps what the previous one said. */
   static ProtocolStatus add(
-      ProtocolStatus status, ProtocolStatus before, Optional<TlsReport> report, Instant now) {
+      ProtocolStatus status,
+      ProtocolStatus before,
+      Optional<TlsReport> report,
+      boolean hasLogging,
+      Instant now) {
     List<Condition> all = new ArrayList<>(status.conditions());
     if (report.isEmpty()) {
       before.conditions().stream()
@@ -27,10 +31,14 @@ final class TlsCondition {
     }
     Reason reason = report.get().reason();
     Conditions added = new Conditions(before.conditions(), status.observedGeneration(), now);
+    // The image that has no TLS is also the only one that has no log settings.
+    boolean ignoresLogging = hasLogging && reason == Reason.TlsNeedsNewerImage;
+    String message =
+        report.get().message() + (ignoresLogging ? "; spec.logging needs a newer image too" : "");
     if (reason == Reason.TlsUnconfirmed) {
-      added.unknown(ConditionType.TlsReady, reason, report.get().message());
+      added.unknown(ConditionType.TlsReady, reason, message);
     } else {
-      added.add(ConditionType.TlsReady, reason == Reason.MutualTls, reason, report.get().message());
+      added.add(ConditionType.TlsReady, reason == Reason.MutualTls, reason, message);
     }
     all.addAll(added.all());
     return status.withTls(report.get().summary().orElse(null), all);

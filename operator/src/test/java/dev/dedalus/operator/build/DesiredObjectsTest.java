@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.operator.FrozenPlans;
 import dev.dedalus.operator.Samples;
 import io.fabric8.kubernetes.api.model.Affinity;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -82,6 +83,17 @@ class DesiredObjectsTest {
       String name = object.getMetadata().getName();
       assertTrue(names.add(object.getKind() + "/" + name), name);
       assertTrue(name.length() <= 40 && name.matches("[a-z]([-a-z0-9]*[a-z0-9])?"), name);
+    }
+  }
+
+  @Test
+  void logSettingsReachNodesAndRoutersAsVariables() {
+    for (var set : FrozenPlans.sets(FrozenPlans.blueprint("small", "{logging: {format: Json}}"))) {
+      assertEquals(
+          List.of("DEDALUS_LOG_LEVEL=Info", "DEDALUS_LOG_FORMAT=Json"),
+          set.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv().stream()
+              .map(variable -> variable.getName() + "=" + variable.getValue())
+              .toList());
     }
   }
 
