@@ -42,6 +42,40 @@ resources:
 metrics:
   service: true
 
+# Prometheus and Grafana: see docs/monitoring.md. Each part can be enabled separately.
+monitoring:
+  # The pods that every protocol's NetworkPolicies admit to the metrics port. Without a namespace, none are admitted.
+  # Without podLabels, all pods of the namespace are admitted.
+  prometheus:
+    namespace: ""
+    podLabels: {}
+  # PodMonitors for the operator and for all nodes and routers. They need the Prometheus Operator's CRDs.
+  podMonitor:
+    enabled: false
+    # The labels by which your Prometheus selects PodMonitors.
+    labels: {}
+    # The scrape interval, such as 15s. Empty means the default of your Prometheus.
+    interval: ""
+  # A PrometheusRule with the rules of monitoring/alerts.yaml.
+  alerts:
+    enabled: false
+    # The labels by which your Prometheus selects rules.
+    labels: {}
+    # The URL of your copy of docs/troubleshooting.md, for the annotation runbook_url.
+    troubleshootingUrl: ""
+    # The names of alerts to omit.
+    disabled: []
+    # Fields that replace those of an alert, such as DedalusSlowFsync: {for: 30m, labels: {severity: critical}}.
+    overrides: {}
+  # A ConfigMap with monitoring/dashboard.json, for Grafana's dashboard sidecar.
+  grafanaDashboard:
+    enabled: false
+    # Empty means the release's namespace.
+    namespace: ""
+    # Empty means grafana_dashboard: "1".
+    labels: {}
+    annotations: {}
+
 # The dashboard shows the protocols of all watched namespaces and has no authentication. By default, it is served only
 # through kubectl port-forward. With expose, every client that can read the metrics can also read the dashboard.
 dashboard:

@@ -55,6 +55,19 @@ spec:
         - name: DEDALUS_REFUSE_OPEN_PROTOCOLS
           value: "true"
         {{- end }}
+        {{- $prometheus := (.Values.monitoring).prometheus | default dict }}
+        {{- if $prometheus.namespace }}
+        {{- $podLabels := list }}
+        {{- range $key, $value := $prometheus.podLabels }}
+        {{- $podLabels = append $podLabels (printf "%s=%s" $key $value) }}
+        {{- end }}
+        - name: DEDALUS_PROMETHEUS_NAMESPACE
+          value: {{ quote $prometheus.namespace }}
+        {{- with $podLabels }}
+        - name: DEDALUS_PROMETHEUS_POD_LABELS
+          value: {{ join "," . | quote }}
+        {{- end }}
+        {{- end }}
         # Only pods of the same release can replace each other.
         - name: DEDALUS_LEASE_NAME
           value: {{ include "dedalus.name" . }}

@@ -1,6 +1,7 @@
 package dev.dedalus.operator;
 
 import dev.dedalus.operator.apply.InterruptionNotice;
+import dev.dedalus.operator.build.MetricsScraper;
 import dev.dedalus.operator.build.Platform;
 import dev.dedalus.operator.migrate.MigrationTasks;
 import dev.dedalus.operator.migrate.PortForwardStateTransfer;
@@ -49,7 +50,13 @@ final class OperatorBeans {
         config.nodeImage(),
         config.planningBudget(),
         (config.openshift() ? Platform.OPENSHIFT : Platform.KUBERNETES)
-            .withOperatorIn(config.podNamespace()),
+            .withOperatorIn(config.podNamespace())
+            .withScraper(
+                config
+                    .prometheusNamespace()
+                    .map(namespace ->
+                        MetricsScraper.parse(
+                            namespace, config.prometheusPodLabels().orElse(List.of())))),
         config.refuseOpenProtocols());
   }
 

@@ -28,6 +28,12 @@ interface OperatorConfig {
   @WithDefault("false")
   boolean refuseOpenProtocols();
 
+  /** The namespace from which Prometheus may scrape nodes and routers. */
+  Optional<String> prometheusNamespace();
+
+  /** The labels of the admitted pods in that namespace, as {@code KEY=VALUE}. */
+  Optional<List<String>> prometheusPodLabels();
+
   /** The namespaces whose protocols it runs, as the Operator SDK is told them. */
   List<String> namespaces();
 

@@ -33,6 +33,7 @@ import dev.dedalus.operator.validate.Validation;
 import dev.dedalus.operator.volumes.ProtocolVolumes;
 import dev.dedalus.operator.volumes.QuotaMonitor;
 import dev.dedalus.operator.volumes.StorageProbe;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ControllerConfiguration;
@@ -113,7 +114,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     migrations.listen(finished::propagateEvent);
     autoscaler.listen(finished::propagateEvent);
     quotas.listen(finished::propagateEvent);
-    return Informers.with(List.of(finished), context);
+    return Informers.with(List.of(finished, metrics.lifecycle()), context);
   }
 
   @Override
@@ -132,7 +133,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
       volumes.prepare(action);
 
       ProtocolTls tls = ProtocolTls.advance(certificates, context, fetched, action);
-      metrics.wrote(tls.writes());
+      metrics.wrote(protocol, tls.writes());
       WorkloadReconciler workload = workload(fetched, volumes, tls, context);
       Applied applied;
       switch (action) {
@@ -166,6 +167,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
                   action,
                   tls.amend(action, report.applied()),
                   tls.report());
+      observe(protocol, status, context);
       return requeue(fetched, scaled.validated(), applied, status, tls);
     } catch (KubernetesClientException error) {
       if (ApiErrors.isGone(error)) {
@@ -178,7 +180,23 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
   @Override
   public ErrorStatusUpdateControl<ProtocolResource> updateErrorStatus(
       ProtocolResource protocol, Context<ProtocolResource> context, Exception failure) {
-    return status(protocol, context).errorUpdate(failure);
+    metrics.failed(protocol);
+    ErrorStatusUpdateControl<ProtocolResource> update =
+        status(protocol, context).errorUpdate(failure);
+    observe(protocol, update.getResource().orElse(protocol).getStatus(), context);
+    return update;
+  }
+
+  private void observe(
+      ProtocolResource protocol, ProtocolStatus status, Context<ProtocolResource> context) {
+    metrics.observed(
+        protocol,
+        status,
+        context
+            .getSecondaryResourcesAsStream(PlanResource.class)
+            .filter(plan -> plan.getMetadata().getName().equals(status.activePlan()))
+            .findFirst(),
+        context.getSecondaryResourcesAsStream(StatefulSet.class).toList());
   }
 
   private Validated validate(Fetched fetched, ProtocolVolumes volumes) {
@@ -212,7 +230,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
   }
 
   private void recordWrites(ProtocolResource protocol, Applied applied) {
-    metrics.wrote(applied.written().size());
+    metrics.wrote(protocol, applied.written().size());
     log.wrote(protocol, applied.written());
   }
 

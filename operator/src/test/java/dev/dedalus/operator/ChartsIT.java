@@ -81,7 +81,7 @@ class ChartsIT {
         render(
             "a",
             "--set=argocd=null,dashboard=null,platform=null,nameOverride=null",
-            "--set=refuseOpenProtocols=null"));
+            "--set=refuseOpenProtocols=null,monitoring=null"));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.operator.plan.PlanningMetrics;
 import dev.dedalus.operator.tls.TlsMetrics;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class MetricsPageTest {
@@ -26,9 +28,12 @@ class MetricsPageTest {
     var _ = new PlanningMetrics(registry);
     var _ = new ReconcileMetrics(registry, InstantSource.system());
     var _ = new TlsMetrics(registry, InstantSource.system());
+    var _ = new ProtocolMetrics(registry, new ResourceID("one", "shop"), () -> 0);
     SortedSet<String> registered =
-        registry.getMeters().stream()
-            .map(meter -> meter.getId().getName().replace('.', '_').replaceAll("_seconds$", ""))
+        Stream.concat(
+                registry.getMeters().stream().map(meter -> meter.getId().getName()),
+                Stream.of(ProtocolGauge.values()).map(ProtocolGauge::id))
+            .map(name -> name.replace('.', '_').replaceAll("_seconds$", ""))
             .filter(name -> !name.endsWith("_percentile"))
             .collect(Collectors.toCollection(TreeSet::new));
     SortedSet<String> described =

@@ -102,10 +102,16 @@ final class OperatorProcess implements AutoCloseable {
     return process.exitValue();
   }
 
+  /** Waits until its server listens, and returns the port. */
+  int port() throws Exception {
+    String text = await(log -> log.contains(LISTENS));
+    return Integer.parseInt(
+        text.substring(text.indexOf(LISTENS) + LISTENS.length()).split("\\D", 2)[0]);
+  }
+
   /** What a path of its own server says. */
   String get(String path) throws Exception {
-    String text = await(log -> log.contains(LISTENS));
-    String port = text.substring(text.indexOf(LISTENS) + LISTENS.length()).split("\\D", 2)[0];
+    int port = port();
     try (HttpClient client = HttpClient.newHttpClient()) {
       return client
           .send(

@@ -21,8 +21,8 @@ import java.util.stream.Stream;
 
 /**
  * Builds a NetworkPolicy for each part and one for the routers. They allow the plan's channels,
- * routers to every part for the storage quota, clients to the routers' client port, the operator to
- * the health port, and DNS, and nothing else.
+ * routers to every part for the storage quota, clients to the routers' client port, the operator
+ * and Prometheus to the health port, and DNS, and nothing else.
  */
 final class NetworkPolicies {
   private final Blueprint blueprint;
@@ -53,7 +53,14 @@ final class NetworkPolicies {
               .withPorts(port("TCP", Ports.PEERS))
               .build());
     }
-    blueprint.platform().operatorNamespace().map(NetworkPolicies::health).ifPresent(ingress::add);
+    Platform platform = blueprint.platform();
+    platform
+        .operatorNamespace()
+        .ifPresent(
+            namespace -> ingress.add(health(namespace, Map.of(ObjectLabels.ROLE, "operator"))));
+    platform
+        .scraper()
+        .ifPresent(scraper -> ingress.add(health(scraper.namespace(), scraper.podLabels())));
     List<NetworkPolicyEgressRule> egress = new ArrayList<>();
     egress.add(
         new NetworkPolicyEgressRuleBuilder()
@@ -84,18 +91,18 @@ final class NetworkPolicies {
         .build();
   }
 
-  private static NetworkPolicyIngressRule health(String operatorNamespace) {
-    NetworkPolicyPeer operator =
+  private static NetworkPolicyIngressRule health(String namespace, Map<String, String> podLabels) {
+    NetworkPolicyPeer source =
         new NetworkPolicyPeerBuilder()
             .withNewNamespaceSelector()
-            .addToMatchLabels("kubernetes.io/metadata.name", operatorNamespace)
+            .addToMatchLabels("kubernetes.io/metadata.name", namespace)
             .endNamespaceSelector()
             .withNewPodSelector()
-            .addToMatchLabels(ObjectLabels.ROLE, "operator")
+            .addToMatchLabels(podLabels)
             .endPodSelector()
             .build();
     return new NetworkPolicyIngressRuleBuilder()
-        .withFrom(operator)
+        .withFrom(source)
         .withPorts(port("TCP", Ports.HEALTH))
         .build();
   }

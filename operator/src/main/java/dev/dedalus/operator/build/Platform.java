@@ -12,13 +12,15 @@ import org.jspecify.annotations.Nullable;
  *     name none get one
  * @param operatorNamespace where the operator runs, which asks pods how they do; empty if it runs
  *     outside
+ * @param scraper the pods that may read the metrics of nodes and routers
  */
-public record Platform(boolean openShift, Optional<String> operatorNamespace) {
+public record Platform(
+    boolean openShift, Optional<String> operatorNamespace, Optional<MetricsScraper> scraper) {
   /** Any other than OpenShift. */
-  public static final Platform KUBERNETES = new Platform(false, Optional.empty());
+  public static final Platform KUBERNETES = new Platform(false, Optional.empty(), Optional.empty());
 
   /** OpenShift. */
-  public static final Platform OPENSHIFT = new Platform(true, Optional.empty());
+  public static final Platform OPENSHIFT = new Platform(true, Optional.empty(), Optional.empty());
 
   private static final int DNS = 53;
   private static final int DNS_PODS = 5353;
@@ -26,7 +28,12 @@ public record Platform(boolean openShift, Optional<String> operatorNamespace) {
 
   /** The same with the operator in a namespace. */
   public Platform withOperatorIn(Optional<String> namespace) {
-    return new Platform(openShift, namespace);
+    return new Platform(openShift, namespace, scraper);
+  }
+
+  /** Returns a copy with another scraper. */
+  public Platform withScraper(Optional<MetricsScraper> other) {
+    return new Platform(openShift, operatorNamespace, other);
   }
 
   /** Where names are looked up. */

@@ -1,0 +1,164 @@
+# Prometheus alert rules. The chart wraps them in a PrometheusRule, and Prometheus can also load this file directly.
+# They expect the target labels that the chart's PodMonitors set: see docs/monitoring.md.
+groups:
+- name: dedalus
+  rules:
+  - alert: DedalusProtocolUnavailable
+    expr: |
+      max by (namespace, protocol) (
+        (
+          dedalus_operator_protocol_nodes_down > dedalus_operator_protocol_survives
+          unless on (namespace, protocol) dedalus_operator_protocol_shards > 1
+        )
+        or dedalus_operator_protocol_condition{type="Degraded", reason="ShardsUnavailable"}
+        or dedalus_operator_protocol_routers_ready == 0
+      )
+    for: 5m
+    labels: {severity: critical}
+    annotations:
+      summary: "{{ $labels.namespace }}/{{ $labels.protocol }} has no ready router, or more nodes down than it survives."
+      runbook_url: "docs/troubleshooting.md#requests-fail"
+
+  - alert: DedalusProtocolNotReady
+    # A migration and a plan that awaits approval can take long while the protocol serves requests.
+    expr: |
+      max by (namespace, protocol) (
+        dedalus_operator_protocol_condition{type="Ready", status="False", reason!="WaitingForApproval"}
+      )
+      unless on (namespace, protocol) dedalus_operator_protocol_migration_stage == 1
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.namespace }}/{{ $labels.protocol }} is not ready."
+      runbook_url: "docs/troubleshooting.md#a-protocol-is-not-ready"
+
+  - alert: DedalusRedundancyLost
+    expr: |
+      max by (namespace, protocol, component) (
+        dedalus_operator_protocol_nodes_down >= (dedalus_operator_protocol_survives > 0)
+      )
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.namespace }}/{{ $labels.protocol }} may not survive another failure of {{ $labels.component }}."
+      runbook_url: "docs/troubleshooting.md#redundancy-is-lost"
+
+  - alert: DedalusQuorumInOneZone
+    expr: |
+      max by (namespace, protocol) (
+        dedalus_operator_protocol_condition{type="ZoneRedundant", reason="QuorumInOneZone"}
+      )
+    for: 30m
+    labels: {severity: info}
+    annotations:
+      summary: "{{ $labels.namespace }}/{{ $labels.protocol }} would not survive the loss of a zone."
+      runbook_url: "docs/troubleshooting.md#one-zone-holds-a-quorum"
+
+  - alert: DedalusDiskLost
+    expr: max by (namespace, protocol, pod) (dedalus_storage_lost) == 1
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: "{{ $labels.namespace }}/{{ $labels.pod }} has lost its durable state and waits for a decision."
+      runbook_url: "docs/troubleshooting.md#pods-are-running-but-not-ready"
+
+  - alert: DedalusQuotaNearlyExceeded
+    expr: |
+      max by (namespace, protocol, pod, resource) (dedalus_quota_used_bytes / (dedalus_quota_limit_bytes > 0)) > 0.8
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.namespace }}/{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }} quota."
+      runbook_url: "docs/troubleshooting.md#a-node-is-near-its-quota"
+
+  - alert: DedalusQuotaExceeded
+    expr: max by (namespace, protocol, pod, resource) (dedalus_quota_exceeded) == 1
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: "{{ $labels.namespace }}/{{ $labels.pod }} has exceeded its {{ $labels.resource }} quota."
+      runbook_url: "docs/troubleshooting.md#a-node-is-near-its-quota"
+
+  - alert: DedalusSlowFsync
+    expr: |
+      histogram_quantile(0.99, sum by (namespace, protocol, pod, le) (rate(dedalus_wal_fsync_seconds_bucket[5m]))) > 0.25
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: "The 99th percentile of the fsync latency of {{ $labels.namespace }}/{{ $labels.pod }} is {{ $value | humanizeDuration }}."
+      runbook_url: "docs/troubleshooting.md#fsyncs-are-slow"
+
+  - alert: DedalusMigrationStalled
+    # A migration that keeps failing does not count as blocked during each retry.
+    expr: |
+      max by (namespace, protocol) (max_over_time(dedalus_operator_protocol_migration_blocked[10m])) == 1
+      and on (namespace, protocol) dedalus_operator_protocol_migration_stage == 1
+    for: 20m
+    labels: {severity: warning}
+    annotations:
+      summary: "The live migration of {{ $labels.namespace }}/{{ $labels.protocol }} keeps failing or waits for pods."
+      runbook_url: "docs/troubleshooting.md#a-migration-is-stuck"
+
+  - alert: DedalusCertificateExpiring
+    # The pods' own metric works while the operator, which renews the certificates, is down.
+    expr: |
+      min by (namespace, protocol) (
+        dedalus_tls_certificate_expiry_timestamp_seconds
+        or dedalus_operator_protocol_certificate_expiry_timestamp_seconds
+      ) - time() < 14 * 86400
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: "A certificate of {{ $labels.namespace }}/{{ $labels.protocol }} expires in {{ $value | humanizeDuration }}."
+      runbook_url: "docs/troubleshooting.md#a-certificate-is-about-to-expire"
+
+  - alert: DedalusRequestsRejected
+    expr: |
+      sum by (namespace, protocol) (
+        rate(dedalus_router_requests_refused_total[5m])
+        or rate(dedalus_router_request_errors_total{kind="quota"}[5m])
+      )
+      / sum by (namespace, protocol) (rate(dedalus_client_requests_total[5m])) > 0.01
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.namespace }}/{{ $labels.protocol }} rejects {{ $value | humanizePercentage }} of its requests because of overload or a quota."
+      runbook_url: "docs/troubleshooting.md#requests-fail"
+
+  - alert: DedalusRequestsTimingOut
+    expr: |
+      sum by (namespace, protocol) (rate(dedalus_router_requests_timed_out_total[5m]))
+      / sum by (namespace, protocol) (rate(dedalus_client_requests_total[5m])) > 0.01
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.namespace }}/{{ $labels.protocol }} time out."
+      runbook_url: "docs/troubleshooting.md#requests-fail"
+
+  - alert: DedalusScrapeFailing
+    expr: max by (namespace, protocol) (up{protocol!="", role=~"node|router"}) == 0
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: "Prometheus cannot scrape any pod of {{ $labels.namespace }}/{{ $labels.protocol }}."
+      runbook_url: "docs/troubleshooting.md#prometheus-cannot-scrape-the-pods"
+
+  - alert: DedalusReconcileFailing
+    expr: |
+      max by (namespace, protocol) (
+        increase(dedalus_operator_protocol_reconcile_failures_total[5m]) > 0
+        or dedalus_operator_protocol_reconcile_running_seconds > 60
+      )
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: "The operator's reconciles of {{ $labels.namespace }}/{{ $labels.protocol }} fail or hang."
+      runbook_url: "docs/troubleshooting.md#a-protocol-is-not-ready"
+
+  - alert: DedalusOperatorAbsent
+    expr: absent(dedalus_operator_reconcile_oldest_seconds)
+    for: 10m
+    labels: {severity: critical}
+    annotations:
+      summary: "Prometheus has no metrics of the operator, so the alerts about the status of protocols cannot fire."
+      runbook_url: "docs/troubleshooting.md#the-operator-does-not-start"

@@ -1,0 +1,102 @@
+package dev.dedalus.operator;
+
+import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.crds.status.Condition;
+import dev.dedalus.crds.status.MigrationStatus;
+import dev.dedalus.crds.status.ProtocolStatus;
+import dev.dedalus.crds.status.TlsSummary;
+import dev.dedalus.operator.fetch.PlanSets;
+import dev.dedalus.operator.fetch.StatefulSetState;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.micrometer.core.instrument.Tags;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** The gauges that describe the state of one protocol; docs/operator-metrics.md lists them. */
+enum ProtocolGauge {
+  CONDITION("condition", "1 for the current status and reason of each condition"),
+  NODES("nodes", "Logical nodes of a component"),
+  NODES_DOWN("nodes.down", "Logical nodes of a component that have a missing or unready pod"),
+  SURVIVES("survives", "Logical nodes of a component that may be down at the same time"),
+  ROUTERS_READY("routers.ready", "Ready routers of the active plan"),
+  SHARDS("shards", "Shards of the active plan"),
+  PREDICTED_THROUGHPUT("predicted.throughput", "Predicted requests per second of the active plan"),
+  MIGRATION_STAGE("migration.stage", "1 while a live migration is in a stage"),
+  MIGRATION_BLOCKED("migration.blocked", "1 while a live migration has failed or waits for pods"),
+  CERTIFICATE_EXPIRY(
+      "certificate.expiry.timestamp.seconds", "The earliest expiry of a certificate, in Unix time");
+
+  private final String suffix;
+  private final String description;
+
+  ProtocolGauge(String suffix, String description) {
+    this.suffix = suffix;
+    this.description = description;
+  }
+
+  String id() {
+    return ProtocolMetrics.PREFIX + suffix;
+  }
+
+  String description() {
+    return description;
+  }
+
+  /** A gauge with the labels that it has in addition to those of its protocol. */
+  record Series(ProtocolGauge gauge, Tags tags) {}
+
+  private Series series(String... tags) {
+    return new Series(this, Tags.of(tags));
+  }
+
+  /** Computes the current value of every series. */
+  static Map<Series, Number> values(
+      ProtocolStatus status, Optional<PlanResource> active, List<StatefulSet> sets) {
+    Map<Series, Number> values = new LinkedHashMap<>();
+    for (Condition one : status.conditions()) {
+      values.put(
+          CONDITION.series("type", one.type(), "status", one.status(), "reason", one.reason()), 1);
+    }
+    active.ifPresent(plan -> addPods(new PlanSets(plan, sets), values));
+    if (status.shards() != null) {
+      values.put(SHARDS.series(), status.shards());
+    }
+    if (status.predictedThroughput() != null) {
+      values.put(PREDICTED_THROUGHPUT.series(), status.predictedThroughput());
+    }
+    MigrationStatus migration = status.migration();
+    for (MigrationStatus.Stage stage : MigrationStatus.Stage.values()) {
+      boolean isCurrent = migration != null && migration.hasStage(stage);
+      values.put(MIGRATION_STAGE.series("stage", stage.name()), isCurrent ? 1 : 0);
+    }
+    values.put(MIGRATION_BLOCKED.series(), migration != null && migration.blocked() ? 1 : 0);
+    Optional.ofNullable(status.tls())
+        .map(TlsSummary::certificateExpiry)
+        .map(Instant::parse)
+        .ifPresent(expiry -> values.put(CERTIFICATE_EXPIRY.series(), expiry.getEpochSecond()));
+    return values;
+  }
+
+  private static void addPods(PlanSets sets, Map<Series, Number> values) {
+    for (PlanSets.Component component : sets.components()) {
+      long down =
+          IntStream.range(0, component.instances())
+              .filter(instance ->
+                  component.parts().stream()
+                      .anyMatch(part -> ready(sets.of(part, instance)) < part.partitions()))
+              .count();
+      values.put(NODES.series("component", component.name()), component.instances());
+      values.put(NODES_DOWN.series("component", component.name()), down);
+      values.put(SURVIVES.series("component", component.name()), component.survives());
+    }
+    values.put(ROUTERS_READY.series(), ready(sets.routers()));
+  }
+
+  private static int ready(Optional<StatefulSet> set) {
+    return set.map(found -> StatefulSetState.of(found).ready()).orElse(0);
+  }
+}
