@@ -38,7 +38,7 @@ class UsageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"approve", "backup", "diff", "explain", "restore", "status"})
+  @ValueSource(strings = {"approve", "backup", "diff", "explain", "replace", "restore", "status"})
   void everyCommandOfThePluginHasAPage(String command) throws IOException {
     Outcome outcome = Outcome.ofPlugin(command, "--help");
     assertEquals(0, outcome.status());

@@ -14,6 +14,8 @@ import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.plan.Plan;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
@@ -177,7 +179,31 @@ final class Cluster implements AutoCloseable {
     return endpoints;
   }
 
-  private SortedMap<String, String> pods(String plan, List<String> nodes) throws CommandException {
+  /** Returns the pods and the claims of a protocol. */
+  NodePods nodePods(String protocol) throws CommandException {
+    return new NodePods(list(Pod.class, protocol), list(PersistentVolumeClaim.class, protocol));
+  }
+
+  private <T extends HasMetadata> List<T> list(Class<T> type, String protocol)
+      throws CommandException {
+    return ask(
+        type.getSimpleName(),
+        () ->
+            client
+                .resources(type)
+                .inNamespace(namespace())
+                .withLabel("dedalus.dev/protocol", protocol)
+                .list()
+                .getItems());
+  }
+
+  /** Starts the deletion of an object, and does not wait for it. */
+  void delete(HasMetadata object) throws CommandException {
+    var _ = ask(object.getKind(), () -> client.resource(object).delete());
+  }
+
+  /** Returns the names of a plan's pods by process, which must include those of some nodes. */
+  SortedMap<String, String> pods(String plan, List<String> nodes) throws CommandException {
     SortedMap<String, String> pods = configMap(plan).map(PlanPods::of).orElse(new TreeMap<>());
     if (!pods.keySet().containsAll(nodes)) {
       throw CommandException.input("the ConfigMap " + plan + " does not say where all pods are");

@@ -45,6 +45,7 @@ public final class KubectlCommand implements Callable<Integer> {
     commands.put("backup", new BackupPodsCommand(terminal));
     commands.put("diff", new DiffCommand(terminal));
     commands.put("explain", new ExplainPlanCommand(terminal));
+    commands.put("replace", new ReplaceCommand(terminal));
     commands.put("restore", new RestoreCommand(terminal));
     commands.put("status", new StatusCommand(terminal, signal));
     CommandLine all = new CommandLine(new KubectlCommand(terminal));
