@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code replace} against an API server. The test writes what the operator and kubelets would. */
 @NeedsCluster
-@Tag("slow-storage")
+@Tag("slow-operator")
 class ReplaceIT {
   private static final String NAMESPACE = "replace";
   private static final String SAMPLE = "../crds/samples/quorum-write.yaml";

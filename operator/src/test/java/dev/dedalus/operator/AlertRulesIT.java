@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The chart's alert rules and the values that configure them. */
 @NeedsCluster
-@Tag("slow-operator")
+@Tag("slow-monitoring")
 class AlertRulesIT {
   private static final Path TESTS =
       Path.of("src/test/resources/dev/dedalus/operator/alert-tests.yaml");

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * a scrape configuration, as the Prometheus Operator would.
  */
 @NeedsCluster
-@Tag("slow-operator")
+@Tag("slow-monitoring")
 class PrometheusIT {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String NAMESPACE = "scraped";
