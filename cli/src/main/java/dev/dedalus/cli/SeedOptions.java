@@ -18,7 +18,8 @@ final class SeedOptions {
   @Option(
       names = "--seed",
       paramLabel = "N",
-      description = "Run only this seed, to reproduce a failure.")
+      description =
+          "Run only this seed, to reproduce a failure. With --explore, the seed of the search (default: 1).")
   private Optional<Long> seed = Optional.empty();
 
   /** Creates the default options. */
@@ -32,6 +33,11 @@ final class SeedOptions {
   /** Whether the user has asked for one particular run. */
   boolean isSingle() {
     return seed.isPresent();
+  }
+
+  /** Whether the user has given a number of seeds. */
+  boolean hasCount() {
+    return seeds.isPresent();
   }
 
   /** The first seed. */

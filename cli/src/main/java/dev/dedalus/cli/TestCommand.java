@@ -9,14 +9,18 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.testing.Explorer;
 import dev.dedalus.testing.TestResult;
 import dev.dedalus.testing.TestRunner;
 import dev.dedalus.trace.RecordedRun;
 import dev.dedalus.trace.TraceHeading;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.LongConsumer;
+import java.util.function.LongFunction;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,6 +37,7 @@ import picocli.CommandLine.Parameters;
       "  dedalus test optimizer/src/main/resources/dev/dedalus/library/quorum-write.ded",
       "  dedalus test --seeds 1000 crds/samples/voting-small.yaml every_command_is_answered",
       "  dedalus test --plan crds/samples/voting-small.yaml",
+      "  dedalus test --explore --runs 50 crds/samples/voting-small.yaml",
       "",
       "Exits with status 1 if the input is invalid or a test fails."
     })
@@ -53,6 +58,7 @@ final class TestCommand implements Callable<Integer> {
   @ArgGroup private SeedOptions seeds = new SeedOptions();
   @ArgGroup private TestTargetOptions tested = new TestTargetOptions();
 
+  @Mixin private SearchOptions search = new SearchOptions();
   @Mixin private TraceOption trace = new TraceOption();
 
   @Option(
@@ -68,6 +74,7 @@ final class TestCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     seeds.check();
+    search.check(seeds);
     trace.check();
     Optional<Tested> found = find();
     if (found.isEmpty()) {
@@ -85,19 +92,8 @@ final class TestCommand implements Callable<Integer> {
                 + ", which a step has inlined; omit that step or this test");
       }
     }
-    List<TestResult> results = new ArrayList<>();
-    for (ScriptedTest test : tests) {
-      TestResult result = run(placement, test);
-      results.add(result);
-      if (output == OutputFormat.text) {
-        terminal.print(
-            TestText.of(
-                result,
-                terminal.command() + " test",
-                tested.words() + source.words(),
-                seeds.isSingle()));
-      }
-    }
+    search.check(placement.program(), tests);
+    List<TestResult> results = runAll(placement, tests);
     if (output == OutputFormat.json) {
       terminal.print(TestJson.of(source.file().toString(), found.get().plan(), results).toString());
     }
@@ -108,28 +104,64 @@ final class TestCommand implements Callable<Integer> {
     return failed ? ExitStatus.WRONG_INPUT : ExitStatus.DONE;
   }
 
+  /** Each test of a search gets an equal share of the time that the earlier tests have left. */
+  private List<TestResult> runAll(Placement placement, List<ScriptedTest> tests) {
+    long startNanos = System.nanoTime();
+    List<TestResult> results = new ArrayList<>();
+    for (ScriptedTest test : tests) {
+      Optional<Duration> share =
+          search
+              .budget()
+              .map(all ->
+                  all.minusNanos(System.nanoTime() - startNanos)
+                      .dividedBy(tests.size() - results.size()));
+      TestResult result = search.isGiven() ? search(placement, test, share) : run(placement, test);
+      results.add(result);
+      if (output == OutputFormat.text) {
+        boolean completeTrace =
+            search.replay().isPresent() || (seeds.isSingle() && !search.isGiven());
+        terminal.print(
+            TestText.of(
+                result,
+                terminal.command() + " test",
+                tested.words() + source.words(),
+                completeTrace));
+      }
+    }
+    return results;
+  }
+
   private void writeTrace(Placement placement, ScriptedTest first, List<TestResult> results)
       throws CommandException {
     for (TestResult result : results) {
       Optional<TestResult.Failure> failure = result.failure();
       Optional<RecordedRun> recorded = failure.flatMap(TestResult.Failure::recorded);
       if (recorded.isPresent()) {
-        String command = repeatCommand(result.name(), failure.get().seed().orElseThrow());
+        String command = repeatCommand(result.name(), TestText.repeatOption(result).orElseThrow());
         Optional<String> reason = Optional.of(failure.get().reason());
         trace.write(recorded.get(), new TraceHeading(result.name(), reason, command), terminal);
         return;
       }
     }
+    if (search.isSearch()) {
+      terminal.errors().println("note: no run has failed, so no trace was written");
+      return;
+    }
     Optional<String> reason = results.getFirst().failure().map(TestResult.Failure::reason);
+    String option =
+        search.replay().map(word -> "--replay " + word).orElse("--seed " + seeds.first());
     trace.write(
-        TestRunner.record(placement, first, seeds.first()),
-        new TraceHeading(first.name(), reason, repeatCommand(first.name(), seeds.first())),
+        search
+            .replay()
+            .map(word -> Explorer.record(placement, first, word))
+            .orElseGet(() -> TestRunner.record(placement, first, seeds.first())),
+        new TraceHeading(first.name(), reason, repeatCommand(first.name(), option)),
         terminal);
   }
 
-  private String repeatCommand(String test, long seed) {
-    return "%s test --seed %s %s %s"
-        .formatted(terminal.command(), seed, tested.words() + source.words(), test);
+  private String repeatCommand(String test, String option) {
+    return "%s test %s %s %s"
+        .formatted(terminal.command(), option, tested.words() + source.words(), test);
   }
 
   /** What is tested, and the hash of its plan, if it is one. */
@@ -163,18 +195,28 @@ final class TestCommand implements Callable<Integer> {
   }
 
   private TestResult run(Placement placement, ScriptedTest test) {
+    LongConsumer progress =
+        progress(
+            seed -> test.name() + ": run " + (seed - seeds.first() + 1) + " of " + seeds.count());
+    return TestRunner.run(placement, test, seeds.first(), seeds.count(), progress);
+  }
+
+  private TestResult search(Placement placement, ScriptedTest test, Optional<Duration> budget) {
+    LongConsumer progress = progress(runs -> test.name() + ": " + runs + " runs");
+    Runnable found = () -> terminal.progress(test.name() + ": shrinking a failed run ...");
+    try (SearchThreads workers = new SearchThreads(search.threads(), budget, progress, found)) {
+      return search.run(placement, test, seeds.first(), workers);
+    }
+  }
+
+  /** Returns a listener that prints its first call, and then a line every five seconds. */
+  private LongConsumer progress(LongFunction<String> line) {
     long[] said = {System.nanoTime() - PROGRESS_NANOS};
-    return TestRunner.run(
-        placement,
-        test,
-        seeds.first(),
-        seeds.count(),
-        seed -> {
-          if (System.nanoTime() - said[0] >= PROGRESS_NANOS) {
-            said[0] = System.nanoTime();
-            long run = seed - seeds.first() + 1;
-            terminal.progress(test.name() + ": run " + run + " of " + seeds.count() + " ...");
-          }
-        });
+    return number -> {
+      if (System.nanoTime() - said[0] >= PROGRESS_NANOS) {
+        said[0] = System.nanoTime();
+        terminal.progress(line.apply(number) + " ...");
+      }
+    };
   }
 }

@@ -19,16 +19,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The examples of docs/language.md are correct. */
 class LanguagePageTest {
-  private static final Path FILE = Path.of("docs/language.md");
+  private static List<MarkdownPage.Block> examples() {
+    return Stream.of("docs/language.md", "docs/testing.md")
+        .flatMap(page -> MarkdownPage.read(Path.of(page)).blocks("ded").stream())
+        .toList();
+  }
 
   @Test
   void examplesAreCorrect() {
-    for (MarkdownPage.Block block : MarkdownPage.read(FILE).blocks("ded")) {
-      String name = FILE + " from line " + block.line();
+    for (MarkdownPage.Block block : examples()) {
+      String name = "the example from line " + block.line();
       ParseResult parsed = Parser.parse(name, block.text());
       assertEquals("", DiagnosticText.print(name, block.text(), parsed.diagnostics()));
       List<Diagnostic> found =
@@ -40,20 +45,20 @@ class LanguagePageTest {
   @Test
   void testsInExamplesHold() {
     List<TestResult> results = new ArrayList<>();
-    for (MarkdownPage.Block block : MarkdownPage.read(FILE).blocks("ded")) {
-      ParsedProgram parsed = Parser.parse(FILE.toString(), block.text()).program().orElseThrow();
+    for (MarkdownPage.Block block : examples()) {
+      ParsedProgram parsed = Parser.parse("example", block.text()).program().orElseThrow();
       CheckedProgram program =
           Checker.check(parsed, Map.of(), new LibraryFiles()).program().orElseThrow();
       for (ScriptedTest test : Checker.tests(program)) {
         results.add(TestRunner.run(Placement.asWritten(program), test, 1, 50, seed -> {}));
       }
     }
-    assertEquals(4, results.size());
+    assertEquals(5, results.size());
     results.forEach(result -> assertEquals(Optional.empty(), result.failure(), result.name()));
   }
 
   @Test
   void thereAreExamples() {
-    assertEquals(11, MarkdownPage.read(FILE).blocks("ded").size());
+    assertEquals(12, examples().size());
   }
 }

@@ -3,6 +3,7 @@ package dev.dedalus.evaluate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
@@ -59,6 +60,13 @@ public final class StepFunction {
         settings.limits(),
         InitialRows.of(placement, node),
         GateChannels.of(placement, part.name()));
+  }
+
+  /** Returns the ids of the rules that steps evaluate. The others derive only constant rows. */
+  public static List<String> changingRules(Placement placement, PhysicalNode node) {
+    return ChangingRules.of(placement, node, StepSettings.STANDARD).rules().stream()
+        .map(CheckedRule::id)
+        .toList();
   }
 
   /** Whether the node is behind a gate: its first step takes the first batch. */

@@ -13,6 +13,10 @@ import java.util.List;
  * ordinal(node, i)             their numbers
  * crashed(node)                the nodes that have crashed, and perhaps started again; not where
  *                              the program calls something else so
+ * ever::store::rows(node, ..)  the rows that the relation has held after any step
+ * client::sent(c, id, n)       when a request was first sent; n counts requests and replies
+ * client::answered(c, id, n)   when its first reply was sent
+ * node::down(node)             the nodes that are down now
  * </pre>
  */
 public final class ObservedRelations {
@@ -22,13 +26,34 @@ public final class ObservedRelations {
   /** The numbers of nodes. */
   public static final String ORDINAL = "ordinal";
 
+  /** The moment at which each request was first sent. */
+  public static final String SENT = "client::sent";
+
+  /** The moment of the first reply to each request. */
+  public static final String ANSWERED = "client::answered";
+
+  /** The nodes that are down. */
+  public static final String DOWN = "node::down";
+
   private static final String SEPARATOR = "::";
+  private static final String EVER = "ever" + SEPARATOR;
 
   private ObservedRelations() {}
 
   /** The name of a component's relation in a test. */
   public static String name(String component, String relation) {
     return component + SEPARATOR + relation;
+  }
+
+  /** Returns the name of all rows that a component's relation has ever held. */
+  public static String ever(String component, String relation) {
+    return EVER + name(component, relation);
+  }
+
+  /** Whether a name is one of those that describe the course of a run, not only its end. */
+  public static boolean isAboutRun(String name) {
+    return List.of(SENT, ANSWERED, DOWN).contains(name)
+        || (name.startsWith(EVER) && name.indexOf(SEPARATOR, EVER.length()) > 0);
   }
 
   /**

@@ -1,7 +1,9 @@
 package dev.dedalus.semantics;
 
 import dev.dedalus.syntax.ScriptEvent;
+import dev.dedalus.syntax.TestProperties;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A checked test of a program: what happens, and what must hold when all is quiet.
@@ -11,9 +13,18 @@ import java.util.List;
  *     ({@link ObservedRelations}) and sends itself what {@code pre} holds and what of it {@code
  *     post} lacks
  * @param forbidding whether there is no {@code post}: {@code pre} may hold nothing
+ * @param model the program of the {@code linearizable} block, with the one component {@link #MODEL}
  */
 public record ScriptedTest(
-    String name, List<ScriptEvent> script, CheckedProgram observer, boolean forbidding) {
+    String name,
+    List<ScriptEvent> script,
+    CheckedProgram observer,
+    boolean forbidding,
+    TestProperties properties,
+    Optional<CheckedProgram> model) {
+  /** The component of a model. */
+  public static final String MODEL = "linearizable";
+
   /** The component of an observer. */
   public static final String NODE = "test";
 
@@ -28,5 +39,19 @@ public record ScriptedTest(
 
   public ScriptedTest {
     script = List.copyOf(script);
+  }
+
+  /** Returns the channel on which an observer sends the rows of a property. */
+  public static String channel(TestProperties.Property property) {
+    return property.relation() + GeneratedNames.MARK + "property";
+  }
+
+  /** Returns the script's {@code clients} statement. */
+  public Optional<ScriptEvent.Clients> clients() {
+    return script.stream()
+        .map(ScriptEvent::action)
+        .filter(ScriptEvent.Clients.class::isInstance)
+        .map(ScriptEvent.Clients.class::cast)
+        .findFirst();
   }
 }

@@ -172,13 +172,20 @@ public sealed interface Declaration {
    * {@code test NAME { .. }}.
    *
    * @param script what happens, in the order of the text
-   * @param rules {@code pre}, {@code post} and what they read, in the order of the text
+   * @param rules {@code pre}, {@code post}, the properties and what they read, in the order of the
+   *     text
    */
-  record Test(String name, List<ScriptEvent> script, List<Rule> rules, Span span)
+  record Test(
+      String name, List<ScriptEvent> script, List<Rule> rules, TestProperties properties, Span span)
       implements Declaration {
     public Test {
       script = List.copyOf(script);
       rules = List.copyOf(rules);
+    }
+
+    /** Creates a test that checks only its final state. */
+    public Test(String name, List<ScriptEvent> script, List<Rule> rules, Span span) {
+      this(name, script, rules, TestProperties.NONE, span);
     }
   }
 

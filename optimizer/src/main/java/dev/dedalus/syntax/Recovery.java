@@ -29,9 +29,6 @@ final class Recovery {
           DedalusLexer.TEST,
           DedalusLexer.COMPONENT);
 
-  private static final Set<Integer> FAULTS =
-      Set.of(DedalusLexer.CRASH, DedalusLexer.START, DedalusLexer.LOSE, DedalusLexer.HEAL);
-
   private final CommonTokenStream tokens;
 
   Recovery(CommonTokenStream tokens) {
@@ -43,10 +40,15 @@ final class Recovery {
     return STARTERS.contains(type(index)) && !followsName(type(index + 1));
   }
 
-  /** Whether a fault, and not a request or a rule, begins at a token of a test, behind its time. */
-  boolean isFault(int index) {
+  /**
+   * Returns the first word of a statement in a test, after its time. If that word names a client, a
+   * request or a relation, the result is {@code IDENTIFIER} even for a keyword.
+   */
+  int scriptKeyword(int index) {
     int next = behindWord(index);
-    return FAULTS.contains(type(word(index))) && !followsName(next) && next != DedalusLexer.COLON;
+    return followsName(next) || next == DedalusLexer.COLON
+        ? DedalusLexer.IDENTIFIER
+        : type(word(index));
   }
 
   /** Whether a request of a named client begins at a token of a test, behind its time. */

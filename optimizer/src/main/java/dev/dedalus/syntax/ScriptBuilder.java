@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** The script and the rules of one test, from what the grammar read. */
@@ -15,6 +16,9 @@ final class ScriptBuilder {
   private final RuleBuilder rules;
   private final List<ScriptEvent> script = new ArrayList<>();
   private final List<Rule> written = new ArrayList<>();
+  private final List<TestProperties.Property> properties = new ArrayList<>();
+  private Optional<TestProperties.Model> model = Optional.empty();
+  private boolean timed;
 
   ScriptBuilder(SyntaxErrors errors, Spans spans, TermBuilder terms, RuleBuilder rules) {
     this.errors = errors;
@@ -35,6 +39,77 @@ final class ScriptBuilder {
                     ? new ScriptEvent.Lose(first, members(fault.members(1)))
                     : new ScriptEvent.Heal(first, members(fault.members(1)));
     script.add(new ScriptEvent(time(fault.moment()), action, spans.of(fault)));
+  }
+
+  /** Adds a {@code wait} statement. */
+  void waiting(DedalusParser.WaitingContext waiting) {
+    OptionalLong millis =
+        waiting.duration() == null
+            ? OptionalLong.empty()
+            : OptionalLong.of(
+                new TimerBuilder(errors, spans, terms, rules).millis(waiting.duration(), 1));
+    if (waiting.moment() != null && millis.isEmpty()) {
+      refuse(spans.of(waiting), "`wait` without a duration cannot have a time", "write `wait;`");
+    }
+    script.add(
+        new ScriptEvent(time(waiting.moment()), new ScriptEvent.Wait(millis), spans.of(waiting)));
+  }
+
+  /** Adds a {@code clients} statement. */
+  void clients(DedalusParser.GeneratedClientsContext clients) {
+    List<ScriptEvent.Template> templates = new ArrayList<>();
+    for (DedalusParser.AtomContext atom : clients.atom()) {
+      if (atom.rows != null) {
+        refuse(spans.of(atom), "a request in a test cannot have rows", "write `put(1, _)`");
+      }
+      templates.add(
+          new ScriptEvent.Template(
+              atom.relation().getText(), terms.terms(atom.values), spans.of(atom)));
+    }
+    ScriptEvent.Action action =
+        new ScriptEvent.Clients(
+            number(clients.count.getText()),
+            number(clients.requests.getText()),
+            clients.ONCE() == null,
+            templates);
+    script.add(new ScriptEvent(time(clients.moment()), action, spans.of(clients)));
+  }
+
+  /** Makes the test a timed one. */
+  void timed() {
+    timed = true;
+  }
+
+  /** Adds a property, and returns its rule. */
+  Optional<Rule> property(DedalusParser.PropertyContext property) {
+    if (property.happening().body() == null) {
+      refuse(spans.of(property), "a property needs a rule", "write `never NAME(..) :- ..`");
+      return Optional.empty();
+    }
+    TestProperties.Kind kind =
+        property.NEVER() != null
+            ? TestProperties.Kind.NEVER
+            : property.NOT() != null
+                ? TestProperties.Kind.EVENTUALLY_NOT
+                : TestProperties.Kind.EVENTUALLY;
+    String relation = property.happening().head().relation().getText();
+    TestProperties.Property added = new TestProperties.Property(kind, relation, spans.of(property));
+    if (!properties.contains(added)) {
+      properties.add(added);
+    }
+    return happening(property.happening());
+  }
+
+  /** Adds the model of a {@code linearizable} block. */
+  void model(DedalusParser.ModelHeadContext head, List<Declaration> body) {
+    if (model.isPresent()) {
+      refuse(spans.of(head), "a test can have only one `linearizable` block", "merge the blocks");
+    }
+    List<String> ignored =
+        head.relations() == null
+            ? List.of()
+            : head.relations().relation().stream().map(name -> name.getText()).toList();
+    model = Optional.of(new TestProperties.Model(body, ignored, spans.of(head)));
   }
 
   /** Adds a request of a named client. */
@@ -121,6 +196,7 @@ final class ScriptBuilder {
 
   /** The test. */
   Declaration.Test test(String name, Span span) {
-    return new Declaration.Test(name, script, written, span);
+    return new Declaration.Test(
+        name, script, written, new TestProperties(timed, properties, model), span);
   }
 }

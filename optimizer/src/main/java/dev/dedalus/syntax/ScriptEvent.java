@@ -3,6 +3,7 @@ package dev.dedalus.syntax;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 
 /**
  * What happens in a test: {@code @3 alice: put(1, 2);}.
@@ -43,6 +44,44 @@ public record ScriptEvent(OptionalInt time, Action action, Span span) {
 
   /** {@code heal leader 0 to acceptor 1}: what is sent from now on arrives again. */
   public record Heal(Members from, Members to) implements Action {}
+
+  /**
+   * {@code wait} or {@code wait 2s}.
+   *
+   * @param millis the simulated time that passes; absent: the statement only waits until quiet
+   */
+  public record Wait(OptionalLong millis) implements Action {}
+
+  /**
+   * {@code clients 3 send 5 of put("a", _), get("a")}: starts clients that choose their requests.
+   *
+   * @param requests the number of requests of each client
+   * @param retries whether a client sends an unanswered request again
+   */
+  public record Clients(int count, int requests, boolean retries, List<Template> templates)
+      implements Action {
+    /** The largest number of clients. */
+    public static final int COUNT_MAX = 9;
+
+    /** The largest number of requests of one client. */
+    public static final int REQUESTS_MAX = 100;
+
+    public Clients {
+      templates = List.copyOf(templates);
+    }
+  }
+
+  /**
+   * A request that a generated client can send.
+   *
+   * @param columns without {@code id} and {@code low}; each is a constant, {@code _} for a fresh
+   *     value, or the name of a column of an earlier reply
+   */
+  public record Template(String request, List<Term> columns, Span span) {
+    public Template {
+      columns = List.copyOf(columns);
+    }
+  }
 
   /**
    * One instance of a component, or all of them.

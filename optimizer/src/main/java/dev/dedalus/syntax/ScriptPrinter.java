@@ -8,6 +8,10 @@ final class ScriptPrinter {
 
   static void print(Declaration.Test test, String indentation, StringBuilder out) {
     out.append("test ").append(test.name()).append(" {\n");
+    TestProperties properties = test.properties();
+    if (properties.timed()) {
+      out.append(indentation).append("  timed;\n");
+    }
     for (ScriptEvent event : test.script()) {
       out.append(indentation).append("  ");
       print(event, out);
@@ -15,10 +19,25 @@ final class ScriptPrinter {
     }
     for (Rule rule : test.rules()) {
       out.append(indentation).append("  ");
+      properties.stated().stream()
+          .filter(property -> property.relation().equals(rule.head().relation()))
+          .findFirst()
+          .ifPresent(property -> out.append(property.kind().words).append(' '));
       RulePrinter.print(rule, out);
       out.append(".\n");
     }
+    properties.model().ifPresent(model -> model(model, indentation + "  ", out));
     out.append(indentation).append('}');
+  }
+
+  private static void model(TestProperties.Model model, String indentation, StringBuilder out) {
+    out.append(indentation).append("linearizable");
+    if (!model.ignored().isEmpty()) {
+      out.append(" ignoring ").append(String.join(", ", model.ignored()));
+    }
+    out.append(" {\n");
+    new DeclarationPrinter(out).statements(model.body(), indentation + "  ");
+    out.append(indentation).append("}\n");
   }
 
   static void print(ScriptEvent event, StringBuilder out) {
@@ -40,6 +59,21 @@ final class ScriptPrinter {
         members("heal ", heal.from(), out);
         members(" to ", heal.to(), out);
       }
+      case ScriptEvent.Wait wait -> {
+        out.append("wait");
+        wait.millis().ifPresent(millis -> out.append(' ').append(millis).append("ms"));
+      }
+      case ScriptEvent.Clients clients -> clients(clients, out);
+    }
+  }
+
+  private static void clients(ScriptEvent.Clients clients, StringBuilder out) {
+    out.append("clients ").append(clients.count()).append(" send ").append(clients.requests());
+    String separator = clients.retries() ? " of " : " once of ";
+    for (ScriptEvent.Template template : clients.templates()) {
+      out.append(separator).append(template.request());
+      TermPrinter.columns(template.columns(), List.of(), out);
+      separator = ", ";
     }
   }
 

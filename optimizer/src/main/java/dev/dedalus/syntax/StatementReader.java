@@ -134,7 +134,7 @@ final class StatementReader {
       return component(level);
     }
     if (next() == DedalusLexer.TEST) {
-      return test();
+      return test(level);
     }
     Optional<Declaration> read = whole(parser::declaration).map(declarations::declaration);
     read.filter(found -> found instanceof Declaration.Forget)
@@ -173,6 +173,13 @@ final class StatementReader {
       }
       return Optional.empty();
     }
+    Optional<List<Declaration>> body = block(level);
+    Span span = spans.between(tokens.get(start), before(tokens.index()));
+    return body.flatMap(read -> head.map(found -> declarations.component(found, read, span)));
+  }
+
+  /** Reads the statements in braces; empty if the braces are nested too deeply. */
+  private Optional<List<Declaration>> block(int level) {
     Token opened = tokens.LT(1);
     tokens.consume();
     if (level == Limits.NESTING) {
@@ -180,12 +187,10 @@ final class StatementReader {
       tokens.seek(tokens.size() - 1);
       return Optional.empty();
     }
-    List<Declaration> body = statements(opened, level + 1);
-    Span span = spans.between(tokens.get(start), before(tokens.index()));
-    return head.map(found -> declarations.component(found, body, span));
+    return Optional.of(statements(opened, level + 1));
   }
 
-  private Optional<Declaration> test() {
+  private Optional<Declaration> test(int level) {
     int start = tokens.index();
     Optional<DedalusParser.TestHeadContext> head = read(parser::testHead);
     if (head.isEmpty()) {
@@ -200,7 +205,7 @@ final class StatementReader {
     ScriptBuilder script = new ScriptBuilder(errors, spans, terms, rules);
     scripted = true;
     while (next() != DedalusLexer.RIGHT_BRACE && next() != Token.EOF && !errors.isFull()) {
-      scriptStatement(script);
+      scriptStatement(script, level);
     }
     scripted = false;
     if (next() == Token.EOF) {
@@ -213,16 +218,46 @@ final class StatementReader {
     return Optional.of(script.test(head.get().name().getText(), span));
   }
 
-  private void scriptStatement(ScriptBuilder script) {
+  private void scriptStatement(ScriptBuilder script, int level) {
     if (next() == DedalusLexer.DOT || next() == DedalusLexer.SEMICOLON) {
       tokens.consume();
       ended = true;
-    } else if (recovery.isFault(tokens.index())) {
-      whole(parser::fault).ifPresent(script::fault);
-    } else if (recovery.isAsked(tokens.index())) {
-      whole(parser::asked).ifPresent(script::asked);
-    } else {
-      whole(parser::happening).flatMap(script::happening).ifPresent(rule -> countRule(rule.span()));
+      return;
+    }
+    switch (recovery.scriptKeyword(tokens.index())) {
+      case DedalusLexer.CRASH, DedalusLexer.START, DedalusLexer.LOSE, DedalusLexer.HEAL ->
+          whole(parser::fault).ifPresent(script::fault);
+      case DedalusLexer.WAIT -> whole(parser::waiting).ifPresent(script::waiting);
+      case DedalusLexer.CLIENTS -> whole(parser::generatedClients).ifPresent(script::clients);
+      case DedalusLexer.TIMED -> whole(parser::timedMode).ifPresent(read -> script.timed());
+      case DedalusLexer.NEVER, DedalusLexer.EVENTUALLY ->
+          whole(parser::property)
+              .flatMap(script::property)
+              .map(Rule::span)
+              .ifPresent(this::countRule);
+      case DedalusLexer.LINEARIZABLE -> model(script, level);
+      default -> {
+        if (recovery.isAsked(tokens.index())) {
+          whole(parser::asked).ifPresent(script::asked);
+        } else {
+          whole(parser::happening)
+              .flatMap(script::happening)
+              .map(Rule::span)
+              .ifPresent(this::countRule);
+        }
+      }
+    }
+  }
+
+  private void model(ScriptBuilder script, int level) {
+    int start = tokens.index();
+    Optional<DedalusParser.ModelHeadContext> head = read(parser::modelHead);
+    if (head.isPresent() && next() != DedalusLexer.LEFT_BRACE) {
+      unfinished(start, "`{`");
+    } else if (head.isPresent()) {
+      scripted = false;
+      block(level).ifPresent(body -> script.model(head.get(), body));
+      scripted = true;
     }
   }
 

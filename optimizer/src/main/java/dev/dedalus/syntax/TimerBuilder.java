@@ -32,7 +32,8 @@ final class TimerBuilder {
         spans.of(timer));
   }
 
-  private long millis(DedalusParser.DurationContext duration, long least) {
+  /** Converts a duration to milliseconds, and reports one that is below the least or too long. */
+  long millis(DedalusParser.DurationContext duration, long least) {
     String unit = duration.name().getText();
     long factor =
         switch (unit) {

@@ -3,6 +3,7 @@ package dev.dedalus.testing;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.NodeState;
 import dev.dedalus.evaluate.StepFunction;
+import dev.dedalus.evaluate.StepResult;
 import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
@@ -20,12 +21,14 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Evaluates the rules of a test over the requests, replies and rows at the end of a run. */
+/** Evaluates the rules of a test over the requests, replies and rows of a run. */
 final class Observer {
   private final Placement placement;
   private final Component rules;
   private final StepFunction function;
+  private @Nullable NodeState idle;
 
   Observer(Placement placement, ScriptedTest test) {
     this.placement = placement;
@@ -45,28 +48,51 @@ final class Observer {
   Observation observe(
       ShardedNetwork network, List<Fact> asked, Set<NodeValue> crashed, Set<NodeValue> down) {
     List<Fact> told = new ArrayList<>(asked);
-    told.add(new Fact(ScriptedTest.ASKED, Row.of()));
+    told.addAll(builtIns(crashed));
     for (Message reply : network.replies()) {
       List<Value> row = new ArrayList<>(List.of(reply.location()));
       row.addAll(reply.row().values());
       told.add(new Fact(reply.relation(), Row.of(row)));
     }
-    CheckedProgram program = placement.program();
-    if (!program.globals().containsKey(ObservedRelations.CRASHED)) {
-      crashed.forEach(node -> told.add(new Fact(ObservedRelations.CRASHED, Row.of(node))));
-    }
-    for (Component component : program.components()) {
+    for (Component component : placement.program().components()) {
       for (NodeValue node : component.nodes()) {
-        told.add(new Fact(component.name(), Row.of(node)));
-        told.add(new Fact(ObservedRelations.ORDINAL, Row.of(node, Value.of(node.ordinal()))));
         if (!down.contains(node)) {
           tell(network, component, node, told);
         }
       }
     }
-    NodeState started = function.step(function.start(), List.of()).state();
-    List<Message> said = function.step(started, told).sends();
+    List<Message> said = evaluate(told);
     return new Observation(rows(said, ScriptedTest.HELD), rows(said, ScriptedTest.LACKING), told);
+  }
+
+  /** Returns the rows about nodes, and the fact that makes the rules send their results. */
+  List<Fact> builtIns(Set<NodeValue> crashed) {
+    List<Fact> facts = new ArrayList<>(List.of(new Fact(ScriptedTest.ASKED, Row.of())));
+    CheckedProgram program = placement.program();
+    if (!program.globals().containsKey(ObservedRelations.CRASHED)) {
+      crashed.forEach(node -> facts.add(new Fact(ObservedRelations.CRASHED, Row.of(node))));
+    }
+    for (Component component : program.components()) {
+      for (NodeValue node : component.nodes()) {
+        facts.add(new Fact(component.name(), Row.of(node)));
+        facts.add(new Fact(ObservedRelations.ORDINAL, Row.of(node, Value.of(node.ordinal()))));
+      }
+    }
+    return facts;
+  }
+
+  /** Whether the rules receive a relation, instead of deriving their own of that name. */
+  boolean isInput(String relation) {
+    return !rules.relations().containsKey(relation);
+  }
+
+  /** Returns what the rules send for these facts. They retain nothing between two calls. */
+  List<Message> evaluate(List<Fact> facts) {
+    NodeState before = idle != null ? idle : function.step(function.start(), List.of()).state();
+    idle = null;
+    StepResult result = function.step(before, facts);
+    idle = result.state();
+    return result.sends();
   }
 
   private void tell(ShardedNetwork network, Component component, NodeValue node, List<Fact> told) {

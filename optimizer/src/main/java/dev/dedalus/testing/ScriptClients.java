@@ -26,7 +26,22 @@ final class ScriptClients {
             name(ask.client()), name -> new ClientValue(0, sessions.size() + 1L));
       }
     }
+    for (int client = 0;
+        client < test.clients().map(ScriptEvent.Clients::count).orElse(0);
+        client++) {
+      sessions.put(generatedName(client), new ClientValue(0, sessions.size() + 1L));
+    }
     sessions.forEach((name, session) -> names.put(session, name));
+  }
+
+  /** The hyphen keeps the name apart from those that a script can use. */
+  private static String generatedName(int client) {
+    return UNNAMED + "-" + (client + 1);
+  }
+
+  /** Returns the session of a generated client, by its index. */
+  ClientValue generated(int client) {
+    return session(Optional.of(generatedName(client)));
   }
 
   private static String name(Optional<String> written) {

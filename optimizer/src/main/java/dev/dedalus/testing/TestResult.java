@@ -9,10 +9,15 @@ import java.util.Optional;
  *
  * @param runs the number of seeds that were run, including the failed one
  * @param failure empty if all runs satisfied the assertions
- * @param shards present if the program was run with shards
+ * @param shards present if plain runs of a test of the final state have used shards
+ * @param search present for a search, and for a test that has properties, clients or a clock
  */
 public record TestResult(
-    String name, long runs, Optional<Failure> failure, Optional<ShardCoverage> shards) {
+    String name,
+    long runs,
+    Optional<Failure> failure,
+    Optional<ShardCoverage> shards,
+    Optional<SearchReport> search) {
   /**
    * Why a test failed.
    *

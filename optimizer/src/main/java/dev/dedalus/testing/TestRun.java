@@ -217,7 +217,8 @@ final class TestRun {
               schedule.crashes() instanceof ShardSchedule.ShardOfKey(Value victim)
                   ? Optional.of(victim)
                   : Optional.empty();
-          case ScriptEvent.Lose _, ScriptEvent.Heal _ -> Optional.empty();
+          case ScriptEvent.Lose _, ScriptEvent.Heal _, ScriptEvent.Wait _, ScriptEvent.Clients _ ->
+              Optional.empty();
         };
     int count = network.shards().size();
     return key.filter(any -> count > 1).map(value -> Shard.ofKey(value, count));
@@ -234,6 +235,8 @@ final class TestRun {
           network.networks().forEach(shard -> forEachLink(from, to, shard::lose));
       case ScriptEvent.Heal(ScriptEvent.Members from, ScriptEvent.Members to) ->
           network.networks().forEach(shard -> forEachLink(from, to, shard::heal));
+      case ScriptEvent.Wait _ -> {}
+      case ScriptEvent.Clients _ -> throw new IllegalArgumentException("generated clients");
     }
   }
 

@@ -37,7 +37,11 @@ public final class TestRunner {
   /** The number of unsharded runs with which a failed sharded run is compared, for each control. */
   public static final int CONTROL_RUNS = 20;
 
-  private static final int ROWS_MAX = 20;
+  /** The number of offending rows that a failure lists. */
+  static final int ROWS_MAX = 20;
+
+  /** The reason why a test fails that has shown nothing. */
+  static final String VACUOUS = "`pre` had no row in any run";
 
   private final StepFunctionCache functions;
   private final ScriptedTest test;
@@ -50,18 +54,13 @@ public final class TestRunner {
   private boolean held;
 
   private TestRunner(Placement given, ScriptedTest test) {
-    CheckedProgram program = given.program().logged();
-    // Each shard of a sharded plan runs the unoptimized program.
-    Placement placement =
-        given.shards() > 1
-            ? Placement.asWritten(program)
-            : new Placement(program, given.generated(), given.parts(), given.gates());
+    Placement placement = TestSetup.simulated(given);
     this.functions = new StepFunctionCache(placement);
     this.test = test;
     this.observer = new Observer(placement, test);
     this.clients = new ScriptClients(test);
     this.sharded = ShardedNetwork.isShardable(placement);
-    this.keys = keys(program, test);
+    this.keys = keys(placement.program(), test);
   }
 
   private static List<Value> keys(CheckedProgram program, ScriptedTest test) {
@@ -88,6 +87,9 @@ public final class TestRunner {
    */
   public static TestResult run(
       Placement placement, ScriptedTest test, long first, long seeds, LongConsumer beforeRun) {
+    if (Explorer.watchesRun(test)) {
+      return Explorer.runSeeds(placement, test, first, seeds, beforeRun);
+    }
     TestRunner trial = new TestRunner(placement, test);
     for (long run = 0; run < seeds; run++) {
       beforeRun.accept(first + run);
@@ -101,7 +103,11 @@ public final class TestRunner {
 
   private TestResult result(long runs, Optional<TestResult.Failure> failure) {
     return new TestResult(
-        test.name(), runs, failure, sharded ? Optional.of(coverage) : Optional.empty());
+        test.name(),
+        runs,
+        failure,
+        sharded ? Optional.of(coverage) : Optional.empty(),
+        Optional.empty());
   }
 
   /**
@@ -119,7 +125,8 @@ public final class TestRunner {
               .toList();
       for (Relation relation : ObservedRelations.of(component)) {
         String name = ObservedRelations.name(component.name(), relation.name());
-        if (observing.stream().anyMatch(rule -> rule.reads(name))
+        String ever = ObservedRelations.ever(component.name(), relation.name());
+        if (observing.stream().anyMatch(rule -> rule.reads(name) || rule.reads(ever))
             && derives(component.rules(), relation)
             && !derives(left, relation)) {
           return Optional.of(name);
@@ -135,6 +142,9 @@ public final class TestRunner {
 
   /** Repeats the run of one seed, whether it passes or fails, and returns its trace. */
   public static RecordedRun record(Placement placement, ScriptedTest test, long seed) {
+    if (Explorer.watchesRun(test)) {
+      return Explorer.recordSeed(placement, test, seed);
+    }
     TestRunner runner = new TestRunner(placement, test);
     Trace trace = runner.newTrace();
     RunOutcome outcome = runner.run(runner.trial(seed).schedule(), seed, trace);
@@ -210,7 +220,7 @@ public final class TestRunner {
             lacking.stream().limit(ROWS_MAX).map(row -> "pre" + clients.show(row)).toList();
         yield new TestResult.Failure(
             Optional.of(seed),
-            reason(lacking.size() - rows.size()),
+            reason(test, lacking.size() - rows.size()),
             rows,
             recorded.excerpt(),
             shards,
@@ -223,7 +233,8 @@ public final class TestRunner {
     return new Trace(functions.placement(), clients, keys);
   }
 
-  private String reason(int omittedRows) {
+  /** Returns why the final state fails a test. */
+  static String reason(ScriptedTest test, int omittedRows) {
     return (test.forbidding()
             ? "there must be no row of `pre`"
             : "rows of `pre` without their row of `post`")
@@ -236,13 +247,12 @@ public final class TestRunner {
 
   /** Fails a vacuous test, whose {@code pre} had no row in any run. */
   private Optional<TestResult.Failure> vacuity() {
-    String reason = "`pre` had no row in any run";
     return held || test.forbidding()
         ? Optional.empty()
         : Optional.of(
             new TestResult.Failure(
                 Optional.empty(),
-                reason,
+                VACUOUS,
                 List.of(),
                 List.of(),
                 Optional.empty(),

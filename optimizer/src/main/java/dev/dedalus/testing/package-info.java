@@ -3,6 +3,10 @@
  *
  * <p>Start at {@link TestRunner}. It executes a test's script in a simulated network ({@code
  * evaluate.sim}) once per seed, to explore different schedules, and returns a {@link TestResult}.
+ *
+ * <p>{@link Explorer} and {@link ExhaustiveSearch} add faults of their own. Both drive an {@link
+ * Execution} with {@link Action}s, whose list is the {@link Schedule} that the {@link Shrinker}
+ * reduces and {@code --replay} repeats. A {@link FairScheduler} ends every run.
  */
 @NullMarked
 package dev.dedalus.testing;

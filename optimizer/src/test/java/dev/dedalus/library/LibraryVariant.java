@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Builds programs on a copy of {@code lib/paxos} whose limits a short test exceeds. */
-final class LibraryVariant {
+public final class LibraryVariant {
   private static final String MACHINE = "lib/paxos/machine.ded";
   private static final String PROPOSER = "lib/paxos/proposer.ded";
 
@@ -38,7 +38,7 @@ final class LibraryVariant {
   }
 
   /** Any program, with these parameters. */
-  static Placement small(String text, Map<String, Integer> parameters) {
+  public static Placement small(String text, Map<String, Integer> parameters) {
     return check(text, parameters, MACHINE, SMALL_LIMITS);
   }
 
@@ -76,7 +76,7 @@ final class LibraryVariant {
   }
 
   /** Replaces pieces of a text, each of which must occur exactly once. */
-  static String replace(String text, Map<String, String> changes) {
+  public static String replace(String text, Map<String, String> changes) {
     String result = text;
     for (Map.Entry<String, String> change : changes.entrySet()) {
       String before = change.getKey();

@@ -69,7 +69,7 @@ final class SimulatedService {
         library, name -> placements(Placement.asWritten(asWritten(name).program().ephemeral())));
   }
 
-  private static List<Placement> placements(Placement written) {
+  static List<Placement> placements(Placement written) {
     List<String> counting = rules(written, "proposer", COUNTING::contains);
     assertEquals(5, counting.size());
     Placement counted =

@@ -1,5 +1,7 @@
 package dev.dedalus.testing;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
@@ -7,7 +9,13 @@ import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.ParseResult;
 import dev.dedalus.syntax.Parser;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 
 /** Programs with tests. */
 public final class Tested {
@@ -24,6 +32,26 @@ public final class Tested {
     return checked
         .program()
         .orElseThrow(() -> new AssertionError(checked.diagnostics().toString()));
+  }
+
+  /** Returns a file next to this class. */
+  public static String resource(String name) {
+    try (InputStream in = Tested.class.getResourceAsStream(name)) {
+      return new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Fails with the reason and the trace, unless a test has passed. */
+  public static void assertPasses(TestResult result) {
+    assertEquals(
+        Optional.empty(),
+        result
+            .failure()
+            .map(one ->
+                one.reason() + one.lacking() + "\n" + String.join("\n", one.completeTrace())),
+        result.name());
   }
 
   /** Runs the only test of a program. */

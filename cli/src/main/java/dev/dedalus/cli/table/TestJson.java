@@ -3,6 +3,7 @@ package dev.dedalus.cli.table;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.testing.SearchReport;
 import dev.dedalus.testing.TestResult;
 import java.util.List;
 import java.util.Optional;
@@ -36,8 +37,38 @@ public final class TestJson {
             failure.completeTrace().forEach(trace::add);
           });
       result.shards().ifPresent(coverage -> shards(result, coverage, test.putObject("shards")));
+      result.search().ifPresent(report -> search(report, test));
     }
     return document;
+  }
+
+  private static void search(SearchReport report, ObjectNode test) {
+    ObjectNode coverage = test.putObject("coverage");
+    coverage.put("steps", report.steps());
+    coverage.put("states", report.states());
+    coverage.put("statesCapped", report.statesCapped());
+    coverage.put("shardedRuns", report.shardedRuns());
+    coverage.put("answeredRequests", report.answeredRequests());
+    coverage.put("undecidedHistories", report.undecidedHistories());
+    ObjectNode faults = coverage.putObject("faults");
+    report.faults().forEach((kind, count) -> faults.put(kind.key(), count));
+    report.unfiredRules().forEach(coverage.putArray("unfiredRules")::add);
+    report
+        .bounds()
+        .ifPresent(bounds ->
+            coverage
+                .putObject("bounds")
+                .put("faults", bounds.faults())
+                .put("timers", bounds.timers())
+                .put("batch", bounds.batch()));
+    report
+        .counterexample()
+        .ifPresent(found ->
+            test.putObject("counterexample")
+                .put("replay", found.replay())
+                .put("events", found.events())
+                .put("faults", found.faults())
+                .put("originalEvents", found.originalEvents()));
   }
 
   private static void shards(

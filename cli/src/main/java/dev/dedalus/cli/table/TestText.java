@@ -1,11 +1,16 @@
 package dev.dedalus.cli.table;
 
+import dev.dedalus.testing.SearchReport;
 import dev.dedalus.testing.TestResult;
 import dev.dedalus.testing.TestRunner;
 import java.util.List;
+import java.util.Optional;
 
 /** The result of a test as text: one line, followed by the details of a failure. */
 public final class TestText {
+  /** The trace of a search is printed completely up to this length. */
+  private static final int SHRUNK_LINES_MAX = 200;
+
   private TestText() {}
 
   /**
@@ -23,27 +28,59 @@ public final class TestText {
           + ": ok, "
           + runs
           + result.shards().map(TestText::coverage).orElse("")
-          + "\n";
+          + "\n"
+          + result.search().map(CoverageText::of).orElse("");
     }
     TestResult.Failure failure = result.failure().get();
     StringBuilder text = new StringBuilder(result.name()).append(": failed");
-    failure.seed().ifPresent(seed -> text.append(", seed ").append(seed));
+    Optional<SearchReport.Counterexample> found =
+        result.search().flatMap(SearchReport::counterexample);
+    if (found.isEmpty()) {
+      failure.seed().ifPresent(seed -> text.append(", seed ").append(seed));
+    } else {
+      text.append(" in run ").append(result.runs());
+    }
     text.append(": ").append(failure.reason()).append('\n');
     lines(failure.lacking(), text);
     failure.sharded().ifPresent(sharded -> shards(sharded, text));
-    failure
-        .seed()
-        .ifPresent(seed -> {
-          text.append("  trace:\n");
-          lines(completeTrace ? failure.completeTrace() : failure.trace(), text);
-          if (!completeTrace && !failure.trace().equals(failure.completeTrace())) {
-            text.append("  The command below prints the whole trace.");
-            text.append(" Add --trace run.html for a diagram.\n");
-          }
-          text.append("  reproduce with: ").append(command).append(" --seed ").append(seed);
-          text.append(' ').append(program).append(' ').append(result.name()).append('\n');
-        });
-    return text.toString();
+    Optional<String> option = repeatOption(result);
+    if (option.isEmpty()) {
+      return text + result.search().map(CoverageText::of).orElse("");
+    }
+    text.append("  trace").append(found.map(TestText::size).orElse("")).append(":\n");
+    boolean complete =
+        completeTrace || (found.isPresent() && failure.completeTrace().size() <= SHRUNK_LINES_MAX);
+    lines(complete ? failure.completeTrace() : failure.trace(), text);
+    if (!complete && !failure.trace().equals(failure.completeTrace())) {
+      text.append("  The command below prints the whole trace.");
+      text.append(" Add --trace run.html for a diagram.\n");
+    }
+    text.append("  reproduce with: ").append(command).append(' ').append(option.get());
+    return text.append(' ')
+        .append(program)
+        .append(' ')
+        .append(result.name())
+        .append('\n')
+        .toString();
+  }
+
+  /** Returns the option that repeats the failed run of a test; empty if no run has failed. */
+  public static Optional<String> repeatOption(TestResult result) {
+    return result
+        .search()
+        .flatMap(SearchReport::counterexample)
+        .map(found -> "--replay " + found.replay())
+        .or(() -> result.failure().flatMap(TestResult.Failure::seed).map(seed -> "--seed " + seed));
+  }
+
+  private static String size(SearchReport.Counterexample found) {
+    return " of %s with %s%s"
+        .formatted(
+            CoverageText.count(found.events(), "event"),
+            CoverageText.count(found.faults(), "injected fault"),
+            found.originalEvents() > found.events()
+                ? ", shrunk from " + found.originalEvents()
+                : "");
   }
 
   private static String coverage(TestResult.ShardCoverage shards) {

@@ -1,5 +1,6 @@
 package dev.dedalus.history;
 
+import dev.dedalus.linearizability.LinearizationSearch;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
@@ -19,14 +20,16 @@ public record Operation(
     List<Value> columns,
     long start,
     long end,
-    Optional<Fact> reply) {
+    Optional<Fact> reply)
+    implements LinearizationSearch.Interval {
   public Operation {
     columns = List.copyOf(columns);
   }
 
   /** One without an answer yet. */
   static Operation asked(ClientValue client, String request, List<Value> columns, long start) {
-    return new Operation(client, request, columns, start, Long.MAX_VALUE, Optional.empty());
+    return new Operation(
+        client, request, columns, start, LinearizationSearch.PENDING, Optional.empty());
   }
 
   Operation answered(Fact reply, long end) {

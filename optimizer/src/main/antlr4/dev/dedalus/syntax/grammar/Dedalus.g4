@@ -129,7 +129,7 @@ merge
   : BY MERGING merged=relation FROM peers=term ( AFTER CLEARING cleared=relation )?
   ;
 
-// The script in braces follows: happenings, faults and rules.
+// The script in braces follows: happenings, faults, rules, and the statements below.
 testHead
   : TEST name
   ;
@@ -147,6 +147,27 @@ asked
 // A request, or a rule: the class that builds the tree refuses what neither has.
 happening
   : moment? head ( TO members | ( NOW | NEXT | SEND ) body )?
+  ;
+
+waiting
+  : moment? WAIT duration?
+  ;
+
+generatedClients
+  : moment? CLIENTS count=INTEGER SEND_WORD requests=INTEGER ONCE? OF atom ( COMMA atom )*
+  ;
+
+timedMode
+  : TIMED
+  ;
+
+property
+  : ( NEVER | EVENTUALLY NOT? ) happening
+  ;
+
+// The statements of the model follow in braces.
+modelHead
+  : LINEARIZABLE ( IGNORING relations )?
   ;
 
 moment
@@ -270,6 +291,7 @@ word
   | PURE | TO | ANY | ALL | UNTIL | INIT | KEY | KEEP | MAX | MIN | EVERY | JITTER | AFTER | AS
   | RECOVERS | FROM | PEERS | BY | MERGING | CLEARING
   | SURVIVES | KEEPS | READY | CRASH | START | LOSE | HEAL
+  | WAIT | CLIENTS | SEND_WORD | ONCE | OF | TIMED | NEVER | EVENTUALLY | LINEARIZABLE | IGNORING
   ;
 
 PROGRAM : 'program' ;
@@ -314,6 +336,16 @@ CRASH : 'crash' ;
 START : 'start' ;
 LOSE : 'lose' ;
 HEAL : 'heal' ;
+WAIT : 'wait' ;
+CLIENTS : 'clients' ;
+SEND_WORD : 'send' ;
+ONCE : 'once' ;
+OF : 'of' ;
+TIMED : 'timed' ;
+NEVER : 'never' ;
+EVENTUALLY : 'eventually' ;
+LINEARIZABLE : 'linearizable' ;
+IGNORING : 'ignoring' ;
 SET : 'set' ;
 
 IN : 'in' ;

@@ -3,6 +3,7 @@ package dev.dedalus.evaluate.sim;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.NodeState;
 import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.evaluate.StepResult;
 import dev.dedalus.evaluate.TickListener;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.value.Fact;
@@ -44,6 +45,14 @@ public interface NetworkListener {
       PhysicalNode node, NodeState before, List<Fact> arrivals, StepBatch batch) {
     return TickListener.NONE;
   }
+
+  /**
+   * A node has evaluated a step. {@link #stepped} follows with the messages that leave.
+   *
+   * @param first whether it is the first step since the node has started
+   */
+  default void evaluated(
+      PhysicalNode node, boolean first, List<Fact> arrivals, StepResult result) {}
 
   /**
    * A node has taken a step.

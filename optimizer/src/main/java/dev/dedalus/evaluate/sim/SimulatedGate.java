@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -129,11 +128,36 @@ final class SimulatedGate {
         && to.stream().allMatch(lane -> lane.applied > 0 || !lane.batches.isEmpty());
   }
 
+  /** Returns the number of lanes from which a node can take its next batch. */
+  int offered(PhysicalNode node) {
+    return offers(node)
+        ? (int) to(node).stream().filter(lane -> !lane.batches.isEmpty()).count()
+        : 0;
+  }
+
+  /** Returns the number of lanes on which an acknowledgement or a release waits for a node. */
+  int signals(PhysicalNode node) {
+    return acknowledged ? (int) lanes.stream().filter(lane -> signals(lane, node)).count() : 0;
+  }
+
+  /** Describes the lanes that start at a node, and the sends that the node holds back. */
+  String state(PhysicalNode node) {
+    StringBuilder text = new StringBuilder(waitingOf(node).toString());
+    for (Lane lane : from(node)) {
+      text.append(List.of(lane.handedOver, lane.applied, lane.acknowledged, lane.released));
+      text.append(lane.batches);
+    }
+    pieces
+        .getOrDefault(node, new TreeMap<>())
+        .forEach((batches, messages) -> text.append(batches).append(messages.united()));
+    return text.toString();
+  }
+
   /**
    * A batch that a node takes: the next of some node before the gate; to begin, the first of all,
    * as all first steps are one step of the logical node.
    */
-  StepBatch take(PhysicalNode node, SplittableRandom random, NetworkListener listener) {
+  StepBatch take(PhysicalNode node, Choices random, NetworkListener listener) {
     List<Lane> offering = to(node).stream().filter(lane -> !lane.batches.isEmpty()).toList();
     boolean begins = offering.stream().allMatch(lane -> lane.applied == 0);
     List<Lane> taken =
@@ -231,7 +255,7 @@ final class SimulatedGate {
    *
    * @return what leaves then
    */
-  List<Message> signal(PhysicalNode node, SplittableRandom random) {
+  List<Message> signal(PhysicalNode node, Choices random) {
     List<Lane> signalling = lanes.stream().filter(lane -> signals(lane, node)).toList();
     Lane lane = signalling.get(random.nextInt(signalling.size()));
     if (lane.before.equals(node)) {

@@ -26,7 +26,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
@@ -44,7 +43,7 @@ public final class SimulatedNetwork {
   private final StepFunctionCache functions;
   private final Placement placement;
   private final Routing routing;
-  private final SplittableRandom random;
+  private final Choices random;
   private final SimulationSettings settings;
   private final NetworkListener listener;
   private final Outages outages = new Outages();
@@ -107,7 +106,7 @@ public final class SimulatedNetwork {
     this.functions = functions;
     this.placement = functions.placement();
     this.routing = new Routing(placement);
-    this.random = new SplittableRandom(settings.seed());
+    this.random = new Choices(settings.seed());
     this.settings = settings;
     this.listener = listener;
     Map<PhysicalNode, SimulatedGate> gates = SimulatedGate.of(placement);
@@ -372,7 +371,7 @@ public final class SimulatedNetwork {
     return order.stream().noneMatch(outages::isBusy);
   }
 
-  private void route(List<Message> messages, NodeValue sender) {
+  void route(List<Message> messages, NodeValue sender) {
     messages.forEach(message -> route(message, sender));
   }
 
@@ -418,7 +417,11 @@ public final class SimulatedNetwork {
     return simulated(node).state();
   }
 
-  private SimulatedNode simulated(PhysicalNode node) {
+  Choices choices() {
+    return random;
+  }
+
+  SimulatedNode simulated(PhysicalNode node) {
     SimulatedNode found = nodes.get(node);
     if (found == null) {
       throw new IllegalArgumentException("no node " + node.name());

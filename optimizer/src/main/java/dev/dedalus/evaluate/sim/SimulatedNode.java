@@ -15,9 +15,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -32,7 +32,7 @@ final class SimulatedNode {
   private final int rowFirings;
   private final boolean tracksRows;
   private final List<String> unkeyed;
-  private final SplittableRandom random;
+  private final Choices random;
   private final List<Timer> timers = new ArrayList<>();
   private final Map<Fact, Timer> standing = new HashMap<>();
   private final SortedMap<String, Long> sent = new TreeMap<>();
@@ -57,7 +57,7 @@ final class SimulatedNode {
       StepFunction function,
       List<String> timers,
       SimulationSettings settings,
-      SplittableRandom random,
+      Choices random,
       NetworkListener listener,
       @Nullable SimulatedGate gate) {
     this.node = node;
@@ -190,7 +190,8 @@ final class SimulatedNode {
         || (isOpen() && hasArrivals());
   }
 
-  private boolean isOpen() {
+  /** Whether the node may take messages and timers, which a gate can prevent. */
+  boolean isOpen() {
     return gate == null || gate.isOpen(node);
   }
 
@@ -225,17 +226,59 @@ final class SimulatedNode {
     if (gate != null) {
       boolean batch = gate.offers(node);
       if (gate.hasSignal(node) && (!(arrivals || batch) || random.nextBoolean())) {
-        List<Message> leaving = gate.signal(node, random);
-        if (!leaving.isEmpty()) {
-          listener.released(node, leaving);
-        }
-        return leaving;
+        return signal(gate);
       }
       if (batch && (!arrivals || random.nextBoolean())) {
         return step(List.of(), gate.take(node, random, listener));
       }
     }
     return arrivals ? step(taken.get(), StepBatch.EMPTY) : List.of();
+  }
+
+  /** Takes a step with exactly these messages, which must be waiting, and these timers. */
+  List<Message> deliver(List<InFlight> taken, List<Fact> firing) {
+    List<Fact> arrivals = new ArrayList<>(firing);
+    for (InFlight each : taken) {
+      waiting.remove(each);
+      arrivals.add(new Fact(each.message().relation(), each.message().row()));
+    }
+    return step(arrivals, StepBatch.EMPTY);
+  }
+
+  /** Loses a waiting message. */
+  void drop(InFlight message) {
+    waiting.remove(message);
+    listener.lost(message.message());
+  }
+
+  List<InFlight> waiting() {
+    return waiting.view();
+  }
+
+  /** Returns the number of batches, acknowledgements and releases that the node can take next. */
+  int gateEvents() {
+    return gate == null ? 0 : gate.offered(node) + gate.signals(node);
+  }
+
+  /** Takes one of the {@link #gateEvents}. */
+  List<Message> takeGateEvent(int index) {
+    SimulatedGate own = Objects.requireNonNull(gate);
+    int offered = own.offered(node);
+    random.fix(index < offered ? index : index - offered, ManualScheduling.FORGET_ALL);
+    return index < offered ? step(List.of(), own.take(node, random, listener)) : signal(own);
+  }
+
+  private List<Message> signal(SimulatedGate own) {
+    List<Message> leaving = own.signal(node, random);
+    if (!leaving.isEmpty()) {
+      listener.released(node, leaving);
+    }
+    return leaving;
+  }
+
+  /** Describes what is in transit at the node's gate; equal texts mean equal contents. */
+  String gateState() {
+    return gate == null ? "" : gate.state(node);
   }
 
   private static List<Fact> facts(List<Message> messages) {
@@ -262,8 +305,10 @@ final class SimulatedNode {
   private List<Message> step(List<Fact> arrivals, StepBatch batch) {
     arrivals.forEach(fact -> received.merge(fact.relation(), 1L, Long::sum));
     batch.entries().forEach(entry -> received.merge(entry.relation(), 1L, Long::sum));
+    boolean first = !state.isStarted();
     TickListener rows = listener.stepping(node, state, arrivals, batch);
-    StepResult result = function.step(state, arrivals, batch, fact -> random.nextBoolean(), rows);
+    StepResult result = function.step(state, arrivals, batch, fact -> random.forgets(), rows);
+    listener.evaluated(node, first, arrivals, result);
     state = result.state();
     awaited = awaited.filter(ready -> state.rows(ready).isEmpty());
     for (StepBatch handed : result.batches()) {

@@ -3,26 +3,32 @@ package dev.dedalus.evaluate.sim;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** What is on its way to a simulated node, and which of it a step takes. */
 final class WaitingMessages {
-  private final SplittableRandom random;
-  private List<Waiting> waiting = new ArrayList<>();
+  private final Choices random;
+  private List<InFlight> waiting = new ArrayList<>();
 
-  /** What waits, and the logical node that sent it; null: a client did. */
-  private record Waiting(Message message, @Nullable NodeValue sender) {}
-
-  WaitingMessages(SplittableRandom random) {
+  WaitingMessages(Choices random) {
     this.random = random;
   }
 
   void add(Message message, @Nullable NodeValue sender) {
-    waiting.add(new Waiting(message, sender));
+    waiting.add(new InFlight(message, sender));
+  }
+
+  /** Returns the waiting messages, oldest first unless {@link #some} has reordered them. */
+  List<InFlight> view() {
+    return Collections.unmodifiableList(waiting);
+  }
+
+  void remove(InFlight message) {
+    waiting.remove(message);
   }
 
   boolean isEmpty() {
@@ -49,7 +55,7 @@ final class WaitingMessages {
       case 1 -> take(each -> random.nextBoolean());
       default -> {
         int chosen = random.nextInt(waiting.size());
-        Waiting last = waiting.removeLast();
+        InFlight last = waiting.removeLast();
         yield List.of((chosen == waiting.size() ? last : waiting.set(chosen, last)).message());
       }
     };
@@ -61,10 +67,10 @@ final class WaitingMessages {
     return take(each -> Objects.equals(each.sender(), sender));
   }
 
-  private List<Message> take(Predicate<Waiting> chosen) {
+  private List<Message> take(Predicate<InFlight> chosen) {
     List<Message> taken = new ArrayList<>();
-    List<Waiting> rest = new ArrayList<>();
-    for (Waiting each : waiting) {
+    List<InFlight> rest = new ArrayList<>();
+    for (InFlight each : waiting) {
       if (chosen.test(each)) {
         taken.add(each.message());
       } else {

@@ -28,4 +28,9 @@ final class WaitingSends {
     }
     return leaving;
   }
+
+  @Override
+  public String toString() {
+    return waiting.toString();
+  }
 }

@@ -63,6 +63,11 @@ public final class Checker {
         : new Checker(whole).run(parameters);
   }
 
+  /** Checks a program whose includes have already been expanded. */
+  static CheckResult checkExpanded(ParsedProgram source, Map<String, Value> parameters) {
+    return new Checker(source).run(parameters);
+  }
+
   /** Returns the tests of a checked program, in the order of its text. */
   public static List<ScriptedTest> tests(CheckedProgram program) {
     DiagnosticCollector report = new DiagnosticCollector();

@@ -34,7 +34,7 @@ final class FaultOrderCheck {
       Set<Fault> changed = new HashSet<>();
       for (ScriptEvent event : scriptPhase.events()) {
         switch (event.action()) {
-          case ScriptEvent.Ask ignored -> {}
+          case ScriptEvent.Ask _, ScriptEvent.Wait _, ScriptEvent.Clients _ -> {}
           case ScriptEvent.Crash(Members members) ->
               begin(faults(members), changed, event.span(), all(members) + " already down");
           case ScriptEvent.Start(Members members) ->

@@ -16,6 +16,7 @@ import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
+import dev.dedalus.syntax.TestProperties;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
@@ -34,6 +35,7 @@ import java.util.TreeSet;
  * <pre>
  * pre'held(x)     :~ pre(x), pre'asked().
  * pre'lacking(x)  :~ pre(x), pre'asked(), !post(x).
+ * p'property(x)   :~ p(x), pre'asked().     for each property p
  * pre("put", c, id)  :- put(c, id, ..).     a test without rules, for each request of its script
  * post("put", c, id) :- done(c, id, ..).    that is answered, and each reply that answers it
  * </pre>
@@ -57,24 +59,70 @@ final class OutcomeRules {
     this.report = report;
   }
 
-  /** Whether a test says what must not be. */
+  /** Whether {@code pre} must have no row, because there is no {@code post}. */
   static boolean isForbidding(Declaration.Test test) {
-    return first(test.rules(), PRE).isPresent() && first(test.rules(), POST).isEmpty();
+    return (first(test.rules(), PRE).isPresent() || statesProperty(test))
+        && first(test.rules(), POST).isEmpty();
+  }
+
+  /** Generated clients count, because their requests must be answered. */
+  private static boolean statesProperty(Declaration.Test test) {
+    return !test.properties().stated().isEmpty()
+        || test.properties().model().isPresent()
+        || test.script().stream().anyMatch(event -> event.action() instanceof ScriptEvent.Clients);
   }
 
   /** The observer; not to be used after an error. */
   Optional<CheckedProgram> observer(Declaration.Test test) {
     ProgramScope scope = scope();
     List<Rule> rules = new ArrayList<>(test.rules());
-    if (first(rules, PRE).isEmpty() && first(rules, POST).isEmpty()) {
+    addHistory(rules, scope);
+    boolean checksEnd = first(rules, PRE).isPresent() || first(rules, POST).isPresent();
+    if (!checksEnd && !statesProperty(test)) {
       rules.addAll(answers(test));
+      checksEnd = true;
     }
-    if (!checkPreAndPost(test, rules)) {
+    if (checksEnd && !checkPreAndPost(test, rules)) {
       return Optional.empty();
     }
+    scope
+        .globals()
+        .put(
+            ScriptedTest.ASKED,
+            Signature.builtIn(ScriptedTest.ASKED, Relation.Kind.CHANNEL, Span.NONE));
     rules.removeIf(rule -> !checkNames(rule, rules, scope));
     first(rules, PRE).ifPresent(pre -> lacking(rules, pre, first(rules, POST), scope));
+    for (TestProperties.Property property : test.properties().stated()) {
+      first(rules, property.relation())
+          .map(Rule::head)
+          .ifPresent(head ->
+              rules.add(sent(ScriptedTest.channel(property), columns(head), asked(head), scope)));
+    }
     return checked(test, rules, scope);
+  }
+
+  /** Declares the relations about the course of a run, unless their names are taken. */
+  private void addHistory(List<Rule> rules, ProgramScope scope) {
+    SortedMap<String, Signature> history = new TreeMap<>();
+    Signature.Column node = Signature.column("node", Type.Basic.NODE);
+    List<Signature.Column> moment =
+        List.of(
+            Signature.column("client", Type.Basic.CLIENT),
+            Signature.column("id", Type.Basic.INT),
+            Signature.column("moment", Type.Basic.INT));
+    addObserved(ObservedRelations.SENT, moment, history);
+    addObserved(ObservedRelations.ANSWERED, moment, history);
+    addObserved(ObservedRelations.DOWN, List.of(node), history);
+    for (Component component : program.components()) {
+      for (Relation relation : ObservedRelations.of(component)) {
+        List<Signature.Column> columns = new ArrayList<>(List.of(node));
+        columns.addAll(columns(relation));
+        addObserved(ObservedRelations.ever(component.name(), relation.name()), columns, history);
+      }
+    }
+    rules.forEach(rule -> history.remove(rule.head().relation()));
+    history.keySet().removeIf(scope::isGlobal);
+    scope.globals().putAll(history);
   }
 
   private ProgramScope scope() {
@@ -161,24 +209,27 @@ final class OutcomeRules {
   }
 
   private void lacking(List<Rule> rules, Rule pre, Optional<Rule> post, ProgramScope scope) {
-    List<Term> columns = new ArrayList<>();
-    for (int i = 1; i <= pre.head().arguments().size(); i++) {
-      columns.add(new Term.Variable("c" + i, pre.head().span()));
-    }
-    scope
-        .globals()
-        .put(
-            ScriptedTest.ASKED,
-            Signature.builtIn(ScriptedTest.ASKED, Relation.Kind.CHANNEL, Span.NONE));
-    List<BodyItem> held =
-        List.of(
-            literal(false, columns, pre.head()),
-            new BodyItem.Literal(
-                false, false, ScriptedTest.ASKED, List.of(), List.of(), pre.head().span()));
+    List<Term> columns = columns(pre.head());
+    List<BodyItem> held = asked(pre.head());
     rules.add(sent(ScriptedTest.HELD, columns, held, scope));
     List<BodyItem> body = new ArrayList<>(held);
     post.ifPresent(rule -> body.add(literal(true, columns, rule.head())));
     rules.add(sent(ScriptedTest.LACKING, columns, body, scope));
+  }
+
+  private static List<Term> columns(Rule.Head head) {
+    List<Term> columns = new ArrayList<>();
+    for (int i = 1; i <= head.arguments().size(); i++) {
+      columns.add(new Term.Variable("c" + i, head.span()));
+    }
+    return columns;
+  }
+
+  /** Returns a body that holds for each row of a relation, when the observer is asked. */
+  private static List<BodyItem> asked(Rule.Head head) {
+    return List.of(
+        literal(false, columns(head), head),
+        new BodyItem.Literal(false, false, ScriptedTest.ASKED, List.of(), List.of(), head.span()));
   }
 
   private static BodyItem literal(boolean negated, List<Term> columns, Rule.Head head) {

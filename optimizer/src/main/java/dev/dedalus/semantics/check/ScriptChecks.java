@@ -8,6 +8,7 @@ import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
+import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,7 @@ final class ScriptChecks {
   private final ConstantEvaluation constants;
   private final DiagnosticCollector report;
   private long changes;
+  private boolean hasClients;
 
   ScriptChecks(CheckedProgram program, ConstantEvaluation constants, DiagnosticCollector report) {
     this.program = program;
@@ -41,8 +43,11 @@ final class ScriptChecks {
         case ScriptEvent.Start start -> sound &= change(start.members());
         case ScriptEvent.Lose lose -> sound &= change(lose.from(), lose.to());
         case ScriptEvent.Heal heal -> sound &= change(heal.from(), heal.to());
+        case ScriptEvent.Wait wait -> checkWait(wait, test, event.span());
+        case ScriptEvent.Clients clients -> checked.add(clients(event, clients));
       }
-      if (!(event.action() instanceof ScriptEvent.Ask)) {
+      if (!(event.action() instanceof ScriptEvent.Ask
+          || event.action() instanceof ScriptEvent.Clients)) {
         checked.add(event);
       }
     }
@@ -52,11 +57,124 @@ final class ScriptChecks {
     return checked;
   }
 
+  private void checkWait(ScriptEvent.Wait wait, Declaration.Test test, Span span) {
+    if (wait.millis().isPresent() && !test.properties().timed()) {
+      report.add(
+          DiagnosticCode.TEST_STATEMENT,
+          span,
+          "`wait` has a duration, but the test is not timed",
+          "add `timed;` to the test, or write `wait;` to wait until the system is quiet");
+    }
+  }
+
+  private ScriptEvent clients(ScriptEvent event, ScriptEvent.Clients clients) {
+    if (hasClients) {
+      report.add(
+          DiagnosticCode.TEST_STATEMENT,
+          event.span(),
+          "a test can have only one `clients` statement",
+          "list all requests in one statement");
+    }
+    hasClients = true;
+    checkCount("clients", clients.count(), ScriptEvent.Clients.COUNT_MAX, event.span());
+    checkCount("requests", clients.requests(), ScriptEvent.Clients.REQUESTS_MAX, event.span());
+    List<ScriptEvent.Template> templates =
+        clients.templates().stream().map(this::template).toList();
+    if (templates.stream()
+        .allMatch(one -> one.columns().stream().anyMatch(this::namesReplyColumn))) {
+      report.add(
+          DiagnosticCode.TEST_STATEMENT,
+          event.span(),
+          "every request of these clients needs a column of an earlier reply",
+          "add a request whose columns are all constants or `_`");
+    }
+    return new ScriptEvent(
+        event.time(),
+        new ScriptEvent.Clients(clients.count(), clients.requests(), clients.retries(), templates),
+        event.span());
+  }
+
+  private void checkCount(String what, int count, int max, Span span) {
+    if (count < 1 || count > max) {
+      report.add(
+          DiagnosticCode.OUT_OF_RANGE,
+          span,
+          "the number of " + what + " is out of range",
+          "use a number from 1 to " + max);
+    }
+  }
+
+  private ScriptEvent.Template template(ScriptEvent.Template template) {
+    String name = template.request();
+    Optional<Request> request = request(name);
+    if (request.isEmpty()) {
+      unknown(name, template.span());
+      return template;
+    }
+    if (request.get().replies().isEmpty()) {
+      report.add(
+          DiagnosticCode.TEST_STATEMENT,
+          template.span(),
+          "generated clients wait for replies, but request `" + name + "` declares none",
+          "declare a reply with `->`, or send the request in the script");
+    }
+    List<Relation.Column> columns =
+        program.global(name).columns().stream()
+            .skip(1)
+            .filter(column -> !Request.AUTOMATIC_COLUMNS.contains(column.name()))
+            .toList();
+    if (columns.size() != template.columns().size()) {
+      report.add(
+          DiagnosticCode.ARITY,
+          template.span(),
+          "`%s` needs %s here, not %s"
+              .formatted(name, Plurals.of(columns.size(), "column"), template.columns().size()),
+          "leave out `id` and `low`, which generated clients fill in");
+      return template;
+    }
+    List<Term> values = new ArrayList<>();
+    for (int i = 0; i < columns.size(); i++) {
+      generated(name, template.columns().get(i), columns.get(i)).ifPresent(values::add);
+    }
+    return new ScriptEvent.Template(name, values, template.span());
+  }
+
+  private Optional<Term> generated(String request, Term term, Relation.Column column) {
+    if (term instanceof Term.Wildcard) {
+      if (!List.of(Type.Basic.INT, Type.Basic.STRING, Type.Basic.BYTES).contains(column.type())) {
+        report.add(
+            DiagnosticCode.TYPE_MISMATCH,
+            term.span(),
+            "`_` cannot generate fresh values of type " + column.type(),
+            "list the request once for each value of column `" + column.name() + "`");
+      }
+      return Optional.of(term);
+    }
+    if (term instanceof Term.Variable variable && namesReplyColumn(term)) {
+      Relation.Column wanted = new Relation.Column(variable.name(), column.type());
+      if (program.globals().values().stream()
+          .noneMatch(one -> one.kind() == Relation.Kind.REPLY && one.columns().contains(wanted))) {
+        report.add(
+            DiagnosticCode.TEST_STATEMENT,
+            term.span(),
+            "no reply has a column `" + wanted.name() + ": " + wanted.type() + "`",
+            "write a constant, `_` for a fresh value, or the name of a reply's column");
+      }
+      return Optional.of(term);
+    }
+    return value(request, term, column);
+  }
+
+  private boolean namesReplyColumn(Term term) {
+    return term instanceof Term.Variable variable && !constants.isDefined(variable.name());
+  }
+
+  private Optional<Request> request(String name) {
+    return program.requests().stream().filter(known -> known.relation().equals(name)).findFirst();
+  }
+
   private ScriptEvent ask(ScriptEvent event, ScriptEvent.Ask ask) {
-    Optional<Request> request =
-        program.requests().stream()
-            .filter(known -> known.relation().equals(ask.request()))
-            .findFirst();
+    Optional<Request> request = request(ask.request());
     if (request.isEmpty()) {
       unknown(ask.request(), event.span());
       return event;
@@ -79,7 +197,7 @@ final class ScriptChecks {
     }
     List<Term> values = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {
-      value(ask, i, columns.get(i)).ifPresent(values::add);
+      value(ask.request(), ask.columns().get(i), columns.get(i)).ifPresent(values::add);
     }
     return new ScriptEvent(
         event.time(),
@@ -87,8 +205,7 @@ final class ScriptChecks {
         event.span());
   }
 
-  private Optional<Term> value(ScriptEvent.Ask ask, int number, Relation.Column column) {
-    Term term = ask.columns().get(number);
+  private Optional<Term> value(String request, Term term, Relation.Column column) {
     Optional<Value> value = constants.evaluate(term);
     Optional<Value> typed = value.flatMap(found -> Typing.as(found, column.type()));
     if (value.isPresent() && typed.isEmpty()) {
@@ -99,7 +216,7 @@ final class ScriptChecks {
               + " is not a valid value for column `"
               + column.name()
               + "` of `"
-              + ask.request()
+              + request
               + "`",
           "give a value of type " + column.type());
     }

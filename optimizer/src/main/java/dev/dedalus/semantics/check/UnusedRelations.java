@@ -99,7 +99,9 @@ final class UnusedRelations {
       }
     }
     Set<String> own = new HashSet<>(component.relations().keySet());
-    own.removeIf(name -> !read.contains(ObservedRelations.name(component.name(), name)));
+    own.removeIf(name ->
+        !read.contains(ObservedRelations.name(component.name(), name))
+            && !read.contains(ObservedRelations.ever(component.name(), name)));
     return own;
   }
 

@@ -1,0 +1,185 @@
+package dev.dedalus.testing;
+
+import dev.dedalus.evaluate.sim.ManualScheduling;
+import dev.dedalus.testing.Action.NodeChange;
+import dev.dedalus.value.Value.NodeValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.SplittableRandom;
+
+/** Begins and ends random crashes, pauses, partitions and disk losses in one run. */
+final class FaultInjector {
+  private final Execution run;
+  private final FaultMix mix;
+  private final SplittableRandom random;
+  private final List<Active> active = new ArrayList<>();
+  private long nextMillis;
+
+  private record Active(Action recovery, long endMillis) {}
+
+  /** Creates an injector that also ends the faults that are already in effect. */
+  FaultInjector(Execution run, FaultMix mix, SplittableRandom random) {
+    this.run = run;
+    this.mix = mix;
+    this.random = random;
+    run.faults.recoveries().forEach(this::endLater);
+    scheduleNext();
+  }
+
+  private long now() {
+    return run.cluster.nowMillis();
+  }
+
+  private void scheduleNext() {
+    nextMillis =
+        mix.faults().isEmpty()
+            ? NodeTimers.NEVER
+            : now() + 1 + random.nextLong(2 * mix.faultMillis());
+  }
+
+  private void endLater(Action recovery) {
+    active.add(new Active(recovery, now() + 1 + random.nextLong(mix.faultMillis())));
+  }
+
+  /** Returns when the next fault begins or ends. */
+  long nextEventMillis() {
+    return active.stream().mapToLong(Active::endMillis).reduce(nextMillis, Math::min);
+  }
+
+  boolean hasActiveFaults() {
+    return !active.isEmpty();
+  }
+
+  /** Begins and ends the faults whose time has come. */
+  void onTime() {
+    for (int i = active.size() - 1; i >= 0; i--) {
+      if (active.get(i).endMillis() <= now()) {
+        run.apply(active.remove(i).recovery());
+      }
+    }
+    if (nextMillis <= now()) {
+      inject(random.nextInt(run.setup.nodes.size()));
+    }
+  }
+
+  /** Makes a node fail, or its links. */
+  void inject(int node) {
+    scheduleNext();
+    if (mix.faults().isEmpty()) {
+      return;
+    }
+    switch (mix.faults().get(random.nextInt(mix.faults().size()))) {
+      case CRASH -> crash(node);
+      case PAUSE -> fail(NodeChange.PAUSE, node, NodeChange.RESUME);
+      case LOST_DISK -> fail(NodeChange.LOSE_DISK, node, NodeChange.START);
+      case ONE_WAY_PARTITION -> partition(node, false);
+      case TWO_WAY_PARTITION -> partition(node, true);
+      case SPLIT -> run.apply(new Action.Split());
+      case STAYED_DOWN -> {
+        if (random.nextInt(4) == 0) {
+          leaveDown(node);
+        }
+      }
+      case LOST_MESSAGE, DELAYED_MESSAGE, EARLY_TIMER -> throw new IllegalStateException();
+    }
+  }
+
+  /** At the end of a run, may choose nodes that stay down while progress is checked. */
+  void leaveSomeDown() {
+    for (int tries = run.setup.nodes.size();
+        tries > 0 && mix.faults().contains(FaultKind.STAYED_DOWN);
+        tries--) {
+      leaveDown(random.nextInt(run.setup.nodes.size()));
+    }
+  }
+
+  private void leaveDown(int node) {
+    Action.NodeEvent event = new Action.NodeEvent(NodeChange.STAY_DOWN, node);
+    if (run.allows(event)) {
+      run.apply(event);
+      dropSomeFrom(node);
+    }
+  }
+
+  private void crash(int node) {
+    if (random.nextDouble() >= mix.briefRate()) {
+      fail(NodeChange.CRASH, node, NodeChange.START);
+      return;
+    }
+    boolean wholeComponent = random.nextInt(4) == 0;
+    List<NodeValue> nodes = run.setup.nodes;
+    for (int other = 0; other < nodes.size(); other++) {
+      boolean isPeer = nodes.get(other).component().equals(nodes.get(node).component());
+      if ((other == node || (wholeComponent && isPeer)) && run.faults.isRunning(nodes.get(other))) {
+        run.apply(new Action.NodeEvent(NodeChange.CRASH, other));
+        dropSomeFrom(other);
+        run.apply(new Action.NodeEvent(NodeChange.START, other));
+      }
+    }
+  }
+
+  /** Ends the oldest fault early, or begins one. */
+  void change() {
+    if (!active.isEmpty() && random.nextBoolean()) {
+      run.apply(active.removeFirst().recovery());
+    } else {
+      inject(random.nextInt(run.setup.nodes.size()));
+    }
+  }
+
+  private void fail(NodeChange change, int node, NodeChange recovery) {
+    Action.NodeEvent event = new Action.NodeEvent(change, node);
+    if (run.allows(event)) {
+      makeRoom();
+      run.apply(event);
+      if (change != NodeChange.PAUSE) {
+        dropSomeFrom(node);
+      }
+      endLater(new Action.NodeEvent(recovery, node));
+    }
+  }
+
+  private void makeRoom() {
+    while (active.size() >= mix.activeMax()) {
+      run.apply(active.removeFirst().recovery());
+    }
+  }
+
+  /** Isolates a node, alone or with others, or cuts only its link to one other node. */
+  private void partition(int node, boolean twoWay) {
+    List<Integer> inside = new ArrayList<>(List.of(node));
+    List<Integer> outside = new ArrayList<>();
+    int form = random.nextInt(4);
+    for (int other = 0; other < run.setup.nodes.size(); other++) {
+      if (other != node) {
+        (form == 0 && random.nextInt(3) == 0 ? inside : outside).add(other);
+      }
+    }
+    if (outside.isEmpty()) {
+      return;
+    }
+    List<Integer> cutOff =
+        form == 1 ? List.of(outside.get(random.nextInt(outside.size()))) : outside;
+    boolean outgoing = twoWay || random.nextInt(3) > 0;
+    makeRoom();
+    run.apply(new Action.Partition(outgoing ? inside : cutOff, outgoing ? cutOff : inside, twoWay));
+    if (outgoing) {
+      dropSomeFrom(node);
+    }
+    endLater(new Action.Heal());
+  }
+
+  /** Loses all, some or none of the messages of a node that are still in flight. */
+  private void dropSomeFrom(int node) {
+    NodeValue sender = run.setup.nodes.get(node);
+    double share = mix.dropsInFlight() ? Math.min(1, random.nextInt(5) / 2.0) : 0;
+    for (int process = 0; process < run.cluster.processes().size(); process++) {
+      ManualScheduling receiver = run.cluster.processes().get(process).scheduling();
+      for (int index = receiver.waiting().size() - 1; index >= 0; index--) {
+        if (sender.equals(receiver.waiting().get(index).sender()) && random.nextDouble() < share) {
+          run.apply(new Action.Drop(process, Pick.ofMessage(receiver.waiting(), index)));
+        }
+      }
+    }
+  }
+}

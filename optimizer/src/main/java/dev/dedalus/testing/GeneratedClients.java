@@ -1,0 +1,159 @@
+package dev.dedalus.testing;
+
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.Request;
+import dev.dedalus.syntax.ScriptEvent;
+import dev.dedalus.syntax.Term;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Type;
+import dev.dedalus.value.Value;
+import dev.dedalus.value.Value.ClientValue;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The clients of a {@code clients} statement. Each waits for one request at a time. */
+final class GeneratedClients {
+  private final TestSetup setup;
+  private final History history;
+  private final Narration narration;
+  private final List<List<Fact>> sent = new ArrayList<>();
+  private ScriptEvent.Clients declared = new ScriptEvent.Clients(0, 0, true, List.of());
+
+  GeneratedClients(TestSetup setup, History history, Narration narration) {
+    this.setup = setup;
+    this.history = history;
+    this.narration = narration;
+  }
+
+  void start(ScriptEvent.Clients clients) {
+    declared = clients;
+    while (sent.size() < clients.count()) {
+      sent.add(new ArrayList<>());
+    }
+  }
+
+  /** Returns the number of clients, which is 0 until the script starts them. */
+  int count() {
+    return sent.size();
+  }
+
+  int templates() {
+    return declared.templates().size();
+  }
+
+  Request request(int template) {
+    return setup.request(declared.templates().get(template).request());
+  }
+
+  boolean retries() {
+    return declared.retries();
+  }
+
+  boolean hasRequestsLeft(int client) {
+    return sent.get(client).size() < declared.requests();
+  }
+
+  /** Returns the client's latest request, if it has no reply yet. */
+  Optional<Fact> open(int client) {
+    List<Fact> own = sent.get(client);
+    return own.isEmpty() || history.replyCount(own.getLast()) > 0
+        ? Optional.empty()
+        : Optional.of(own.getLast());
+  }
+
+  /**
+   * Sends a new request: that of the template, or of the next template that the client can fill.
+   */
+  void send(int client, int template, int target) {
+    ClientValue session = setup.clients.generated(client);
+    Map<Relation.Column, Value> known = replyColumns(session);
+    for (int offset = 0; offset < templates(); offset++) {
+      ScriptEvent.Template next =
+          declared.templates().get((template % templates() + offset) % templates());
+      Optional<List<Value>> columns =
+          columns(setup.program, next, client, sent.get(client).size() + 1, known);
+      if (columns.isPresent()) {
+        Fact request = History.withClient(next.request(), session, columns.get());
+        sent.get(client).add(request);
+        transmit(request, target, "");
+        return;
+      }
+    }
+  }
+
+  /** Sends the open request again, and returns whether the client has one to retry. */
+  boolean retry(int client, int target) {
+    Optional<Fact> open = open(client).filter(any -> retries());
+    open.ifPresent(request -> transmit(request, target, " again"));
+    return open.isPresent();
+  }
+
+  private void transmit(Fact request, int target, String again) {
+    narration.request(
+        () ->
+            history.showRequest(request)
+                + again
+                + history
+                    .receiver(request.relation(), target)
+                    .map(node -> " to " + node.component() + " " + node.ordinal())
+                    .orElse(""),
+        request);
+    history.send(request, Optional.empty(), target);
+  }
+
+  /** Returns the latest value of each column of the replies that a client has received. */
+  private Map<Relation.Column, Value> replyColumns(ClientValue session) {
+    Map<Relation.Column, Value> known = new HashMap<>();
+    for (History.Operation operation : history.operations()) {
+      if (operation.id().client().equals(session) && operation.reply().isPresent()) {
+        Fact reply = operation.reply().get();
+        List<Relation.Column> columns = setup.program.global(reply.relation()).columns();
+        for (int i = 0; i < columns.size(); i++) {
+          known.put(columns.get(i), reply.row().get(i + 1));
+        }
+      }
+    }
+    return known;
+  }
+
+  /** Fills in a template; empty if it needs a column that no reply has had yet. */
+  static Optional<List<Value>> columns(
+      CheckedProgram program,
+      ScriptEvent.Template template,
+      int client,
+      int id,
+      Map<Relation.Column, Value> known) {
+    List<Relation.Column> declared = program.global(template.request()).columns();
+    Iterator<Term> terms = template.columns().iterator();
+    List<Value> values = new ArrayList<>();
+    for (Relation.Column column : declared.subList(1, declared.size())) {
+      Value value =
+          Request.AUTOMATIC_COLUMNS.contains(column.name())
+              ? fresh(column.type(), id)
+              : switch (terms.next()) {
+                case Term.Constant constant -> constant.value();
+                case Term.Variable name ->
+                    known.get(new Relation.Column(name.name(), column.type()));
+                default -> fresh(column.type(), id * 10 + client + 1);
+              };
+      if (value == null) {
+        return Optional.empty();
+      }
+      values.add(value);
+    }
+    return Optional.of(values);
+  }
+
+  private static Value fresh(Type type, int number) {
+    if (type == Type.Basic.BYTES) {
+      return Value.BytesValue.wrap(Integer.toString(number).getBytes(StandardCharsets.US_ASCII));
+    }
+    return type == Type.Basic.STRING ? Value.of("v" + number) : Value.of(number);
+  }
+}

@@ -1,0 +1,94 @@
+package dev.dedalus.testing;
+
+import dev.dedalus.evaluate.TimerRowChange;
+import dev.dedalus.syntax.Declaration;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+/** The armed timers of one process, with their deadlines on the simulated clock. */
+final class NodeTimers {
+  /** The deadline of a process without timers. */
+  static final long NEVER = Long.MAX_VALUE;
+
+  private final Map<String, Declaration.Timer> declared;
+  private final long seed;
+  private final List<Timer> armed = new ArrayList<>();
+
+  /** A periodic timer, or a keyed timer for one row. */
+  static final class Timer {
+    private final Fact arrival;
+    private final Row row;
+    private final Declaration.Timer declaration;
+    private long dueMillis;
+
+    private Timer(Fact arrival, Row row, Declaration.Timer declaration) {
+      this.arrival = arrival;
+      this.row = row;
+      this.declaration = declaration;
+    }
+
+    Fact arrival() {
+      return arrival;
+    }
+
+    long periodMillis() {
+      return declaration.periodMillis();
+    }
+
+    long dueMillis() {
+      return dueMillis;
+    }
+  }
+
+  NodeTimers(Map<String, Declaration.Timer> declared, long seed) {
+    this.declared = declared;
+    this.seed = seed;
+  }
+
+  /** Returns the timers, oldest first. */
+  List<Timer> armed() {
+    return armed;
+  }
+
+  void clear() {
+    armed.clear();
+  }
+
+  void armPeriodic(String name, long nowMillis) {
+    arm(new Fact(name, Row.EMPTY), Row.EMPTY, nowMillis);
+  }
+
+  /** Arms or cancels the timer of a row. */
+  void update(TimerRowChange change, long nowMillis) {
+    armed.removeIf(
+        timer -> timer.row.equals(change.row()) && timer.arrival.relation().equals(change.timer()));
+    if (change.stands()) {
+      arm(new Fact(change.timer(), change.key()), change.row(), nowMillis);
+    }
+  }
+
+  private void arm(Fact arrival, Row row, long nowMillis) {
+    Timer timer = new Timer(arrival, row, Objects.requireNonNull(declared.get(arrival.relation())));
+    restart(timer, nowMillis);
+    armed.add(timer);
+  }
+
+  /** Starts the next period of a timer. */
+  void restart(Timer timer, long nowMillis) {
+    long draw = Fingerprint.mix(seed + timer.arrival.relation().hashCode(), nowMillis);
+    long jitter = Math.floorMod(draw, timer.declaration.jitterMillis() + 1);
+    timer.dueMillis = nowMillis + timer.periodMillis() + jitter;
+  }
+
+  long nextDueMillis() {
+    long next = NEVER;
+    for (Timer timer : armed) {
+      next = Math.min(next, timer.dueMillis);
+    }
+    return next;
+  }
+}

@@ -1,0 +1,137 @@
+package dev.dedalus.testing;
+
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.syntax.Printer;
+import dev.dedalus.syntax.ScriptEvent;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Value.NodeValue;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** The position of a run in its script, and the script's requests that still await a reply. */
+final class ScriptProgress {
+  private final TestSetup setup;
+  private final History history;
+  private final ActiveFaults faults;
+  private final GeneratedClients clients;
+  private final Narration narration;
+  private final List<ScriptEvent> next = new ArrayList<>();
+  private final List<Awaited> awaited = new ArrayList<>();
+  private int phase = -1;
+
+  private record Awaited(Fact request, Optional<NodeValue> to, int repliesBefore) {}
+
+  ScriptProgress(
+      TestSetup setup,
+      History history,
+      ActiveFaults faults,
+      GeneratedClients clients,
+      Narration narration) {
+    this.setup = setup;
+    this.history = history;
+    this.faults = faults;
+    this.clients = clients;
+    this.narration = narration;
+    nextPhase();
+  }
+
+  private void nextPhase() {
+    if (++phase < setup.phases.size()) {
+      next.addAll(setup.phases.get(phase).events());
+    }
+  }
+
+  /** Returns the statements of which any can come next; none at the end of the script. */
+  List<ScriptEvent> next() {
+    return next;
+  }
+
+  /** Whether the next statement waits for quiet. Clients at the very beginning do not. */
+  boolean waitsForQuiet() {
+    return setup.phases.get(phase).afterQuiet()
+        && !(phase == 0 && next.getFirst().action() instanceof ScriptEvent.Clients);
+  }
+
+  /** Executes one of the next statements. The caller lets the time of a {@code wait} pass. */
+  void execute(int index, int target) {
+    ScriptEvent event = next.remove(index);
+    if (next.isEmpty()) {
+      nextPhase();
+    }
+    CheckedProgram program = setup.program;
+    if (!(event.action() instanceof ScriptEvent.Ask)) {
+      narration.fault(() -> Printer.print(event), concerned(event.action()));
+    }
+    switch (event.action()) {
+      case ScriptEvent.Ask ask -> ask(event, ask, target);
+      case ScriptEvent.Crash crash ->
+          program.nodes(crash.members()).forEach(node -> faults.setDownByScript(node, true));
+      case ScriptEvent.Start start ->
+          program.nodes(start.members()).forEach(node -> faults.setDownByScript(node, false));
+      case ScriptEvent.Lose lose -> setCut(lose.from(), lose.to(), true);
+      case ScriptEvent.Heal heal -> setCut(heal.from(), heal.to(), false);
+      case ScriptEvent.Clients generated -> clients.start(generated);
+      case ScriptEvent.Wait _ -> {}
+    }
+  }
+
+  private List<NodeValue> concerned(ScriptEvent.Action action) {
+    return switch (action) {
+      case ScriptEvent.Crash crash -> setup.program.nodes(crash.members());
+      case ScriptEvent.Start start -> setup.program.nodes(start.members());
+      default -> List.of();
+    };
+  }
+
+  private void setCut(ScriptEvent.Members from, ScriptEvent.Members to, boolean cut) {
+    for (NodeValue sender : setup.program.nodes(from)) {
+      setup.program.nodes(to).forEach(receiver -> faults.setCutByScript(sender, receiver, cut));
+    }
+  }
+
+  private void ask(ScriptEvent event, ScriptEvent.Ask ask, int target) {
+    Fact request =
+        History.withClient(
+            ask.request(), setup.clients.session(ask.client()), TestRun.columns(ask));
+    Optional<NodeValue> to = ask.to().map(members -> setup.program.nodes(members).getFirst());
+    if (!setup.request(ask.request()).replies().isEmpty()) {
+      awaited.add(new Awaited(request, to, history.replyCount(request)));
+    }
+    narration.request(() -> Printer.print(event), request);
+    history.send(request, to, target);
+  }
+
+  boolean awaitsReply() {
+    return awaited.stream().anyMatch(this::isOpen);
+  }
+
+  private boolean isOpen(Awaited one) {
+    return history.replyCount(one.request()) == one.repliesBefore();
+  }
+
+  /** Sends the unanswered requests again. */
+  void retry(int target) {
+    for (Awaited one : awaited) {
+      if (isOpen(one)) {
+        narration.request(() -> history.showRequest(one.request()) + " again", one.request());
+        history.send(one.request(), one.to(), target);
+      }
+    }
+  }
+
+  /** Stops waiting for the requests so far. */
+  void giveUp() {
+    awaited.clear();
+  }
+
+  long fingerprint() {
+    long open =
+        awaited.stream()
+            .filter(this::isOpen)
+            .mapToLong(one -> Fingerprint.of(one.request().relation(), one.request().row()))
+            .sum();
+    long left = next.stream().mapToLong(event -> Fingerprint.of(Printer.print(event))).sum();
+    return Fingerprint.mix(Fingerprint.mix(phase, left), open);
+  }
+}

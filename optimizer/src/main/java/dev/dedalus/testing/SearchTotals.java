@@ -1,0 +1,188 @@
+package dev.dedalus.testing;
+
+import dev.dedalus.evaluate.StepFunction;
+import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.syntax.Rule;
+import dev.dedalus.syntax.Span;
+import dev.dedalus.trace.RecordedRun;
+import dev.dedalus.trace.RunRecorder;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** Adds up the runs of a test, and turns them into its result. */
+final class SearchTotals {
+  /** The number of distinct states that are counted. */
+  static final int STATES_MAX = 2_000_000;
+
+  /** The steps without progress that a trace shows. */
+  private static final long TRACED_PROGRESS_STEPS = 500;
+
+  private final TestSetup setup;
+  private final FingerprintSet states = new FingerprintSet(STATES_MAX);
+  private final RunCoverage sum = new RunCoverage();
+  private Optional<ExhaustiveSearch.Bounds> bounds = Optional.empty();
+  private long runs;
+  private long shardedRuns;
+  private long undecidedHistories;
+
+  SearchTotals(TestSetup setup) {
+    this.setup = setup;
+  }
+
+  long runs() {
+    return runs;
+  }
+
+  FingerprintSet states() {
+    return states;
+  }
+
+  /** Marks the search as exhaustive. It then adds its own states. */
+  void setBounds(ExhaustiveSearch.Bounds exhaustive) {
+    bounds = Optional.of(exhaustive);
+  }
+
+  void add(RunCoverage run) {
+    runs++;
+    shardedRuns += run.sharded ? 1 : 0;
+    undecidedHistories += run.historyUndecided ? 1 : 0;
+    sum.steps += run.steps;
+    sum.answeredRequests += run.answeredRequests;
+    sum.preHeld |= run.preHeld;
+    sum.firedRules.addAll(run.firedRules);
+    run.faults.forEach((kind, count) -> sum.faults.merge(kind, count, Long::sum));
+    if (bounds.isEmpty()) {
+      run.states.forEach(states::add);
+    }
+  }
+
+  /** Returns the result if no run has failed. The test still fails if it has shown nothing. */
+  TestResult passed() {
+    if (!sum.preHeld && !setup.test.forbidding()) {
+      return inconclusive(TestRunner.VACUOUS);
+    }
+    return undecidedHistories == runs
+        ? inconclusive(
+            "every history had too many concurrent requests for the linearizability check")
+        : passedOnce();
+  }
+
+  /** Returns the result of a single run that has passed, whatever it has shown. */
+  TestResult passedOnce() {
+    return result(Optional.empty(), Optional.empty());
+  }
+
+  /** Returns a failure for which no single run is to blame. */
+  TestResult inconclusive(String reason) {
+    return result(
+        Optional.of(
+            new TestResult.Failure(
+                Optional.empty(),
+                reason,
+                List.of(),
+                List.of(),
+                Optional.empty(),
+                Optional.empty())),
+        Optional.empty());
+  }
+
+  /** Returns the result of a run that its seed repeats. */
+  TestResult failedWithSeed(Execution.Outcome failed, long seed) {
+    return result(Optional.of(failure(failed, Optional.of(seed))), Optional.empty());
+  }
+
+  /** Returns the result of a run that {@code --replay} repeats. */
+  TestResult failed(Execution.Outcome found, Execution.Outcome shrunk, Optional<Long> seed) {
+    Schedule schedule = shrunk.schedule();
+    return result(
+        Optional.of(failure(shrunk, seed)),
+        Optional.of(
+            new SearchReport.Counterexample(
+                ScheduleCodec.word(schedule),
+                events(schedule),
+                schedule.faults(),
+                events(found.schedule()))));
+  }
+
+  private static int events(Schedule schedule) {
+    return (int) schedule.actions().stream().filter(one -> !(one instanceof Action.Elapse)).count();
+  }
+
+  private TestResult.Failure failure(Execution.Outcome failed, Optional<Long> seed) {
+    Violation violation = failed.violation().orElseThrow();
+    boolean stalls =
+        violation.check().equals("replies") || violation.check().startsWith("eventually");
+    long stepsMax = stalls ? TRACED_PROGRESS_STEPS : FairScheduler.STEPS_MAX;
+    RecordedRun recorded =
+        record(setup, failed.schedule(), execution -> execution.finish(stepsMax));
+    return new TestResult.Failure(
+        seed,
+        violation.reason(),
+        violation.details(),
+        recorded.excerpt(),
+        Optional.empty(),
+        Optional.of(recorded));
+  }
+
+  /** Repeats a run with a recorder. */
+  static RecordedRun record(TestSetup setup, Schedule start, Consumer<Execution> rest) {
+    RunRecorder recorder = new RunRecorder(setup.placement, setup.clients::show);
+    Execution.run(setup, start, new Narration(recorder), rest)
+        .violation()
+        .filter(violation -> !violation.rows().isEmpty())
+        .ifPresent(violation ->
+            recorder.violation(setup.test.observer(), violation.inputs(), violation.rows()));
+    return recorder.finish();
+  }
+
+  private TestResult result(
+      Optional<TestResult.Failure> failure, Optional<SearchReport.Counterexample> counterexample) {
+    SortedMap<FaultKind, Long> faults = new TreeMap<>();
+    for (FaultKind kind : FaultKind.values()) {
+      faults.put(kind, sum.faults.getOrDefault(kind, 0L));
+    }
+    SearchReport report =
+        new SearchReport(
+            sum.steps,
+            states.size(),
+            states.isFull(),
+            shardedRuns,
+            sum.answeredRequests,
+            undecidedHistories,
+            faults,
+            unfiredRules(),
+            bounds,
+            counterexample);
+    return new TestResult(setup.test.name(), runs, failure, Optional.empty(), Optional.of(report));
+  }
+
+  private List<String> unfiredRules() {
+    Set<String> unfired = new LinkedHashSet<>();
+    Set<String> seenParts = new HashSet<>();
+    for (PhysicalNode process : setup.processes) {
+      if (seenParts.add(process.part())) {
+        Set<String> changing = Set.copyOf(StepFunction.changingRules(setup.placement, process));
+        setup.placement.part(process.part()).rules().stream()
+            .filter(
+                rule -> !rule.implied() && rule.written().isPresent() && rule.generatingStep() == 0)
+            .filter(rule -> changing.contains(rule.id()) && !sum.firedRules.contains(rule.id()))
+            .forEach(rule -> unfired.add(place(rule.shown())));
+      }
+    }
+    return List.copyOf(unfired);
+  }
+
+  private static String place(Rule rule) {
+    Span span = rule.span();
+    return span.included().map(file -> file.name() + ":").orElse("line ")
+        + span.line()
+        + ": "
+        + rule.head().relation();
+  }
+}

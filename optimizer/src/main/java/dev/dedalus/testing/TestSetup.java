@@ -1,0 +1,185 @@
+package dev.dedalus.testing;
+
+import dev.dedalus.evaluate.sim.ShardedNetwork;
+import dev.dedalus.evaluate.sim.StepFunctionCache;
+import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.Shard;
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.ObservedRelations;
+import dev.dedalus.semantics.Request;
+import dev.dedalus.semantics.ScriptPhase;
+import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.syntax.Declaration;
+import dev.dedalus.syntax.ScriptEvent;
+import dev.dedalus.syntax.TestProperties;
+import dev.dedalus.value.Value;
+import dev.dedalus.value.Value.NodeValue;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** A test, compiled for a placement. Its runs share it, so it belongs to one thread. */
+final class TestSetup {
+  private static final long DEFAULT_TIME_SCALE_MILLIS = 100;
+
+  final Placement placement;
+  final CheckedProgram program;
+  final ScriptedTest test;
+  final StepFunctionCache functions;
+  final Observer observer;
+  final ScriptClients clients;
+  final Optional<ReferenceModel> model;
+  final List<ScriptPhase> phases;
+  final List<NodeValue> nodes;
+  final List<PhysicalNode> processes;
+
+  /** The relations that the properties read, directly or through other rules. */
+  final Set<String> readByProperties;
+
+  /** The relations that any rule of the test reads. */
+  final Set<String> readByRules = new HashSet<>();
+
+  /** The number of shards in sharded runs; 1 if the placement cannot be sharded. */
+  final int shardsMax;
+
+  /** The median period of the program's timers, which scales delays and the durations of faults. */
+  final long timeScaleMillis;
+
+  private final Map<String, Map<String, Declaration.Timer>> timers = new HashMap<>();
+  private final Map<String, List<String>> periodicTimers = new HashMap<>();
+
+  TestSetup(Placement given, ScriptedTest test) {
+    this.placement = simulated(given);
+    this.program = placement.program();
+    this.test = test;
+    this.functions = new StepFunctionCache(placement);
+    this.observer = new Observer(placement, test);
+    this.clients = new ScriptClients(test);
+    this.model = test.model().map(found -> new ReferenceModel(found, test));
+    this.phases = ScriptPhase.of(test.script());
+    this.nodes = program.components().stream().flatMap(one -> one.nodes().stream()).toList();
+    this.processes = placement.nodes();
+    rules().forEach(rule -> rule.literals().forEach(read -> readByRules.add(read.relation())));
+    this.readByProperties = readByProperties();
+    this.shardsMax = ShardedNetwork.isShardable(placement) ? separatingCount() : 1;
+    collectTimers();
+    long[] periods =
+        timers.values().stream()
+            .flatMap(each -> each.values().stream())
+            .mapToLong(Declaration.Timer::periodMillis)
+            .sorted()
+            .toArray();
+    this.timeScaleMillis =
+        periods.length == 0 ? DEFAULT_TIME_SCALE_MILLIS : periods[(periods.length - 1) / 2];
+  }
+
+  /** Returns the placement with write-ahead logs. Each shard of a plan runs the plain program. */
+  static Placement simulated(Placement given) {
+    CheckedProgram program = given.program().logged();
+    return given.shards() > 1
+        ? Placement.asWritten(program)
+        : new Placement(program, given.generated(), given.parts(), given.gates());
+  }
+
+  boolean isTimed() {
+    return test.properties().timed();
+  }
+
+  /** Whether the test has {@code pre} rules, written or implied. */
+  boolean checksFinalState() {
+    return test.observer().globals().containsKey(ScriptedTest.HELD);
+  }
+
+  /** Whether the test has a {@code never} property. */
+  boolean hasInvariants() {
+    return test.properties().stated().stream()
+        .anyMatch(property -> property.kind() == TestProperties.Kind.NEVER);
+  }
+
+  /** Whether a run can fail before the faults have stopped. */
+  boolean checksSafety() {
+    return hasInvariants() || model.isPresent();
+  }
+
+  /** Whether the test depends on the order of requests and replies. */
+  boolean readsOrder() {
+    return model.isPresent()
+        || readByRules.contains(ObservedRelations.SENT)
+        || readByRules.contains(ObservedRelations.ANSWERED);
+  }
+
+  Request request(String name) {
+    return program.requests().stream()
+        .filter(request -> request.relation().equals(name))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  Map<String, Declaration.Timer> timers(PhysicalNode process) {
+    return timers.getOrDefault(process.component(), Map.of());
+  }
+
+  List<String> periodicTimers(PhysicalNode process) {
+    return periodicTimers.computeIfAbsent(
+        process.part(), part -> placement.unkeyedTimers(placement.part(part)));
+  }
+
+  private void collectTimers() {
+    for (Declaration declaration : program.source().declarations()) {
+      if (declaration instanceof Declaration.Component component) {
+        for (Declaration statement : component.body()) {
+          if (statement instanceof Declaration.Timer timer) {
+            timers
+                .computeIfAbsent(component.name(), none -> new HashMap<>())
+                .put(timer.name(), timer);
+          }
+        }
+      }
+    }
+  }
+
+  private List<CheckedRule> rules() {
+    return test.observer().component(ScriptedTest.NODE).rules();
+  }
+
+  private Set<String> readByProperties() {
+    Set<String> read = new HashSet<>();
+    test.properties().stated().forEach(property -> read.add(property.relation()));
+    for (int before = 0; before < read.size(); ) {
+      before = read.size();
+      for (CheckedRule rule : rules()) {
+        if (read.contains(rule.rule().head().relation())) {
+          rule.literals().forEach(literal -> read.add(literal.relation()));
+        }
+      }
+    }
+    return read;
+  }
+
+  /** Returns 2, or 4 if only that puts the test's keys into different shards. */
+  private int separatingCount() {
+    List<Value> keys = new ArrayList<>();
+    for (ScriptEvent event : test.script()) {
+      if (event.action() instanceof ScriptEvent.Ask ask) {
+        ShardedNetwork.key(program, ask.request(), TestRun.columns(ask)).ifPresent(keys::add);
+      } else if (event.action() instanceof ScriptEvent.Clients generated) {
+        for (ScriptEvent.Template template : generated.templates()) {
+          GeneratedClients.columns(program, template, 0, 1, Map.of())
+              .flatMap(columns -> ShardedNetwork.key(program, template.request(), columns))
+              .ifPresent(keys::add);
+        }
+      }
+    }
+    return IntStream.of(2, 4)
+        .filter(count -> keys.stream().map(key -> Shard.ofKey(key, count)).distinct().count() > 1)
+        .findFirst()
+        .orElse(2);
+  }
+}

@@ -1,0 +1,70 @@
+package dev.dedalus.library;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.history.Seeds;
+import dev.dedalus.history.TestSeeds;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.plan.RandomComposition;
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.testing.AllCores;
+import dev.dedalus.testing.Explorer;
+import dev.dedalus.testing.TestResult;
+import dev.dedalus.testing.TestRunner;
+import dev.dedalus.testing.Tested;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Each protocol of the library has its guarantee, as a test that passes a fault search. */
+@Tag("slow-explore")
+class GuaranteesTest {
+  private static final TestSeeds SEEDS = TestSeeds.of("guarantees", 1, 1);
+  private static final int RUNS = Integer.getInteger("guarantees.runs", 256);
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kv", "chain", "log", "lock", "sharded-lock", "twopc", "quorum-write"})
+  void holdsUnoptimizedAndAfterRandomRewrites(String name) {
+    CheckedProgram program = Tested.program(text(name));
+    for (Seeds seeds : SEEDS.slow()) {
+      for (long seed : seeds) {
+        explore(Placement.asWritten(program), seed);
+        Placement rewritten = RandomComposition.of(program, seed);
+        if (TestRunner.inlined(rewritten, Checker.tests(program).getLast()).isEmpty()) {
+          explore(rewritten, seed);
+        }
+      }
+    }
+  }
+
+  /** These plans count votes in partitions of their own, and split acceptors at a gate. */
+  @ParameterizedTest
+  @ValueSource(strings = {"kv", "log", "lock"})
+  void holdsWithSplitProposersAndAcceptors(String name) {
+    List<Placement> placements =
+        SimulatedService.placements(Placement.asWritten(Tested.program(text(name))));
+    placements.stream().skip(1).forEach(placement -> explore(placement, 1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"kv", "log", "lock", "sharded-lock"})
+  void holdsAcrossStateTransfers(String name) {
+    explore(LibraryVariant.small(text(name), Map.of("retention", 1)), 1);
+  }
+
+  private static String text(String name) {
+    return ProgramLibrary.text(name).orElseThrow() + Tested.resource("guarantees/" + name + ".ded");
+  }
+
+  private static void explore(Placement placement, long seed) {
+    ScriptedTest test = Checker.tests(placement.program()).getLast();
+    TestResult result =
+        Explorer.explore(placement, test, new Explorer.Options(seed, RUNS, true), new AllCores());
+    Tested.assertPasses(result);
+    assertTrue(result.search().orElseThrow().answeredRequests() > RUNS);
+  }
+}
