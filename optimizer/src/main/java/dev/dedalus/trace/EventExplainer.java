@@ -37,6 +37,7 @@ final class EventExplainer {
   private final RowText text;
   private final Map<String, PartRules> rules = new HashMap<>();
   private final Map<ShardNode, NodeHistory> histories = new LinkedHashMap<>();
+  private final EverHeldRows everHeld;
   private final MessagesInFlight inFlight = new MessagesInFlight();
 
   /** The latest sending of each request and the first of each reply, with the client first. */
@@ -47,11 +48,12 @@ final class EventExplainer {
 
   private record ShardNode(Shard shard, PhysicalNode node) {}
 
-  EventExplainer(Placement placement, DerivationList derivations, RowText text) {
-    this.placement = placement;
+  EventExplainer(RecordedRun run, DerivationList derivations) {
+    this.placement = run.placement();
     this.program = placement.program();
     this.derivations = derivations;
-    this.text = text;
+    this.text = run.text();
+    this.everHeld = new EverHeldRows(program, run.entries());
   }
 
   ExplainedEvent explain(int position, RecordedRun.Entry entry) {
@@ -103,6 +105,8 @@ final class EventExplainer {
         history
             .map(node -> node.step(event, given, step.ticks().orElseThrow()))
             .orElseGet(StepRows::empty);
+    history.ifPresent(
+        node -> everHeld.stepped(step.node().logical(), step.ticks().orElseThrow(), node));
     for (Message message : step.sends()) {
       int id = sent(process, message);
       sends.add(id);
@@ -223,6 +227,7 @@ final class EventExplainer {
   /** Returns the derivation of a request, a reply, or a node's row that the test's rules read. */
   private int observed(Fact fact) {
     return Optional.ofNullable(clientMessages.get(fact))
+        .or(() -> everHeld.derivation(fact))
         .or(() -> rowOfNode(fact))
         .orElseGet(() -> leaf(text.of(fact), Origin.OBSERVED));
   }

@@ -15,7 +15,7 @@ public final class ExplainedRun {
   private ExplainedRun(RecordedRun run) {
     this.run = run;
     this.derivations = new DerivationList(run.limits());
-    EventExplainer explainer = new EventExplainer(run.placement(), derivations, run.text());
+    EventExplainer explainer = new EventExplainer(run, derivations);
     for (RecordedRun.Entry entry : run.entries()) {
       events.add(explainer.explain(events.size(), entry));
     }

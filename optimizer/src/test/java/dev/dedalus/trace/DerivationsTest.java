@@ -187,6 +187,26 @@ class DerivationsTest {
   }
 
   @Test
+  void aRowThatHasEverHeldLeadsToTheStepThatStoredIt() {
+    assertEquals(
+        """
+        pre(1) line 7
+         job(1) line 4
+          begin(client, 1) REQUEST
+        """,
+        tree(
+            """
+            program p; request begin(x: int); request end(x: int);
+            component a {
+              table job(x: int) until end(_, x);
+              job(x) :- begin(_, x).
+            }
+            test t { begin(1); end(1);
+              pre(x) :- ever::a::job(_, x). }
+            """));
+  }
+
+  @Test
   void equalMessagesKeepTheirOwnSenders() {
     String program =
         """
