@@ -103,7 +103,8 @@ final class GeneratedClients {
                     .receiver(request.relation(), target)
                     .map(node -> " to " + node.component() + " " + node.ordinal())
                     .orElse(""),
-        request);
+        request,
+        history.receiver(request.relation(), target));
     history.send(request, Optional.empty(), target);
   }
 

@@ -36,9 +36,9 @@ final class Narration {
     fault(line, List.of());
   }
 
-  void request(Supplier<String> line, Fact request) {
+  void request(Supplier<String> line, Fact request, Optional<NodeValue> to) {
     if (recorder != null) {
-      recorder.request(line.get(), Optional.empty(), request);
+      recorder.request(line.get(), Optional.empty(), request, to);
     }
   }
 

@@ -98,7 +98,7 @@ final class ScriptProgress {
     if (!setup.request(ask.request()).replies().isEmpty()) {
       awaited.add(new Awaited(request, to, history.replyCount(request)));
     }
-    narration.request(() -> Printer.print(event), request);
+    narration.request(() -> Printer.print(event), request, to);
     history.send(request, to, target);
   }
 
@@ -114,7 +114,8 @@ final class ScriptProgress {
   void retry(int target) {
     for (Awaited one : awaited) {
       if (isOpen(one)) {
-        narration.request(() -> history.showRequest(one.request()) + " again", one.request());
+        narration.request(
+            () -> history.showRequest(one.request()) + " again", one.request(), one.to());
         history.send(one.request(), one.to(), target);
       }
     }

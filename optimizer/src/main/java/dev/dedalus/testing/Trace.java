@@ -38,7 +38,11 @@ final class Trace implements TestListener {
     if (event.action() instanceof ScriptEvent.Ask ask) {
       List<Value> row = new ArrayList<>(List.of(clients.session(ask.client())));
       row.addAll(TestRun.columns(ask));
-      recorder.request(line, only, new Fact(ask.request(), Row.of(row)));
+      recorder.request(
+          line,
+          only,
+          new Fact(ask.request(), Row.of(row)),
+          ask.to().map(members -> program.nodes(members).getFirst()));
     } else {
       recorder.note(line, only, nodes(event.action()));
     }

@@ -43,8 +43,13 @@ final class EventExplainer {
   /** The latest sending of each request and the first of each reply, with the client first. */
   private final Map<Fact, Integer> clientMessages = new HashMap<>();
 
+  /** The latest sending of each request to each receiver. A retry may go to another node. */
+  private final Map<Sending, Integer> requests = new HashMap<>();
+
   private int shardCount = 1;
   private int event;
+
+  private record Sending(Fact request, Optional<? extends Value> to) {}
 
   private record ShardNode(Shard shard, PhysicalNode node) {}
 
@@ -65,6 +70,7 @@ final class EventExplainer {
       case TraceEvent.Request request -> {
         sends.add(leaf(text.of(request.request()), Origin.REQUEST));
         clientMessages.put(request.request(), sends.getFirst());
+        requests.put(new Sending(request.request(), request.to()), sends.getFirst());
       }
       case Step step -> rows = step(step, takes, sends);
       case TraceEvent.Loss loss -> takes.add(arrival(loss.shard(), loss.message()));
@@ -172,7 +178,11 @@ final class EventExplainer {
     Fact fact = new Fact(message.relation(), message.row());
     Relation relation = program.globals().get(message.relation());
     if (relation != null && relation.kind() == Relation.Kind.REQUEST) {
-      return clientMessages.computeIfAbsent(fact, none -> leaf(text.of(fact), Origin.REQUEST));
+      return Stream.of(Optional.of(message.location()), Optional.<Value>empty())
+          .flatMap(to -> Stream.ofNullable(requests.get(new Sending(fact, to))))
+          .max(Integer::compare)
+          .orElseGet(() ->
+              clientMessages.computeIfAbsent(fact, none -> leaf(text.of(fact), Origin.REQUEST)));
     }
     // A message that a gate holds back is lost in a crash before any step has sent it.
     return inFlight

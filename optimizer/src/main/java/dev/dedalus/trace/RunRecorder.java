@@ -116,9 +116,10 @@ public final class RunRecorder {
    * Records a request, before the client sends it.
    *
    * @param request with the client as its first column
+   * @param to the receiver, if it is known
    */
-  public void request(String line, Optional<Shard> shard, Fact request) {
-    add(new TraceEvent.Request(line, shard, request));
+  public void request(String line, Optional<Shard> shard, Fact request, Optional<NodeValue> to) {
+    add(new TraceEvent.Request(line, shard, request, to));
   }
 
   /** Sets the simulated time of the following events, if the run has a clock. */

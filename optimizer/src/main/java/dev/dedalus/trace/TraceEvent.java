@@ -19,7 +19,8 @@ sealed interface TraceEvent {
   record Note(String text, Optional<Shard> shard, List<NodeValue> nodes) implements TraceEvent {}
 
   /** A client sends a request, whose first column is the client. */
-  record Request(String text, Optional<Shard> shard, Fact request) implements TraceEvent {}
+  record Request(String text, Optional<Shard> shard, Fact request, Optional<NodeValue> to)
+      implements TraceEvent {}
 
   /**
    * A step of a node, or the release of messages that a gate has held back.

@@ -207,6 +207,26 @@ class DerivationsTest {
   }
 
   @Test
+  void aRequestAndItsRetryToAnotherNodeAreToldApart() {
+    String program =
+        """
+        program p; request go(x: int) to any a;
+        component a[2] { table got(x: int); got(x) :- go(_, x). }
+        test t { @1 go(1) to a 0; @1 go(1) to a 1; pre(x) :- a::got(_, x). }
+        """;
+    for (long seed = 1; seed <= 10; seed++) {
+      ExplainedRun run = run(program, seed);
+      for (ExplainedEvent step : run.events()) {
+        if (step.text().contains("takes go")) {
+          int sending = run.derivations().get(step.takes().getFirst()).event();
+          String receiver = "to a " + step.node().orElseThrow().instance();
+          assertTrue(run.events().get(sending).text().endsWith(receiver), "seed " + seed);
+        }
+      }
+    }
+  }
+
+  @Test
   void equalMessagesKeepTheirOwnSenders() {
     String program =
         """
