@@ -67,6 +67,7 @@ class SamplesE2E {
         new Sample("chain", store()),
         new Sample("kv", store()),
         new Sample("kv-sharded", store()),
+        new Sample("raft", store()),
         new Sample("lock", lock()),
         new Sample("sharded-lock", lock()),
         new Sample(

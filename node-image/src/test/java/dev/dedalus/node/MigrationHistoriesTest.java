@@ -50,7 +50,7 @@ class MigrationHistoriesTest {
     services.add(ShardedService.CHAIN);
     List<String> known = services.stream().map(Service::program).toList();
     ProgramLibrary.names().stream()
-        .filter(name -> !known.contains(name) && !name.equals("sharded-lock"))
+        .filter(name -> !known.contains(name) && !List.of("raft", "sharded-lock").contains(name))
         .map(name -> EchoingService.of(name, LibraryPlans.program(name)))
         .forEach(services::add);
     return services;

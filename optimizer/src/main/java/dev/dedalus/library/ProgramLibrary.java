@@ -32,6 +32,7 @@ public final class ProgramLibrary {
           "lock",
           "log",
           "quorum-write",
+          "raft",
           "sharded-lock",
           "twopc");
 
@@ -44,7 +45,7 @@ public final class ProgramLibrary {
           "lib/quorum.ded");
 
   /** The revision that added each program that the first revision lacks. */
-  private static final Map<String, Integer> ADDED_IN = Map.of("sharded-lock", 3);
+  private static final Map<String, Integer> ADDED_IN = Map.of("raft", 3, "sharded-lock", 3);
 
   private ProgramLibrary() {}
 

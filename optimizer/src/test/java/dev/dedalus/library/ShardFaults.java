@@ -59,9 +59,10 @@ final class ShardFaults {
     return used().stream().map(network::network).toList();
   }
 
-  /** Whether every shard in use has a ready replica. */
+  /** Whether every shard in use has a ready replica or server. */
   boolean areAllServing() {
-    return shardsInUse().stream().allMatch(shard -> replicas().stream().anyMatch(shard::isReady));
+    List<NodeValue> serving = replicas().isEmpty() ? nodes : replicas();
+    return shardsInUse().stream().allMatch(shard -> serving.stream().anyMatch(shard::isReady));
   }
 
   /** Whether a node that lost its disk has not been ready since. */

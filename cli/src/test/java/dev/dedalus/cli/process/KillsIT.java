@@ -51,7 +51,7 @@ class KillsIT {
   private static final MachineProfile QUICK_DISKS =
       new MachineProfile(18, 0.2, 0.003, 0.15, 0, 0, 0.33, 300, 1);
 
-  private static final String RUNS = System.getProperty("kills.runs", "kv/plan");
+  private static final String RUNS = System.getProperty("kills.runs", "kv/plan,raft/base");
   private static final int SECONDS = Integer.getInteger("kills.seconds", 20);
   private static final int PAUSE_MILLIS = Integer.getInteger("kills.pauseMillis", 3000);
   private static final int ALL = Integer.getInteger("kills.all", 4);
@@ -87,7 +87,7 @@ class KillsIT {
     Plan plan = plan(run);
     try (LocalCluster cluster = LocalCluster.start(options(plan, folder), ClusterListener.NONE);
         PatientClient client = new PatientClient(cluster.clientPorts())) {
-      Load load = run.startsWith("kv") ? new StoreLoad(client) : new BankLoad(client);
+      Load load = run.startsWith("twopc") ? new BankLoad(client) : new StoreLoad(client);
       try {
         int kills = drive(load, cluster, client::disturbed);
         String judgement = load.judge(folder);

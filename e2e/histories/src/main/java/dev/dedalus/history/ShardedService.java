@@ -30,6 +30,19 @@ public enum ShardedService implements Service {
     }
   },
 
+  /** The same requests. A read that is sent again may return a newer value. */
+  RAFT {
+    @Override
+    public Call next(List<Operation> own, SplittableRandom random) {
+      return KV.next(own, random);
+    }
+
+    @Override
+    public boolean answersAlike(String request) {
+      return !request.equals("get");
+    }
+  },
+
   /** A read of {@code chain} that is sent again may return a newer value. */
   CHAIN {
     @Override
