@@ -1,5 +1,6 @@
 package dev.dedalus.library;
 
+import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.history.Seeds;
@@ -27,7 +28,7 @@ class GuaranteesTest {
   private static final int RUNS = Integer.getInteger("guarantees.runs", 256);
 
   @ParameterizedTest
-  @ValueSource(strings = {"kv", "chain", "log", "lock", "sharded-lock", "twopc", "quorum-write"})
+  @ValueSource(strings = {"kv", "chain", "log", "lock", "sharded-lock", "raft", "twopc", "quorum-write"})
   void holdsUnoptimizedAndAfterRandomRewrites(String name) {
     CheckedProgram program = Tested.program(text(name));
     for (Seeds seeds : SEEDS.slow()) {
@@ -54,6 +55,12 @@ class GuaranteesTest {
   @ValueSource(strings = {"kv", "log", "lock", "sharded-lock"})
   void holdsAcrossStateTransfers(String name) {
     explore(LibraryVariant.small(text(name), Map.of("retention", 1)), 1);
+  }
+
+  @Test
+  void raftHoldsAcrossSnapshots() {
+    String raft = RaftVariant.text(RaftVariant.SMALL_LIMITS);
+    explore(RaftVariant.placement(raft + Tested.resource("guarantees/raft.ded")), 1);
   }
 
   private static String text(String name) {
