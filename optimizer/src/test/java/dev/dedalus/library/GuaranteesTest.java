@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each protocol of the library has its guarantee, as a test that passes a fault search. */
+/** The last test of each library protocol states its guarantee, and passes a fault search. */
 @Tag("slow-explore")
 class GuaranteesTest {
   private static final TestSeeds SEEDS = TestSeeds.of("guarantees", 1, 1);
@@ -59,12 +59,11 @@ class GuaranteesTest {
 
   @Test
   void raftHoldsAcrossSnapshots() {
-    String raft = RaftVariant.text(RaftVariant.SMALL_LIMITS);
-    explore(RaftVariant.placement(raft + Tested.resource("guarantees/raft.ded")), 1);
+    explore(RaftVariant.placement(RaftVariant.text(RaftVariant.SMALL_LIMITS)), 1);
   }
 
   private static String text(String name) {
-    return ProgramLibrary.text(name).orElseThrow() + Tested.resource("guarantees/" + name + ".ded");
+    return ProgramLibrary.text(name).orElseThrow();
   }
 
   private static void explore(Placement placement, long seed) {

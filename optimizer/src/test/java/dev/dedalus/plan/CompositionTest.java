@@ -63,7 +63,7 @@ class CompositionTest {
   }
 
   private void staysCertifiedAndAnswersAlike(Seeds seeds, TestReporter reporter) {
-    for (String name : ProgramLibrary.names()) {
+    for (String name : Programs.rewrittenWith(seeds)) {
       long before = compared;
       CheckedProgram checkedAgain = Programs.checked(ProgramLibrary.text(name).orElseThrow());
       for (long seed : seeds) {

@@ -1,5 +1,7 @@
 package dev.dedalus.plan;
 
+import java.util.List;
+import dev.dedalus.history.Seeds;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.plan.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
@@ -25,6 +27,13 @@ public final class Programs {
   /** A program of the library, with the defaults of its parameters. */
   public static CheckedProgram library(String name) {
     return LIBRARY.computeIfAbsent(name, key -> checked(ProgramLibrary.text(key).orElseThrow()));
+  }
+
+  /** The library programs that a test rewrites. {@code raft} is too large for the quick seeds. */
+  static List<String> rewrittenWith(Seeds seeds) {
+    return ProgramLibrary.names().stream()
+        .filter(name -> seeds.isFull() || !name.equals("raft"))
+        .toList();
   }
 
   public static CheckedProgram checked(String text) {

@@ -67,7 +67,7 @@ class WrittenNodesTest {
   }
 
   private void doWhatTheyDoAsWritten(Seeds seeds, TestReporter reporter) {
-    for (String name : ProgramLibrary.names()) {
+    for (String name : Programs.rewrittenWith(seeds)) {
       for (long seed : seeds) {
         SplittableRandom random = new SplittableRandom(seed);
         CheckedProgram program =

@@ -40,8 +40,7 @@ record PlantedBug(
     String raft = Tested.resource("protocols/small-raft.ded");
     // With one entry in each message, an old entry is acknowledged before the new leader's no-op.
     String library =
-        RaftVariant.text(Map.of("const append_entries = 4096;", "const append_entries = 1;"))
-            + Tested.resource("guarantees/raft.ded");
+        RaftVariant.text(Map.of("const append_entries = 4096;", "const append_entries = 1;"));
     return List.of(
         of("the library's raft commits an earlier term's entry by counting replicas", library,
             Map.of("term(t), log(m, t, _, _).", "log(m, _, _, _)."), 20_000),
