@@ -375,6 +375,102 @@ spec:
                       type: object
                   type: object
                   default: {}
+                backup:
+                  description: "Scheduled backups to S3-compatible object storage. They require `spec.durability.mode: Log`. A change restarts no pod."
+                  properties:
+                    destination:
+                      description: Where to store the backups. The URL must end with a slash.
+                      properties:
+                        addressing:
+                          default: Path
+                          description: "With `Path`, the bucket is part of each request's path. With `Virtual`, it is a subdomain of the endpoint."
+                          enum:
+                            - Path
+                            - Virtual
+                          type: string
+                        endpoint:
+                          description: "The URL of the server, such as `https://s3.eu-west-1.amazonaws.com`. No other server is contacted."
+                          maxLength: 1024
+                          pattern: ^(?:https?://.+)$
+                          type: string
+                        region:
+                          description: "The region with which requests are signed. If omitted, it is `us-east-1`."
+                          pattern: "^(?:[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)$"
+                          type: string
+                        secretName:
+                          description: "A Secret in the protocol's namespace with the keys `accessKeyId` and `secretAccessKey`. It may also have `sessionToken`, and `ca.crt` with the CAs to trust for the endpoint."
+                          pattern: "^(?:[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*)$"
+                          type: string
+                        url:
+                          description: "The directory of the backups, as `s3://BUCKET/PATH/`. The source of a restore may also be one object, without the final slash. The bucket must exist."
+                          maxLength: 1024
+                          pattern: ^(?:s3://.+)$
+                          type: string
+                      required:
+                        - endpoint
+                        - secretName
+                        - url
+                      type: object
+                    resources:
+                      description: The CPU and memory of a backup's pod.
+                      properties:
+                        limits:
+                          additionalProperties:
+                            maxLength: 24
+                            x-kubernetes-preserve-unknown-fields: true
+                            minimum: 0
+                            pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
+                          description: "Resource limits by name, such as `cpu: 2` or `memory: 2Gi`. The defaults are 512Mi of memory and no CPU limit. A node holds all of its state in the Java heap, which is 70% of the memory limit."
+                          maxProperties: 8
+                          type: object
+                        requests:
+                          additionalProperties:
+                            maxLength: 24
+                            x-kubernetes-preserve-unknown-fields: true
+                            minimum: 0
+                            pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
+                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 128Mi of memory and 50m of CPU. With a throughput goal, the default CPU request is the pod's predicted load plus 25%, and at least 50m."
+                          maxProperties: 8
+                          type: object
+                      type: object
+                      default: {}
+                    retention:
+                      description: "Which backups are deleted after each successful backup. Only backups that this protocol's schedule took are deleted, and never the newest."
+                      properties:
+                        count:
+                          description: "The number of backups to keep. If omitted, there is no limit."
+                          maximum: 10000.0
+                          minimum: 1.0
+                          type: integer
+                        maxAge:
+                          description: "The age at which a backup is deleted, such as `30d`. If omitted, there is no limit."
+                          pattern: "^(?:[1-9][0-9]{0,4}(s|m|h|d))$"
+                          type: string
+                      type: object
+                      default: {}
+                    schedule:
+                      description: "When to take backups, in the syntax of a CronJob, such as `0 3 * * *` or `@hourly`."
+                      maxLength: 128
+                      pattern: "^(?:@[a-z]+|[-*/,?0-9A-Za-z]+( +[-*/,?0-9A-Za-z]+){4})$"
+                      type: string
+                    suspend:
+                      default: false
+                      description: "If true, no further backup starts."
+                      type: boolean
+                    timeZone:
+                      default: Etc/UTC
+                      description: "The time zone of the schedule, such as `Europe/Berlin`."
+                      pattern: "^(?:[-+_/0-9A-Za-z]{1,64})$"
+                      type: string
+                    timeout:
+                      default: 1h
+                      description: "The time after which a backup counts as failed, including its retries, such as `30m`."
+                      pattern: "^(?:[1-9][0-9]{0,4}(s|m|h|d))$"
+                      type: string
+                  required:
+                    - destination
+                    - schedule
+                  type: object
                 components:
                   additionalProperties:
                     properties:
@@ -811,23 +907,80 @@ spec:
                     - message: "give exactly one of library, inline, configMapRef"
                       rule: "[has(self.library), has(self.inline), has(self.configMapRef)].filter(x, x).size() == 1"
                 restore:
-                  description: "Initializes a new protocol from a backup. The nodes wait until you send the backup with `kubectl dedalus restore`. The operator refuses to start on retained volumes that hold other data. A restore requires `spec.durability.mode: Log`."
+                  description: "Initializes a new protocol from a backup. A Job fetches the backup from object storage, or you send it with `kubectl dedalus restore`. The operator refuses to start on retained volumes that hold other data. A restore requires `spec.durability.mode: Log`."
                   properties:
                     backup:
-                      description: "The ID of the backup, as `kubectl dedalus backup` prints it. You cannot change the ID later."
-                      pattern: "^(?:b[0-9a-f]{11})$"
+                      description: "The ID of the backup, as `kubectl dedalus backup` prints it, or `latest` for the latest backup in `source`. You cannot change the value later."
+                      pattern: "^(?:b[0-9a-f]{11}|latest)$"
                       type: string
+                    resources:
+                      description: "The CPU, memory and ephemeral storage of the pod that fetches the backup."
+                      properties:
+                        limits:
+                          additionalProperties:
+                            maxLength: 24
+                            x-kubernetes-preserve-unknown-fields: true
+                            minimum: 0
+                            pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
+                          description: "Resource limits by name, such as `cpu: 2` or `memory: 2Gi`. The defaults are 512Mi of memory and no CPU limit. A node holds all of its state in the Java heap, which is 70% of the memory limit."
+                          maxProperties: 8
+                          type: object
+                        requests:
+                          additionalProperties:
+                            maxLength: 24
+                            x-kubernetes-preserve-unknown-fields: true
+                            minimum: 0
+                            pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
+                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 128Mi of memory and 50m of CPU. With a throughput goal, the default CPU request is the pod's predicted load plus 25%, and at least 50m."
+                          maxProperties: 8
+                          type: object
+                      type: object
                     shards:
                       description: "The number of shards of the backup. While the nodes wait for the backup, the operator plans at least this many shards. `kubectl dedalus restore` sets the field if the plan has too few. Set it yourself to avoid that second start of the pods."
                       maximum: 64.0
                       minimum: 1.0
                       type: integer
+                    source:
+                      description: "The object storage from which a Job fetches the backup. If omitted, the nodes wait until you send the backup with `kubectl dedalus restore`."
+                      properties:
+                        addressing:
+                          default: Path
+                          description: "With `Path`, the bucket is part of each request's path. With `Virtual`, it is a subdomain of the endpoint."
+                          enum:
+                            - Path
+                            - Virtual
+                          type: string
+                        endpoint:
+                          description: "The URL of the server, such as `https://s3.eu-west-1.amazonaws.com`. No other server is contacted."
+                          maxLength: 1024
+                          pattern: ^(?:https?://.+)$
+                          type: string
+                        region:
+                          description: "The region with which requests are signed. If omitted, it is `us-east-1`."
+                          pattern: "^(?:[A-Za-z0-9]([A-Za-z0-9-]{0,61}[A-Za-z0-9])?)$"
+                          type: string
+                        secretName:
+                          description: "A Secret in the protocol's namespace with the keys `accessKeyId` and `secretAccessKey`. It may also have `sessionToken`, and `ca.crt` with the CAs to trust for the endpoint."
+                          pattern: "^(?:[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?)*)$"
+                          type: string
+                        url:
+                          description: "The directory of the backups, as `s3://BUCKET/PATH/`. The source of a restore may also be one object, without the final slash. The bucket must exist."
+                          maxLength: 1024
+                          pattern: ^(?:s3://.+)$
+                          type: string
+                      required:
+                        - endpoint
+                        - secretName
+                        - url
+                      type: object
                   required:
                     - backup
                   type: object
                   x-kubernetes-validations:
                     - message: "backup is immutable: create a new DedalusProtocol to restore another backup"
                       rule: self.backup == oldSelf.backup
+                    - message: "backup: latest needs a source"
+                      rule: self.backup != 'latest' || has(self.source)
                 tls:
                   description: "Mutual TLS between the pods. If omitted, it is enabled, with a CA that the operator creates and renews."
                   properties:
@@ -914,12 +1067,58 @@ spec:
                   rule: '!has(self.restore) || !has(self.durability) || !has(self.durability.mode) || self.durability.mode != ''Ephemeral'''
                 - message: "autoscale needs durability.mode Log, because scaling would discard Ephemeral state"
                   rule: '!has(self.goals) || !has(self.goals.autoscale) || !has(self.durability) || !has(self.durability.mode) || self.durability.mode != ''Ephemeral'''
+                - message: "backup needs durability.mode Log, because Ephemeral nodes have no durable state"
+                  rule: '!has(self.backup) || !has(self.durability) || !has(self.durability.mode) || self.durability.mode != ''Ephemeral'''
               description: "The desired state of the protocol: its program, its goals, and the settings of its pods and volumes."
             status:
               properties:
                 activePlan:
                   description: "The name of the DedalusPlan that is running. In a live migration, the change of this field is the commit."
                   type: string
+                backup:
+                  description: The results of scheduled backups. The field is absent without `spec.backup`.
+                  properties:
+                    lastFailure:
+                      description: The most recent backup that failed. It remains after later backups succeed.
+                      properties:
+                        job:
+                          description: The name of the Job.
+                          type: string
+                        message:
+                          description: "The cause, as a message for people."
+                          type: string
+                        time:
+                          description: "The time at which the Job failed, in RFC 3339 format."
+                          type: string
+                      type: object
+                    lastSuccess:
+                      description: The most recent backup that was stored.
+                      properties:
+                        bytes:
+                          description: The size of the object in bytes.
+                          type: integer
+                        id:
+                          description: "The ID of the backup, for `spec.restore.backup`."
+                          type: string
+                        job:
+                          description: The name of the Job.
+                          type: string
+                        omittedNodes:
+                          description: "The logical nodes that the backup omits, because they were unavailable. A restore rebuilds them from their peers."
+                          items:
+                            type: string
+                          type: array
+                        time:
+                          description: "The time at which the Job completed, in RFC 3339 format."
+                          type: string
+                        url:
+                          description: The URL of the object.
+                          type: string
+                      type: object
+                    waitingFor:
+                      description: "Why no backup can start, as a message for people. The field is absent otherwise."
+                      type: string
+                  type: object
                 components:
                   description: The parts of the active plan. A part is a subset of a component's rules that runs in its own pods.
                   items:
@@ -1080,6 +1279,35 @@ spec:
                 proposedPlan:
                   description: "The name of a DedalusPlan that is not yet allowed to run, for example because it needs approval."
                   type: string
+                restore:
+                  description: The progress of a restore from object storage. The field is absent without `spec.restore.source`.
+                  properties:
+                    completed:
+                      description: "The time at which all nodes had their data, in RFC 3339 format. The field is absent until then."
+                      type: string
+                    id:
+                      description: "The ID of the backup. It is set once the backup has been found, and never changes."
+                      type: string
+                    lastFailure:
+                      description: The most recent attempt that failed. The operator tries again every minute.
+                      properties:
+                        job:
+                          description: The name of the Job.
+                          type: string
+                        message:
+                          description: "The cause, as a message for people."
+                          type: string
+                        time:
+                          description: "The time at which the Job failed, in RFC 3339 format."
+                          type: string
+                      type: object
+                    shards:
+                      description: The number of shards of the backup.
+                      type: integer
+                    waitingFor:
+                      description: "Why the Job cannot start, as a message for people. The field is absent otherwise."
+                      type: string
+                  type: object
                 shards:
                   description: The number of shards of the active plan. It is 1 unless the program declares `sharded by`. It never falls while the protocol keeps its data.
                   type: integer

@@ -49,6 +49,13 @@ where there is nothing yet.
 - apiGroups: [""]
   resources: [pods/portforward]
   verbs: [get, create]
+# Backups and restores run in Jobs (docs/scheduled-backups.md). Their Role has a subset of the operator's permissions.
+- apiGroups: [batch]
+  resources: [cronjobs, jobs]
+  verbs: [get, list, watch, create, patch, delete]
+- apiGroups: [rbac.authorization.k8s.io]
+  resources: [roles, rolebindings]
+  verbs: [get, create, patch, delete]
 - apiGroups: [events.k8s.io]
   resources: [events]
   verbs: [list, create]

@@ -43,6 +43,8 @@ spec:
         env:
         - name: DEDALUS_NODE_IMAGE
           value: {{ include "dedalus.image" (list .Values.nodeImage .) }}
+        - name: DEDALUS_OPERATOR_IMAGE
+          value: {{ include "dedalus.image" (list .Values.image .) }}
         - name: QUARKUS_OPERATOR_SDK_NAMESPACES
           value: {{ join "," .Values.watchNamespaces | default "JOSDK_ALL_NAMESPACES" }}
         - name: DEDALUS_OPENSHIFT

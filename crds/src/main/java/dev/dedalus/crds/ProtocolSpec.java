@@ -27,6 +27,11 @@ import org.jspecify.annotations.Nullable;
         "!has(self.goals) || !has(self.goals.autoscale) || !has(self.durability) || "
             + "!has(self.durability.mode) || self.durability.mode != 'Ephemeral'",
     message = "autoscale needs durability.mode Log, because scaling would discard Ephemeral state")
+@ValidationRule(
+    value =
+        "!has(self.backup) || !has(self.durability) || !has(self.durability.mode) || "
+            + "self.durability.mode != 'Ephemeral'",
+    message = "backup needs durability.mode Log, because Ephemeral nodes have no durable state")
 public record ProtocolSpec(
     @JsonPropertyDescription(
             "The Dedalus program to run. Set exactly one of `library`, `inline` and"
@@ -56,11 +61,15 @@ public record ProtocolSpec(
             "The write-ahead log (WAL) and the volumes that hold the durable state.")
         Durability durability,
     @JsonPropertyDescription(
-            "Initializes a new protocol from a backup. The nodes wait until you send the backup"
+            "Initializes a new protocol from a backup. A Job fetches the backup from object storage, or you send it"
                 + " with `kubectl dedalus restore`. The operator refuses to start on"
                 + " retained volumes"
                 + " that hold other data. A restore requires `spec.durability.mode: Log`.")
         @Nullable Restore restore,
+    @JsonPropertyDescription(
+            "Scheduled backups to S3-compatible object storage. They require"
+                + " `spec.durability.mode: Log`. A change restarts no pod.")
+        @Nullable ScheduledBackup backup,
     @JsonPropertyDescription("How clients reach the protocol: the Service, the routers and CORS.")
         Access access,
     // The next four have no default in the schema. The API server would add a default to every

@@ -12,12 +12,15 @@ import org.jspecify.annotations.Nullable;
 @ValidationRule(
     value = "self.backup == oldSelf.backup",
     message = "backup is immutable: create a new DedalusProtocol to restore another backup")
+@ValidationRule(
+    value = "self.backup != 'latest' || has(self.source)",
+    message = "backup: latest needs a source")
 public record Restore(
     @JsonPropertyDescription(
-            "The ID of the backup, as `kubectl dedalus backup` prints it. You cannot change the ID"
-                + " later.")
+            "The ID of the backup, as `kubectl dedalus backup` prints it, or `latest` for the"
+                + " latest backup in `source`. You cannot change the value later.")
         @Required
-        @Pattern("b[0-9a-f]{11}")
+        @Pattern("b[0-9a-f]{11}|latest")
         String backup,
     @JsonPropertyDescription(
             "The number of shards of the backup. While the nodes wait for the backup, the operator"
@@ -26,9 +29,27 @@ public record Restore(
         @Nullable
         @Min(1)
         @Max(64)
-        Integer shards) {
+        Integer shards,
+    @JsonPropertyDescription(
+            "The object storage from which a Job fetches the backup. If omitted, the nodes wait"
+                + " until you send the backup with `kubectl dedalus restore`.")
+        @Nullable ObjectStorage source,
+    @JsonPropertyDescription(
+            "The CPU, memory and ephemeral storage of the pod that fetches the backup.")
+        PodSettings.@Nullable Resources resources) {
+  /** The value of {@link #backup} that selects the latest backup. */
+  public static final String LATEST = "latest";
+
   /** The entry of the record with the id of the backup that all nodes have had. */
   public static final String BACKUP = "backup";
+
+  /**
+   * Returns the ID for which the nodes wait. The pods start before the latest backup is known, and
+   * nodes accept any ID of 12 characters.
+   */
+  public static String awaitedId(String backup) {
+    return backup.equals(LATEST) ? "latestbackup" : backup;
+  }
 
   /**
    * The name of the ConfigMap that is the record of it. Another protocol of the same name, made

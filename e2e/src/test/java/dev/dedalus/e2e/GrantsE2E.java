@@ -91,6 +91,8 @@ class GrantsE2E {
     granted.remove("coordination.k8s.io/leases update");
     // A move needs it (MoveE2E); this protocol keeps nothing.
     granted.removeIf(right -> right.startsWith("/pods/portforward "));
+    // Only backups and restores need these (ScheduledBackupE2E, BackupsIT).
+    granted.removeIf(right -> right.matches("(batch|rbac.*)/\\w+ (get|create|patch|delete)"));
     String user = "system:serviceaccount:" + Charts.NAMESPACE + ":" + ACCOUNT;
     assertEquals(String.join("\n", granted), String.join("\n", Grants.used(cluster, user, start)));
   }

@@ -54,11 +54,12 @@ enum ProductModule {
       "inputs"),
   OPERATOR(
       List.of(VALUES, OPTIMIZER, ADMIN, CRDS),
+      "operator.job",
       "operator.build",
       "operator.fetch",
       "operator.validate",
       "operator.plan operator.apply",
-      "operator.decide operator.migrate operator.scale",
+      "operator.backup operator.decide operator.migrate operator.scale",
       "operator.tls",
       "operator.status operator.page operator.volumes",
       "operator"),

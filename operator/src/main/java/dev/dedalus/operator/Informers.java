@@ -8,6 +8,8 @@ import dev.dedalus.operator.fetch.PodZones;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.javaoperatorsdk.operator.api.config.informer.InformerEventSourceConfiguration;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
@@ -29,6 +31,8 @@ final class Informers {
     OwnedKinds.ALL.forEach(kind -> sources.add(informer(kind, context)));
     sources.add(informer(ConfigMap.class, context));
     sources.add(informer(PlanResource.class, context));
+    sources.add(informer(CronJob.class, context));
+    sources.add(informer(Job.class, context));
     // Claims have only the labels of their template, which cannot change.
     sources.add(informer(PersistentVolumeClaim.class, ObjectLabels.PROTOCOL, context));
     sources.add(slices(context));

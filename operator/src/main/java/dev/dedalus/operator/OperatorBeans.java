@@ -48,6 +48,7 @@ final class OperatorBeans {
   OperatorSettings settings(OperatorConfig config) {
     return new OperatorSettings(
         config.nodeImage(),
+        config.operatorImage(),
         config.planningBudget(),
         (config.openshift() ? Platform.OPENSHIFT : Platform.KUBERNETES)
             .withOperatorIn(config.podNamespace())

@@ -12,6 +12,9 @@ interface OperatorConfig {
   /** The image of nodes and routers. */
   String nodeImage();
 
+  /** The operator's own image, in which backups and restores run. */
+  String operatorImage();
+
   /** How long a plan may take. */
   @WithDefault("60s")
   Duration planningBudget();

@@ -1,7 +1,9 @@
 package dev.dedalus.operator;
 
 import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.crds.status.BackupStatus;
 import dev.dedalus.crds.status.Condition;
+import dev.dedalus.crds.status.JobFailure;
 import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.crds.status.ProtocolStatus;
 import dev.dedalus.crds.status.TlsSummary;
@@ -27,6 +29,14 @@ enum ProtocolGauge {
   PREDICTED_THROUGHPUT("predicted.throughput", "Predicted requests per second of the active plan"),
   MIGRATION_STAGE("migration.stage", "1 while a live migration is in a stage"),
   MIGRATION_BLOCKED("migration.blocked", "1 while a live migration has failed or waits for pods"),
+  BACKUP_SUCCESS(
+      "backup.last.success.timestamp.seconds",
+      "When the last backup was stored, in Unix time, or 0"),
+  BACKUP_BYTES("backup.last.success.bytes", "The size of the last stored backup"),
+  BACKUP_OMITTED(
+      "backup.last.success.omitted.nodes", "Logical nodes that the last stored backup omits"),
+  BACKUP_FAILURE(
+      "backup.last.failure.timestamp.seconds", "When the last backup failed, in Unix time, or 0"),
   CERTIFICATE_EXPIRY(
       "certificate.expiry.timestamp.seconds", "The earliest expiry of a certificate, in Unix time");
 
@@ -78,7 +88,21 @@ enum ProtocolGauge {
         .map(TlsSummary::certificateExpiry)
         .map(Instant::parse)
         .ifPresent(expiry -> values.put(CERTIFICATE_EXPIRY.series(), expiry.getEpochSecond()));
+    Optional.ofNullable(status.backup()).ifPresent(backup -> addBackups(backup, values));
     return values;
+  }
+
+  private static void addBackups(BackupStatus backup, Map<Series, Number> values) {
+    Optional<BackupStatus.Success> success = Optional.ofNullable(backup.lastSuccess());
+    Optional<JobFailure> failure = Optional.ofNullable(backup.lastFailure());
+    values.put(BACKUP_SUCCESS.series(), unixTime(success.map(BackupStatus.Success::time)));
+    values.put(BACKUP_BYTES.series(), success.map(BackupStatus.Success::bytes).orElse(0L));
+    values.put(BACKUP_OMITTED.series(), success.map(last -> last.omittedNodes().size()).orElse(0));
+    values.put(BACKUP_FAILURE.series(), unixTime(failure.map(JobFailure::time)));
+  }
+
+  private static long unixTime(Optional<String> time) {
+    return time.map(Instant::parse).map(Instant::getEpochSecond).orElse(0L);
   }
 
   private static void addPods(PlanSets sets, Map<Series, Number> values) {

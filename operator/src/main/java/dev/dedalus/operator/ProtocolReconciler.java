@@ -8,6 +8,9 @@ import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.apply.DriftRateLimiter;
 import dev.dedalus.operator.apply.InterruptionNotice;
 import dev.dedalus.operator.apply.ObjectWriter;
+import dev.dedalus.operator.backup.ProtocolBackups;
+import dev.dedalus.operator.build.BackupJobs;
+import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.decide.DecisionLog;
 import dev.dedalus.operator.decide.PlanSelector;
 import dev.dedalus.operator.decide.ReconcileAction;
@@ -159,6 +162,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
       recordWrites(protocol, applied);
       ProtocolVolumes.Report report = volumes.maintain(action, applied);
       new PlanStatusWriter(context).write(action, applied.complete());
+      ProtocolBackups.Report backups = backups(protocol, action, context);
       ProtocolStatus status =
           status(protocol, context)
               .write(
@@ -166,9 +170,10 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
                   scaled,
                   action,
                   tls.amend(action, report.applied()),
-                  tls.report());
+                  tls.report(),
+                  backups::addTo);
       observe(protocol, status, context);
-      return requeue(fetched, scaled.validated(), applied, status, tls);
+      return requeue(fetched, scaled.validated(), applied, status, tls, backups);
     } catch (KubernetesClientException error) {
       if (ApiErrors.isGone(error)) {
         return skip(protocol, "an object or the namespace is being deleted", GONE);
@@ -229,6 +234,26 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     return UpdateControl.<ProtocolResource>noUpdate().rescheduleAfter(SOON);
   }
 
+  private ProtocolBackups.Report backups(
+      ProtocolResource protocol, ReconcileAction action, Context<ProtocolResource> context) {
+    PlanStore store = planStore(context);
+    Optional<Blueprint> active =
+        switch (action) {
+          case ReconcileAction.Apply apply ->
+              Optional.of(store.blueprint(protocol, apply.plan().getSpec(), apply.spec()));
+          case ReconcileAction.Migrate migrate ->
+              Optional.of(store.blueprint(protocol, migrate.from().getSpec(), migrate.spec()));
+          case ReconcileAction.Wait _, ReconcileAction.Hold _, ReconcileAction.Recreate _ ->
+              Optional.empty();
+        };
+    ProtocolBackups.Report report =
+        new ProtocolBackups(context, protocol, clock)
+            .advance(active.map(blueprint -> new BackupJobs(blueprint, settings.operatorImage())));
+    metrics.wrote(protocol, report.written().size());
+    log.wrote(protocol, report.written());
+    return report;
+  }
+
   private void recordWrites(ProtocolResource protocol, Applied applied) {
     metrics.wrote(protocol, applied.written().size());
     log.wrote(protocol, applied.written());
@@ -239,12 +264,14 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
       Validated validated,
       Applied applied,
       ProtocolStatus status,
-      ProtocolTls tls) {
+      ProtocolTls tls,
+      ProtocolBackups.Report backups) {
     UpdateControl<ProtocolResource> control = UpdateControl.noUpdate();
     Optional<Duration> delay =
         RequeuePolicy.of(
             status, applied, fetched.program(), validated.isAutoscaled(), notice.period());
-    Stream.concat(delay.stream(), tls.report().flatMap(TlsReport::nextCheck).stream())
+    Stream.of(delay, tls.report().flatMap(TlsReport::nextCheck), backups.nextCheck())
+        .flatMap(Optional::stream)
         .min(Comparator.naturalOrder())
         .ifPresent(control::rescheduleAfter);
     return control;

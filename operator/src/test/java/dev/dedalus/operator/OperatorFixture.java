@@ -247,7 +247,11 @@ final class OperatorFixture implements AutoCloseable {
     starting.register(
         new ProtocolReconciler(
             new OperatorSettings(
-                nodeImage, Duration.ofSeconds(60), Platform.KUBERNETES, refusesOpenProtocols),
+                nodeImage,
+                "dedalus/operator:test",
+                Duration.ofSeconds(60),
+                Platform.KUBERNETES,
+                refusesOpenProtocols),
             planner,
             PlanCache::plan,
             new MigrationTasks(workers, clock, transfer),

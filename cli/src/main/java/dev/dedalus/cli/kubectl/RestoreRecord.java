@@ -4,10 +4,8 @@ import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.ProtocolResource;
-import io.fabric8.kubernetes.api.model.ConfigMap;
-import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import dev.dedalus.crds.resource.RestoreConfigMap;
 import java.io.IOException;
-import java.util.Map;
 
 /**
  * The ConfigMap that records that all nodes have received the backup. Pods read it when they start,
@@ -29,22 +27,8 @@ record RestoreRecord(Cluster cluster, ProtocolResource protocol, String backup, 
   @Override
   public void complete() throws IOException {
     requirePlanStays();
-    ConfigMap record =
-        new ConfigMapBuilder()
-            .withNewMetadata()
-            .withName(name())
-            .addNewOwnerReference()
-            .withApiVersion(protocol.getApiVersion())
-            .withKind(protocol.getKind())
-            .withName(protocol.getMetadata().getName())
-            .withUid(protocol.getMetadata().getUid())
-            .endOwnerReference()
-            .endMetadata()
-            .withImmutable(true)
-            .withData(Map.of(Restore.BACKUP, backup))
-            .build();
     try {
-      cluster.create(record);
+      cluster.create(RestoreConfigMap.of(protocol, backup));
     } catch (CommandException refused) {
       throw new IOException(refused.getMessage(), refused);
     }

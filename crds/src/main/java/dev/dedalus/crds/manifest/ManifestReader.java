@@ -88,6 +88,7 @@ public final class ManifestReader {
     problems.addAll(routers(manifest));
     problems.addAll(ClientSourceCheck.of(manifest));
     problems.addAll(autoscale(manifest));
+    problems.addAll(BackupCheck.of(manifest));
     return problems.isEmpty()
         ? new ManifestResult(Optional.of(manifest), problems)
         : new ManifestResult(Optional.empty(), problems);

@@ -85,13 +85,20 @@ public record ProtocolStatus(
     @JsonPropertyDescription(
             "The state of the certificates, and what clients need to connect. The field is absent"
                 + " if the protocol uses neither TLS nor access rules.")
-        @Nullable TlsSummary tls) {
+        @Nullable TlsSummary tls,
+    @JsonPropertyDescription(
+            "The results of scheduled backups. The field is absent without `spec.backup`.")
+        @Nullable BackupStatus backup,
+    @JsonPropertyDescription(
+            "The progress of a restore from object storage. The field is absent without"
+                + " `spec.restore.source`.")
+        @Nullable RestoreStatus restore) {
 
   /** Nothing was looked at yet. */
   public static final ProtocolStatus NONE =
       new ProtocolStatus(
           -1, List.of(), null, null, null, List.of(), null, List.of(), List.of(), null, null, null,
-          null, null, null, null);
+          null, null, null, null, null, null);
 
   @SuppressWarnings("NullAway") // what a document leaves out is null
   public ProtocolStatus {
@@ -123,7 +130,9 @@ public record ProtocolStatus(
         null,
         dataLoss == null ? lastDataLoss : dataLoss,
         shards,
-        tls);
+        tls,
+        backup,
+        restore);
   }
 
   /** Returns a copy with the state of TLS, and with the conditions that include its own. */
@@ -144,7 +153,33 @@ public record ProtocolStatus(
         migration,
         lastDataLoss,
         shards,
-        summary);
+        summary,
+        backup,
+        restore);
+  }
+
+  /** Returns a copy with the state of backups and of the restore. */
+  public ProtocolStatus withBackups(
+      @Nullable BackupStatus scheduled, @Nullable RestoreStatus restored) {
+    return new ProtocolStatus(
+        observedGeneration,
+        conditions,
+        activePlan,
+        proposedPlan,
+        pods,
+        components,
+        predictedThroughput,
+        fragileAnswers,
+        endpoints,
+        waitingFor,
+        effective,
+        goal,
+        migration,
+        lastDataLoss,
+        shards,
+        tls,
+        scheduled,
+        restored);
   }
 
   /** Returns a copy with other conditions. */

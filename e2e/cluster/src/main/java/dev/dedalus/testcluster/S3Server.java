@@ -1,12 +1,11 @@
 package dev.dedalus.testcluster;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -86,28 +85,21 @@ public final class S3Server implements AutoCloseable {
 
   /** Starts a server on a free port, and waits until it stores objects. */
   public static S3Server start() {
+    return start(FreePorts.any(1).getFirst());
+  }
+
+  /** Starts a server on a given port, such as that of {@link TestCluster#hostPort}. */
+  public static S3Server start(int port) {
+    List<Integer> ports =
+        Stream.concat(Stream.of(port), FreePorts.any(8).stream()).distinct().toList();
     String script = SourceCluster.script().resolveSibling("seaweedfs").toString();
     String program = new Command(List.of(script), Map.of(), LIMIT).output().strip();
     try {
-      S3Server server = new S3Server(program, freePorts(8));
+      S3Server server = new S3Server(program, ports);
       server.awaitReady();
       return server;
     } catch (IOException e) {
       throw new TestClusterException("cannot start " + program + ": " + e.getMessage(), e);
-    }
-  }
-
-  private static List<Integer> freePorts(int count) throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
-    try {
-      while (sockets.size() < count) {
-        sockets.add(new ServerSocket(0, 1, InetAddress.ofLiteral(HOST)));
-      }
-      return sockets.stream().map(ServerSocket::getLocalPort).toList();
-    } finally {
-      for (ServerSocket socket : sockets) {
-        socket.close();
-      }
     }
   }
 
@@ -148,19 +140,26 @@ public final class S3Server implements AutoCloseable {
     send(HttpRequest.newBuilder(file(key)).PUT(HttpRequest.BodyPublishers.ofByteArray(content)));
   }
 
+  /** Reads an object through the server's own API. */
+  public byte[] get(String key) throws IOException {
+    return send(HttpRequest.newBuilder(file(key)));
+  }
+
   private URI file(String key) {
     return URI.create("http://" + HOST + ":" + filerPort + "/buckets/" + BUCKET + "/" + key);
   }
 
-  private void send(HttpRequest.Builder request) throws IOException {
+  private byte[] send(HttpRequest.Builder request) throws IOException {
     try {
-      HttpResponse<String> response =
+      HttpResponse<byte[]> response =
           http.send(
               request.version(HttpClient.Version.HTTP_1_1).timeout(LIMIT).build(),
-              HttpResponse.BodyHandlers.ofString());
+              HttpResponse.BodyHandlers.ofByteArray());
       if (response.statusCode() / 100 != 2) {
-        throw new IOException(response + ": " + response.body());
+        throw new IOException(
+            response + ": " + new String(response.body(), StandardCharsets.UTF_8));
       }
+      return response.body();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new TestClusterException("interrupted while waiting for SeaweedFS", e);

@@ -1,5 +1,6 @@
 package dev.dedalus.testcluster;
 
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -20,6 +21,7 @@ final class SourceCluster implements TestCluster {
   private final Path folder;
   private final Path kubeconfig;
   private final int nodes;
+  private final int hostPort = FreePorts.any(1).getFirst();
   private final Set<Path> loadedImages = ConcurrentHashMap.newKeySet();
   private final Thread hook = new Thread(this::down, "test-cluster-down");
 
@@ -32,7 +34,7 @@ final class SourceCluster implements TestCluster {
     up.addAll(
         nodes == 0
             ? List.of("--api-only", "--controllers")
-            : List.of("--nodes", String.valueOf(nodes)));
+            : List.of("--nodes", String.valueOf(nodes), "--host-ports", String.valueOf(hostPort)));
     kubeconfig = Path.of(run(up).strip());
   }
 
@@ -91,6 +93,13 @@ final class SourceCluster implements TestCluster {
   @Override
   public Optional<List<String>> insideNode(int node) {
     return Optional.of(forward("netns", "node-" + node));
+  }
+
+  @Override
+  public Optional<InetSocketAddress> hostPort() {
+    return nodes == 0
+        ? Optional.empty()
+        : Optional.of(InetSocketAddress.createUnresolved("10.89.0.1", hostPort));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.dedalus.testcluster;
 
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,14 @@ public interface TestCluster extends AutoCloseable {
    * cluster DNS names work; empty where that cannot be had.
    */
   Optional<List<String>> insideNode(int node);
+
+  /**
+   * Returns the address at which pods reach the same port on this host's loopback interface. It is
+   * empty if the cluster forwards no port.
+   */
+  default Optional<InetSocketAddress> hostPort() {
+    return Optional.empty();
+  }
 
   /** What can be done to nodes; empty where nothing can. */
   Optional<Faults> faults();

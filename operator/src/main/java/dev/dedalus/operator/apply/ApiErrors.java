@@ -33,7 +33,7 @@ public final class ApiErrors {
    * @throws KubernetesClientException the same, if it is none: the API server is not there, or too
    *     busy, or somebody was faster
    */
-  static Applied.Held held(ObjectKey key, KubernetesClientException refusal) {
+  public static Applied.Held held(ObjectKey key, KubernetesClientException refusal) {
     if (isGone(refusal)) {
       throw refusal;
     }

@@ -10,14 +10,14 @@ import java.util.TreeMap;
  * An annotation with a hash of what was wanted when the object was last written. It tells a change
  * of ours (the hash is another) from one of somebody else (the hash is the same, the object not).
  */
-final class Fingerprint {
+public final class Fingerprint {
   private static final String ANNOTATION = "dedalus.dev/wanted";
   private static final int BYTES = 8;
 
   private Fingerprint() {}
 
   /** Adds it to an object that is to be written. */
-  static <T extends HasMetadata> T stamp(T desired, KubernetesSerialization serialization) {
+  public static <T extends HasMetadata> T stamp(T desired, KubernetesSerialization serialization) {
     String text = serialization.asJson(desired);
     Map<String, String> annotations = new TreeMap<>();
     if (desired.getMetadata().getAnnotations() != null) {
@@ -29,7 +29,7 @@ final class Fingerprint {
   }
 
   /** Whether the same was wanted when an object was last written. */
-  static boolean isSame(HasMetadata actual, HasMetadata stamped) {
+  public static boolean isSame(HasMetadata actual, HasMetadata stamped) {
     Map<String, String> annotations = actual.getMetadata().getAnnotations();
     return annotations != null
         && stamped

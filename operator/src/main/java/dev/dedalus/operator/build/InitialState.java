@@ -25,7 +25,8 @@ public final class InitialState {
   /** The pod of a node that waits for those of a backup. */
   static PodTemplateSpec ofBackup(Blueprint blueprint, Restore restore, PodTemplateSpec template) {
     String record = Restore.record(blueprint.protocol(), blueprint.owner().getUid());
-    return new PodTemplateSpecBuilder(awaited(restore.backup(), record, template))
+    return new PodTemplateSpecBuilder(
+            awaited(Restore.awaitedId(restore.backup()), record, template))
         .editMetadata()
         .addToAnnotations(RESTORE, restore.backup())
         .endMetadata()

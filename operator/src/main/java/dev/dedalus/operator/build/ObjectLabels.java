@@ -22,6 +22,15 @@ public record ObjectLabels(String protocol) {
   /** {@code node} or {@code router}; {@code operator} of the operator's own pods. */
   public static final String ROLE = "dedalus.dev/role";
 
+  /**
+   * The protocol's name, on the pods of its Jobs and on their permissions. They lack {@link
+   * #PROTOCOL}, which selects the nodes and routers.
+   */
+  public static final String BACKUP_OF = "dedalus.dev/backup-of";
+
+  /** The UID of a Job's protocol. A Job can outlive a deleted protocol of the same name. */
+  public static final String PROTOCOL_UID = "dedalus.dev/protocol-uid";
+
   /** The component of the program. */
   public static final String COMPONENT = "dedalus.dev/component";
 

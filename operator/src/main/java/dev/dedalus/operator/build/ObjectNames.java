@@ -72,6 +72,16 @@ public record ObjectNames(String protocol, String move, boolean keepsPartNames) 
     return fit("node", "");
   }
 
+  /** Returns the name of the CronJob, and of the Jobs' ServiceAccount, Role and RoleBinding. */
+  public String backup() {
+    return fit("backup", "");
+  }
+
+  /** Returns the name of the Job that restores a backup. */
+  public String restore() {
+    return fit("restore", "");
+  }
+
   /** Of a plan and its ConfigMap. */
   public String plan(String hash) {
     String name = protocol + "-" + hash.substring(0, PLAN_DIGITS);

@@ -57,7 +57,7 @@ record ProcessPod(
             .withEnableServiceLinks(false)
             .withTerminationGracePeriodSeconds((long) STOP_SECONDS)
             .withAffinity(affinity)
-            .withSecurityContext(security())
+            .withSecurityContext(security(blueprint.platform()))
             .withContainers(container(program, ports))
             .addNewVolume()
             .withName("plan")
@@ -70,8 +70,8 @@ record ProcessPod(
     return template.build();
   }
 
-  private PodSecurityContext security() {
-    Long user = blueprint.platform().user();
+  static PodSecurityContext security(Platform platform) {
+    Long user = platform.user();
     return new PodSecurityContextBuilder()
         .withRunAsNonRoot(true)
         .withRunAsUser(user)

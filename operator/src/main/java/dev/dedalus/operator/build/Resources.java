@@ -33,6 +33,14 @@ final class Resources {
         .build();
   }
 
+  /** Returns the defaults for a pod that takes or restores a backup. */
+  static ResourceRequirements ofJob() {
+    return new ResourceRequirementsBuilder()
+        .withRequests(new TreeMap<>(Map.of("cpu", cpu(MILLIS_MIN), "memory", MEMORY)))
+        .withLimits(Map.of("memory", MEMORY_MAX))
+        .build();
+  }
+
   /**
    * With what people wrote. Where that and what we would ask for contradict each other, theirs
    * counts: a request raises a limit that nobody wrote, and a limit lowers such a request.

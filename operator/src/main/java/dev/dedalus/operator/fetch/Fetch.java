@@ -57,9 +57,7 @@ public final class Fetch {
             .map(map -> map.getMetadata().getName())
             .sorted()
             .toList(),
-        allReady
-            ? List.of()
-            : PodProblems.of(context.getClient(), protocol.getMetadata(), sets, active));
+        allReady ? List.of() : PodProblems.of(context.getClient(), protocol, sets, active));
   }
 
   /**

@@ -2,7 +2,10 @@ package dev.dedalus.operator.fetch;
 
 import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.status.JobFailure;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.crds.status.RestoreStatus;
 import dev.dedalus.operator.build.InitialState;
 import dev.dedalus.operator.build.NodeStatefulSet;
 import dev.dedalus.operator.build.ObjectLabels;
@@ -43,14 +46,14 @@ public final class PodProblems {
   /**
    * Returns the first few problems that a user can act on.
    *
-   * @param owner the protocol
-   * @param sets its StatefulSets
+   * @param sets the protocol's StatefulSets
    */
   static List<PodProblem> of(
       KubernetesClient client,
-      ObjectMeta owner,
+      ProtocolResource resource,
       List<StatefulSet> sets,
       Optional<PlanResource> active) {
+    ObjectMeta owner = resource.getMetadata();
     String namespace = owner.getNamespace();
     String protocol = owner.getName();
     List<PodProblem> problems = new ArrayList<>(missing(client, namespace, sets));
@@ -63,13 +66,13 @@ public final class PodProblems {
             .list()
             .getItems();
     boolean isAwaited =
-        pods.stream().anyMatch(pod -> awaitingBackup(pod, protocol).isPresent())
+        pods.stream().anyMatch(pod -> awaitingBackup(pod, resource).isPresent())
             && !isRestored(client, owner);
     for (Pod pod : pods) {
       if (problems.size() < SHOWN_MAX) {
         unscheduled(pod).or(() -> waiting(pod)).ifPresent(problems::add);
       }
-      (isAwaited ? awaitingBackup(pod, protocol).or(() -> catchingUp(pod)) : catchingUp(pod))
+      (isAwaited ? awaitingBackup(pod, resource).or(() -> catchingUp(pod)) : catchingUp(pod))
           .ifPresent(catchingUp::add);
     }
     return Stream.concat(
@@ -89,7 +92,7 @@ public final class PodProblems {
   }
 
   /** A node that waits for a backup. */
-  private static Optional<PodProblem> awaitingBackup(Pod pod, String protocol) {
+  private static Optional<PodProblem> awaitingBackup(Pod pod, ProtocolResource protocol) {
     String backup = annotation(pod, InitialState.RESTORE);
     return backup == null || !isUnready(pod)
         ? Optional.empty()
@@ -97,12 +100,22 @@ public final class PodProblems {
             new PodProblem(
                 name(pod),
                 Optional.empty(),
-                name(pod)
-                    + " is waiting for backup "
-                    + backup
-                    + "; send it with: kubectl dedalus restore "
-                    + protocol
-                    + " FILE"));
+                name(pod) + " is waiting for backup " + backup + howItArrives(protocol)));
+  }
+
+  private static String howItArrives(ProtocolResource protocol) {
+    if (!protocol.getSpec().path("restore").has("source")) {
+      return "; send it with: kubectl dedalus restore "
+          + protocol.getMetadata().getName()
+          + " FILE";
+    }
+    Optional<RestoreStatus> status = Optional.ofNullable(protocol.getStatus().restore());
+    return " from object storage"
+        + status
+            .map(RestoreStatus::waitingFor)
+            .or(() -> status.map(RestoreStatus::lastFailure).map(JobFailure::message))
+            .map(": "::concat)
+            .orElse("");
   }
 
   private static @Nullable String annotation(Pod pod, String name) {

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** Writes a protocol's status, preceded by the events that describe the change. */
 public final class ProtocolStatusWriter {
@@ -54,12 +55,14 @@ public final class ProtocolStatusWriter {
       ScaledSpec scaled,
       ReconcileAction action,
       Applied applied,
-      Optional<TlsReport> tls) {
+      Optional<TlsReport> tls,
+      UnaryOperator<ProtocolStatus> addBackups) {
     Function<List<StatefulSet>, ProtocolStatus> build =
         sets ->
-            build(
-                StatusInputs.of(fetched, scaled.validated(), action, applied, sets, exposure()),
-                tls);
+            addBackups.apply(
+                build(
+                    StatusInputs.of(fetched, scaled.validated(), action, applied, sets, exposure()),
+                    tls));
     ProtocolStatus status = build.apply(sets());
     if (isReady(status) && !isReady(protocol.getStatus())) {
       status = build.apply(TerminatingPods.exclude(context.getClient(), protocol, sets()));

@@ -91,7 +91,9 @@ public final class StatusBuilder {
         inputs.applied().migration().orElse(null),
         inputs.before().lastDataLoss(),
         content().map(RecordedState::shards).orElse(null),
-        null);
+        null,
+        inputs.before().backup(),
+        inputs.before().restore());
   }
 
   private void open() {

@@ -5,6 +5,7 @@ import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.crds.status.RestoreStatus;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.apply.EventWriter;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -93,17 +95,26 @@ public final class ProtocolVolumes {
   }
 
   /**
-   * Returns {@code spec.restore.shards}, rounded up to a power of two, while the restore has not
-   * completed. Otherwise it returns 1. The operator replaces a plan with fewer shards without a
-   * migration, so every sign that a node has data counts, and none is read only from a cache.
+   * Returns the larger of {@code spec.restore.shards} and {@code status.restore.shards}, rounded up
+   * to a power of two, while the restore has not completed. Otherwise it returns 1. The operator
+   * replaces a plan with fewer shards without a migration, so every sign that a node has data
+   * counts, and none is read only from a cache.
    */
   public int backupShards(Validated validated) {
     Restore restore = validated instanceof Validated.Valid valid ? valid.spec().restore() : null;
-    if (restore == null || restore.shards() == null || hasStarted()) {
+    if (restore == null) {
+      return 1;
+    }
+    RestoreStatus found = fetched.protocol().getStatus().restore();
+    int shards =
+        Math.max(
+            Objects.requireNonNullElse(restore.shards(), 1),
+            found == null ? 1 : Objects.requireNonNullElse(found.shards(), 1));
+    if (shards == 1 || hasStarted()) {
       return 1;
     }
     api.refresh();
-    return hasStarted() || api.isRestored() ? 1 : Integer.highestOneBit(2 * restore.shards() - 1);
+    return hasStarted() || api.isRestored() ? 1 : Integer.highestOneBit(2 * shards - 1);
   }
 
   private boolean hasStarted() {

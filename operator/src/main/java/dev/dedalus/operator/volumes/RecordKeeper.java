@@ -109,7 +109,7 @@ record RecordKeeper(
           new ConfigMapBuilder()
               .withMetadata(api.metadata(Restore.record(volumes.protocol(), uid())))
               .withImmutable(true)
-              .withData(Map.of(Restore.BACKUP, backup.get()))
+              .withData(Map.of(Restore.BACKUP, Restore.awaitedId(backup.get())))
               .build());
       api.update(volumes, record -> record.with(VolumeRecord.RESTORED_UID, uid()));
     }

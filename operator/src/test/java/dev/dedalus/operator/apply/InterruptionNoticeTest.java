@@ -45,6 +45,8 @@ class InterruptionNoticeTest {
             null,
             null,
             null,
+            null,
+            null,
             null));
     return protocol;
   }

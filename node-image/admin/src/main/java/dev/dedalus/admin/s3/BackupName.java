@@ -12,22 +12,30 @@ import java.util.regex.Pattern;
 /**
  * The name of a backup in a directory, such as {@code 20261226T230000.000Z-b39a2c71d80e.backup}.
  * Names sort by time, and a listing alone shows which backup is the latest.
+ *
+ * @param owner identifies the protocol whose schedule took the backup, and whose retention may
+ *     delete it. It follows the ID in the name. A backup that a command took has none.
  */
-public record BackupName(Instant taken, String id) {
+public record BackupName(Instant taken, String id, Optional<String> owner) {
   /** Oldest first. */
   static final Comparator<BackupName> ORDER = Comparator.comparing(BackupName::toString);
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'").withZone(ZoneOffset.UTC);
 
-  private static final Pattern NAME = Pattern.compile("([0-9T.]{19}Z)-(b[0-9a-f]{11})\\.backup");
+  private static final Pattern NAME =
+      Pattern.compile("([0-9T.]{19}Z)-(b[0-9a-f]{11})(?:-([0-9a-f]{12}))?\\.backup");
 
   /** Returns the name's parts, or empty if the object is not a backup with a generated name. */
   static Optional<BackupName> parse(String name) {
     Matcher parts = NAME.matcher(name);
     try {
       return parts.matches()
-          ? Optional.of(new BackupName(Instant.from(TIME.parse(parts.group(1))), parts.group(2)))
+          ? Optional.of(
+                  new BackupName(
+                      Instant.from(TIME.parse(parts.group(1))),
+                      parts.group(2),
+                      Optional.ofNullable(parts.group(3))))
               .filter(parsed -> parsed.toString().equals(name))
           : Optional.empty();
     } catch (DateTimeParseException otherObject) {
@@ -37,6 +45,6 @@ public record BackupName(Instant taken, String id) {
 
   @Override
   public String toString() {
-    return TIME.format(taken) + "-" + id + ".backup";
+    return TIME.format(taken) + "-" + id + owner.map("-"::concat).orElse("") + ".backup";
   }
 }

@@ -44,8 +44,13 @@ public final class BackupStore implements Closeable {
 
   /** Returns a destination that replaces an object, or adds a backup to a directory. */
   public BackupDestination destination(S3Url url) {
+    return destination(url, Optional.empty());
+  }
+
+  /** Like {@link #destination(S3Url)}, with the {@link BackupName#owner} of a scheduled backup. */
+  public BackupDestination destination(S3Url url, Optional<String> owner) {
     return manifest -> {
-      BackupName name = new BackupName(manifest.taken(), manifest.id());
+      BackupName name = new BackupName(manifest.taken(), manifest.id(), owner);
       return new S3Upload(s3, url.isDirectory() ? url.resolve(name.toString()) : url, uploads);
     };
   }
@@ -101,6 +106,33 @@ public final class BackupStore implements Closeable {
       throw new FileNotFoundException("there is no backup in " + url);
     }
     return url.resolve(backups.getLast().toString());
+  }
+
+  /**
+   * Returns the URL itself if it names an object, or else the backup with an ID in that directory.
+   *
+   * @throws FileNotFoundException if the directory has no such backup
+   */
+  public S3Url find(S3Url url, String id) throws IOException {
+    return !url.isDirectory()
+        ? url
+        : list(url).stream()
+            .filter(name -> name.id().equals(id))
+            .map(name -> url.resolve(name.toString()))
+            .findFirst()
+            .orElseThrow(
+                () -> new FileNotFoundException("there is no backup " + id + " in " + url));
+  }
+
+  /** Deletes a backup from a directory. */
+  public void delete(S3Url directory, BackupName name) throws IOException {
+    S3Url object = directory.resolve(name.toString());
+    var _ =
+        s3.call(
+            "delete",
+            object,
+            client ->
+                client.deleteObject(request -> request.bucket(object.bucket()).key(object.key())));
   }
 
   /**

@@ -149,6 +149,20 @@ class BackupStoreIT {
     assertTrue(String.valueOf(refused.getMessage()).contains("has more than 6 objects"));
   }
 
+  @Test
+  void aBackupIsFoundByItsIdUntilItIsDeleted() throws IOException {
+    S3Url directory = url("by-id/");
+    var _ = put(store, directory, 1, content(1));
+    var _ = put(store, directory, 2, content(2));
+    BackupName first = store.list(directory).getFirst();
+    assertArrayEquals(content(1), get(store.find(directory, first.id())));
+
+    store.delete(directory, first);
+
+    assertThrows(FileNotFoundException.class, () -> store.find(directory, first.id()));
+    assertEquals(1, store.list(directory).size());
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {S3Settings.ACCESS_KEY_ID, S3Settings.SECRET_ACCESS_KEY})
   void wrongCredentialsAreNamedAsTheCause(String variable) throws IOException {

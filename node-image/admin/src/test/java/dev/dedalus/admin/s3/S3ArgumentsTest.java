@@ -65,7 +65,11 @@ class S3ArgumentsTest {
   void theLongestDirectoryHasRoomForABackup() {
     S3Url longest = new S3Url("backups", "d".repeat(899) + "/");
     assertFalse(
-        longest.resolve(new BackupName(Instant.EPOCH, "b0123456789a").toString()).isDirectory());
+        longest
+            .resolve(
+                new BackupName(Instant.EPOCH, "b0123456789a", Optional.of("0123456789ab"))
+                    .toString())
+            .isDirectory());
     assertThrows(IllegalArgumentException.class, () -> new S3Url("backups", "d" + longest.key()));
     assertThrows(IllegalArgumentException.class, () -> new S3Url("backups", "k".repeat(1025)));
   }
@@ -112,7 +116,8 @@ class S3ArgumentsTest {
 
   @Test
   void aNameHasTheTimeAndTheId() {
-    BackupName name = new BackupName(Instant.parse("2026-03-04T05:06:07.089Z"), "b39a2c71d80e");
+    BackupName name =
+        new BackupName(Instant.parse("2026-03-04T05:06:07.089Z"), "b39a2c71d80e", Optional.empty());
     assertEquals("20260304T050607.089Z-b39a2c71d80e.backup", name.toString());
     assertEquals(Optional.of(name), BackupName.parse(name.toString()));
   }

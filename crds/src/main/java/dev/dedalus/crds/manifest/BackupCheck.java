@@ -1,0 +1,73 @@
+package dev.dedalus.crds.manifest;
+
+import dev.dedalus.admin.s3.S3Settings;
+import dev.dedalus.admin.s3.S3Url;
+import dev.dedalus.crds.Durability;
+import dev.dedalus.crds.ObjectStorage;
+import dev.dedalus.crds.ProtocolSpec;
+import dev.dedalus.crds.Restore;
+import dev.dedalus.crds.ScheduledBackup;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Checks {@code spec.backup} and {@code spec.restore} beyond their schema. */
+final class BackupCheck {
+  private final Manifest manifest;
+  private final List<ManifestProblem> problems = new ArrayList<>();
+
+  private BackupCheck(Manifest manifest) {
+    this.manifest = manifest;
+  }
+
+  static List<ManifestProblem> of(Manifest manifest) {
+    BackupCheck check = new BackupCheck(manifest);
+    ProtocolSpec spec = manifest.protocol().spec();
+    if (spec.backup() != null) {
+      check.backup(spec.backup(), spec.durability());
+    }
+    if (spec.restore() != null) {
+      check.restore(spec.restore());
+    }
+    return check.problems;
+  }
+
+  private void backup(ScheduledBackup backup, Durability durability) {
+    if (durability.mode() != Durability.Mode.Log) {
+      add(
+          "spec.backup",
+          "requires durability mode Log: without a WAL, nodes have no state to back up",
+          "remove spec.durability.mode, or set it to Log");
+    }
+    String path = "spec.backup.destination";
+    if (storage(backup.destination(), path).filter(url -> !url.isDirectory()).isPresent()) {
+      add(path + ".url", "must name a directory", "end the URL with a slash");
+    }
+  }
+
+  private void restore(Restore restore) {
+    if (restore.source() != null) {
+      var _ = storage(restore.source(), "spec.restore.source");
+    } else if (restore.backup().equals(Restore.LATEST)) {
+      add("spec.restore.backup", "can be latest only with a source", "add spec.restore.source");
+    }
+  }
+
+  private Optional<S3Url> storage(ObjectStorage storage, String path) {
+    try {
+      var _ = S3Settings.endpoint(storage.endpoint(), "it");
+    } catch (IllegalArgumentException invalid) {
+      add(path + ".endpoint", "is invalid", String.valueOf(invalid.getMessage()));
+    }
+    try {
+      return Optional.of(S3Url.parse(storage.url()));
+    } catch (IllegalArgumentException invalid) {
+      add(path + ".url", "is invalid", String.valueOf(invalid.getMessage()));
+      return Optional.empty();
+    }
+  }
+
+  private void add(String path, String problem, String help) {
+    problems.add(manifest.problem(ManifestCode.NOT_ALLOWED, path, path + " " + problem, help));
+  }
+}

@@ -1,0 +1,234 @@
+package dev.dedalus.operator.backup;
+
+import dev.dedalus.crds.Restore;
+import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.status.JobFailure;
+import dev.dedalus.operator.apply.ApiErrors;
+import dev.dedalus.operator.apply.Fingerprint;
+import dev.dedalus.operator.apply.ObjectWriter;
+import dev.dedalus.operator.apply.Truncation;
+import dev.dedalus.operator.build.BackupJobs;
+import dev.dedalus.operator.build.ObjectKey;
+import dev.dedalus.operator.build.ObjectLabels;
+import dev.dedalus.operator.build.ObjectNames;
+import dev.dedalus.operator.job.JobResult;
+import dev.dedalus.operator.job.JobTask;
+import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodCondition;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Reads and writes a protocol's CronJob, its Jobs and their permissions, for one reconcile. */
+final class JobApi {
+  private static final String JOB_UID = "batch.kubernetes.io/controller-uid";
+  private static final int MESSAGE_CHARS_MAX = 2_000;
+
+  private final Context<ProtocolResource> context;
+  private final ObjectMeta protocol;
+  private final ObjectNames names;
+  private final List<String> written = new ArrayList<>();
+
+  /** The API server or another owner prevents a write, and a retry would not help. */
+  static final class RefusedException extends Exception {
+    RefusedException(String message) {
+      super(message);
+    }
+  }
+
+  JobApi(Context<ProtocolResource> context, ProtocolResource protocol) {
+    this.context = context;
+    this.protocol = protocol.getMetadata();
+    this.names = new ObjectNames(this.protocol.getName());
+  }
+
+  private KubernetesClient client() {
+    return context.getClient();
+  }
+
+  /** Returns the objects that this reconcile has changed. */
+  List<String> written() {
+    return List.copyOf(written);
+  }
+
+  Optional<CronJob> cronJob() {
+    return context.getSecondaryResourcesAsStream(CronJob.class).filter(this::isOwned).findFirst();
+  }
+
+  /** Returns the Jobs of the schedule, including those that a user created from the CronJob. */
+  List<Job> backupJobs() {
+    return jobs().filter(job -> task(job).equals(JobTask.BACKUP.name())).toList();
+  }
+
+  Optional<Job> restoreJob() {
+    return jobs().filter(job -> job.getMetadata().getName().equals(names.restore())).findFirst();
+  }
+
+  private Stream<Job> jobs() {
+    return context
+        .getSecondaryResourcesAsStream(Job.class)
+        .filter(job ->
+            protocol.getUid().equals(job.getMetadata().getLabels().get(ObjectLabels.PROTOCOL_UID)));
+  }
+
+  static String task(Job job) {
+    return job.getMetadata().getAnnotations().getOrDefault(BackupJobs.TASK, "");
+  }
+
+  /** Whether it is recorded that all nodes have received their backup. */
+  boolean isRestored() {
+    String record = Restore.record(protocol.getName(), protocol.getUid());
+    return client().configMaps().inNamespace(protocol.getNamespace()).withName(record).get()
+        != null;
+  }
+
+  private List<Pod> pods(Job job) {
+    return client()
+        .pods()
+        .inNamespace(protocol.getNamespace())
+        .withLabel(JOB_UID, job.getMetadata().getUid())
+        .list()
+        .getItems()
+        .stream()
+        .filter(pod -> pod.getStatus() != null)
+        .toList();
+  }
+
+  /** Returns what the last container with the Job's outcome has reported. */
+  JobResult result(JobEnd end) {
+    return pods(end.job()).stream()
+        .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
+        .filter(container -> container.getName().equals("backup"))
+        .flatMap(container -> Stream.ofNullable(container.getState().getTerminated()))
+        .filter(exit -> (exit.getExitCode() == 0) == end.succeeded())
+        .max(Comparator.comparing(exit -> Objects.toString(exit.getFinishedAt(), "")))
+        .map(exit ->
+            JobResult.parse(Objects.toString(exit.getMessage(), ""))
+                .orElseGet(() -> new JobResult(null, end.succeeded() ? null : describe(exit, end))))
+        .orElseGet(() -> new JobResult(null, null));
+  }
+
+  private static String describe(ContainerStateTerminated exit, JobEnd end) {
+    return "%s; its container exited with status %d (%s) %s"
+        .formatted(
+            end.reason(),
+            exit.getExitCode(),
+            exit.getReason(),
+            Objects.toString(exit.getMessage(), ""))
+        .strip();
+  }
+
+  JobFailure failure(JobEnd end) {
+    String message = Objects.toString(result(end).problem(), end.reason());
+    return new JobFailure(
+        end.time().toString(), end.name(), Truncation.toCharacters(message, MESSAGE_CHARS_MAX));
+  }
+
+  /** Returns why the pod of a running Job cannot start, if that is known. */
+  Optional<String> obstacle(Job job) {
+    for (Pod pod : pods(job)) {
+      Stream<String> unscheduled =
+          pod.getStatus().getConditions().stream()
+              .filter(
+                  one -> one.getType().equals("PodScheduled") && one.getStatus().equals("False"))
+              .map(PodCondition::getMessage);
+      Stream<String> waiting =
+          pod.getStatus().getContainerStatuses().stream()
+              .flatMap(container -> Stream.ofNullable(container.getState().getWaiting()))
+              .map(state -> state.getMessage());
+      Optional<String> cause =
+          Stream.concat(unscheduled, waiting).filter(Objects::nonNull).findFirst();
+      if (cause.isPresent()) {
+        return Optional.of(
+            Truncation.toCharacters(
+                "the pod " + pod.getMetadata().getName() + " cannot start: " + cause.get(),
+                MESSAGE_CHARS_MAX));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Adds the hash by which {@link Fingerprint#isSame} recognizes an object. */
+  <T extends HasMetadata> T stamp(T desired) {
+    return Fingerprint.stamp(desired, client().getKubernetesSerialization());
+  }
+
+  /** Writes a CronJob or a Job, after the permissions that its pods need. */
+  void write(HasMetadata workload, List<HasMetadata> access) throws RefusedException {
+    grant(access);
+    apply(workload, () -> new ObjectWriter(context).write(workload));
+  }
+
+  void grant(List<HasMetadata> access) throws RefusedException {
+    for (HasMetadata object : access) {
+      apply(
+          object,
+          () ->
+              client()
+                  .resource(object)
+                  .fieldManager(ObjectWriter.FIELD_MANAGER)
+                  .forceConflicts()
+                  .serverSideApply());
+    }
+  }
+
+  private void apply(HasMetadata desired, Supplier<HasMetadata> write) throws RefusedException {
+    ObjectKey key = ObjectKey.of(desired);
+    try {
+      HasMetadata actual = client().resource(desired).get();
+      if (actual != null && !isOwned(actual)) {
+        throw new RefusedException(
+            key + " already exists and has another owner; rename or delete it");
+      }
+      var _ = write.get();
+      written.add(key.toString());
+    } catch (KubernetesClientException refusal) {
+      throw new RefusedException(
+          Truncation.toCharacters(ApiErrors.held(key, refusal).message(), MESSAGE_CHARS_MAX));
+    }
+  }
+
+  /** Deletes the Role and its binding. The ServiceAccount has no permissions without them. */
+  void revoke() {
+    for (Class<? extends HasMetadata> kind : List.of(RoleBinding.class, Role.class)) {
+      HasMetadata actual =
+          client()
+              .resources(kind)
+              .inNamespace(protocol.getNamespace())
+              .withName(names.backup())
+              .get();
+      if (actual != null && isOwned(actual)) {
+        client().resource(actual).delete();
+        written.add(ObjectKey.of(actual).toString());
+      }
+    }
+  }
+
+  /** Deletes an object once its pods are gone, so that no successor runs beside them. */
+  void delete(HasMetadata object) {
+    if (!object.isMarkedForDeletion()) {
+      client().resource(object).withPropagationPolicy(DeletionPropagation.FOREGROUND).delete();
+      written.add(ObjectKey.of(object).toString());
+    }
+  }
+
+  private boolean isOwned(HasMetadata object) {
+    return object.getMetadata().getOwnerReferences().stream()
+        .anyMatch(owner -> owner.getUid().equals(protocol.getUid()));
+  }
+}

@@ -1,0 +1,9 @@
+/**
+ * Scheduled backups and restores from object storage: writes their CronJob and Jobs, and turns the
+ * results into the status and events. The Jobs run {@code dev.dedalus.operator.job}. See
+ * docs/scheduled-backups.md.
+ */
+@NullMarked
+package dev.dedalus.operator.backup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,183 @@
+package dev.dedalus.operator.build;
+
+import dev.dedalus.crds.ObjectStorage;
+import dev.dedalus.crds.PodSettings;
+import dev.dedalus.crds.Restore;
+import dev.dedalus.crds.ScheduledBackup;
+import dev.dedalus.crds.Tls;
+import dev.dedalus.operator.job.BackupMain;
+import dev.dedalus.operator.job.JobSettings;
+import dev.dedalus.operator.job.JobTask;
+import io.fabric8.kubernetes.api.model.Affinity;
+import io.fabric8.kubernetes.api.model.Container;
+import io.fabric8.kubernetes.api.model.ContainerBuilder;
+import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJobBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the CronJob of scheduled backups, and the Job of a restore.
+ *
+ * @param blueprint of the active plan
+ * @param image the operator's image
+ */
+public record BackupJobs(Blueprint blueprint, String image) {
+  /** An annotation of Jobs with their {@link JobTask}. */
+  public static final String TASK = "dedalus.dev/task";
+
+  /** A second attempt can omit a node that failed during the first. */
+  private static final int BACKUP_RETRIES = 2;
+
+  /** Builds the CronJob. It has the plan's name, so that it changes whenever its Role must. */
+  public CronJob schedule(ScheduledBackup backup, boolean suspended) {
+    JobSettings settings = settings(backup.destination(), backup.retention(), null);
+    return new CronJobBuilder()
+        .withMetadata(
+            new ObjectMetaBuilder(CommonMetadata.of(blueprint, blueprint.names().backup()))
+                .addToAnnotations(ObjectLabels.PLAN, blueprint.planName())
+                .build())
+        .withNewSpec()
+        .withSchedule(backup.schedule())
+        .withTimeZone(backup.timeZone())
+        .withSuspend(suspended || backup.suspend())
+        .withConcurrencyPolicy("Forbid")
+        .withSuccessfulJobsHistoryLimit(2)
+        .withFailedJobsHistoryLimit(2)
+        .withNewJobTemplate()
+        .withNewMetadata()
+        .withLabels(jobLabels())
+        .addToAnnotations(TASK, JobTask.BACKUP.name())
+        .endMetadata()
+        .withNewSpec()
+        .withBackoffLimit(BACKUP_RETRIES)
+        .withActiveDeadlineSeconds(Tls.duration(backup.timeout()).toSeconds())
+        .withTemplate(pod(JobTask.BACKUP, settings, List.of(backup.resources())))
+        .endSpec()
+        .endJobTemplate()
+        .endSpec()
+        .build();
+  }
+
+  /** Builds a Job with one attempt. The operator replaces it after a failure. */
+  public Job restore(JobTask task, Restore restore, JobSettings.Wanted wanted) {
+    JobSettings settings = settings(Objects.requireNonNull(restore.source()), null, wanted);
+    return new JobBuilder()
+        .withMetadata(
+            new ObjectMetaBuilder(CommonMetadata.of(blueprint, blueprint.names().restore()))
+                .withLabels(jobLabels())
+                .addToAnnotations(TASK, task.name())
+                .build())
+        .withNewSpec()
+        .withBackoffLimit(0)
+        .withTemplate(pod(task, settings, Stream.ofNullable(restore.resources()).toList()))
+        .endSpec()
+        .build();
+  }
+
+  private Map<String, String> jobLabels() {
+    Map<String, String> labels = new TreeMap<>(blueprint.labels().ofObject());
+    labels.put(ObjectLabels.PROTOCOL_UID, blueprint.owner().getUid());
+    return labels;
+  }
+
+  private JobSettings settings(
+      ObjectStorage storage,
+      ScheduledBackup.@Nullable Limits retention,
+      JobSettings.@Nullable Wanted wanted) {
+    return new JobSettings(
+        blueprint.namespace(),
+        blueprint.protocol(),
+        blueprint.owner().getUid(),
+        storage,
+        retention,
+        wanted);
+  }
+
+  private PodTemplateSpec pod(
+      JobTask task, JobSettings settings, List<PodSettings.Resources> resources) {
+    PodSettings.PodTemplate overrides = blueprint.spec().pods().podTemplate();
+    Map<String, String> labels = new TreeMap<>(overrides.labels());
+    labels.put(ObjectLabels.BACKUP_OF, blueprint.protocol());
+    PodTemplateSpecBuilder template =
+        new PodTemplateSpecBuilder()
+            .withNewMetadata()
+            .withLabels(labels)
+            .endMetadata()
+            .withNewSpec()
+            .withRestartPolicy("Never")
+            .withServiceAccountName(blueprint.names().backup())
+            .withEnableServiceLinks(false)
+            .withAffinity(new Affinity())
+            .withSecurityContext(ProcessPod.security(blueprint.platform()))
+            .withContainers(container(task, settings, resources))
+            .addNewVolume()
+            .withName("storage")
+            // Optional, so that the container starts and can report that the Secret is missing.
+            .withNewSecret()
+            .withSecretName(settings.storage().secretName())
+            .withOptional(true)
+            .endSecret()
+            .endVolume()
+            .addNewVolume()
+            .withName("tmp")
+            .withNewEmptyDir()
+            .endEmptyDir()
+            .endVolume()
+            .endSpec();
+    PodOverrides.add(overrides, template);
+    return template.build();
+  }
+
+  private Container container(
+      JobTask task, JobSettings settings, List<PodSettings.Resources> resources) {
+    return new ContainerBuilder()
+        .withName("backup")
+        .withImage(image)
+        .withCommand(
+            "/opt/java/bin/java",
+            "-XX:+UseSerialGC",
+            "-XX:MaxRAMPercentage=50",
+            "-XX:+ExitOnOutOfMemoryError",
+            "--enable-native-access=ALL-UNNAMED",
+            "--sun-misc-unsafe-memory-access=allow",
+            "-Djava.util.logging.manager=org.jboss.logmanager.LogManager",
+            "-cp",
+            "/app/quarkus-run.jar",
+            BackupMain.class.getName())
+        .withArgs(task.name())
+        .addNewEnv()
+        .withName(JobSettings.VARIABLE)
+        // Kubernetes would expand $(NAME).
+        .withValue(settings.toJson().replace("$", "$$"))
+        .endEnv()
+        .withResources(Resources.with(Resources.ofJob(), resources))
+        .withTerminationMessagePolicy("FallbackToLogsOnError")
+        .withNewSecurityContext()
+        .withAllowPrivilegeEscalation(false)
+        .withReadOnlyRootFilesystem(true)
+        .withNewCapabilities()
+        .withDrop("ALL")
+        .endCapabilities()
+        .endSecurityContext()
+        .addNewVolumeMount()
+        .withName("storage")
+        .withMountPath(JobSettings.SECRET_DIRECTORY)
+        .withReadOnly(true)
+        .endVolumeMount()
+        .addNewVolumeMount()
+        .withName("tmp")
+        .withMountPath("/tmp")
+        .endVolumeMount()
+        .build();
+  }
+}

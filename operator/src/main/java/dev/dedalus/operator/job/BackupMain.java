@@ -1,0 +1,65 @@
+package dev.dedalus.operator.job;
+
+import dev.dedalus.admin.s3.BackupStore;
+import dev.dedalus.admin.transfer.Scheduler;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
+import io.fabric8.kubernetes.client.vertx.VertxHttpClientFactory;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+
+/** The main class of a Job's container. Its only argument is a {@link JobTask}. */
+public final class BackupMain {
+  /** The default path of a container's termination message. */
+  private static final Path RESULT = Path.of("/dev/termination-log");
+
+  private BackupMain() {}
+
+  /** Runs the task, and exits with status 1 if it fails. */
+  public static void main(String[] arguments) throws IOException {
+    JobResult result;
+    int status = 0;
+    // The default factory in this image is that of Quarkus, which is not running.
+    try (KubernetesClient client =
+        new KubernetesClientBuilder().withHttpClientFactory(new VertxHttpClientFactory()).build()) {
+      result =
+          run(
+              JobTask.valueOf(arguments[0]),
+              client,
+              JobSettings.parse(System.getenv().getOrDefault(JobSettings.VARIABLE, "")),
+              Path.of(JobSettings.SECRET_DIRECTORY));
+    } catch (IOException | KubernetesClientException failed) {
+      result = new JobResult(null, String.valueOf(failed.getMessage()));
+      status = 1;
+    }
+    System.out.println(result.toJson());
+    Files.writeString(RESULT, result.toJson());
+    System.exit(status);
+  }
+
+  /**
+   * Runs a task.
+   *
+   * @param secret the directory with the keys of the storage's Secret
+   */
+  public static JobResult run(
+      JobTask task, KubernetesClient client, JobSettings settings, Path secret) throws IOException {
+    JobCluster cluster = new JobCluster(client, settings);
+    if (task == JobTask.BACKUP) {
+      try (BackupStore store = settings.store(secret)) {
+        return new BackupRun(cluster, store, Scheduler.SYSTEM).run();
+      }
+    }
+    Path download = Files.createTempFile("dedalus-", ".backup");
+    try {
+      RestoreRun run =
+          new RestoreRun(cluster, Objects.requireNonNull(settings.restore()), secret, download);
+      return task == JobTask.RESOLVE ? run.resolve() : run.restore();
+    } finally {
+      Files.delete(download);
+    }
+  }
+}

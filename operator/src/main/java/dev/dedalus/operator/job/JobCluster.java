@@ -1,0 +1,86 @@
+package dev.dedalus.operator.job;
+
+import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.TransferProtocol;
+import dev.dedalus.crds.Restore;
+import dev.dedalus.crds.resource.PlanPods;
+import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.crds.resource.PodEndpoint;
+import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.resource.RestoreConfigMap;
+import dev.dedalus.plan.Plan;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** A Job's view of its protocol. The Job's Role permits exactly these requests. */
+record JobCluster(KubernetesClient client, JobSettings settings) {
+  /** A plan, and the state transfer ports of its nodes. */
+  record Nodes(Plan plan, Map<String, Endpoint> endpoints) {}
+
+  /**
+   * Reads the protocol. The operator can delegate only {@code list}, because it lacks {@code get}.
+   */
+  ProtocolResource protocol() throws IOException {
+    return client
+        .resources(ProtocolResource.class)
+        .inNamespace(settings.namespace())
+        .withField("metadata.name", settings.protocol())
+        .list()
+        .getItems()
+        .stream()
+        .filter(protocol -> protocol.getMetadata().getUid().equals(settings.uid()))
+        .findFirst()
+        .orElseThrow(() -> new IOException("the protocol has been deleted"));
+  }
+
+  /** Fails unless a plan is still the active one, and returns the protocol. */
+  ProtocolResource requireActive(String plan) throws IOException {
+    ProtocolResource protocol = protocol();
+    if (!plan.equals(protocol.getStatus().activePlan())) {
+      throw new IOException("the plan " + plan + " has been replaced in the meantime");
+    }
+    return protocol;
+  }
+
+  Nodes nodes(String planName) throws IOException {
+    ConfigMap map =
+        configMap(planName)
+            .filter(found -> found.getBinaryData().containsKey(PlanResource.WHOLE_PLAN))
+            .orElseThrow(
+                () -> new IOException("there is no ConfigMap " + planName + " with a plan"));
+    byte[] packed = Base64.getDecoder().decode(map.getBinaryData().get(PlanResource.WHOLE_PLAN));
+    Plan plan = PlanFile.read(new ByteArrayInputStream(packed), "ConfigMap " + planName);
+    Map<String, Endpoint> endpoints = new TreeMap<>();
+    PlanPods.of(map)
+        .forEach((node, pod) ->
+            endpoints.put(
+                node,
+                new PodEndpoint(client, settings.namespace(), pod, TransferProtocol.POD_PORT)));
+    return new Nodes(plan, endpoints);
+  }
+
+  private Optional<ConfigMap> configMap(String name) {
+    return Optional.ofNullable(
+        client.configMaps().inNamespace(settings.namespace()).withName(name).get());
+  }
+
+  /** Whether it is recorded that all nodes have received the backup. */
+  boolean isRestored() {
+    return configMap(Restore.record(settings.protocol(), settings.uid())).isPresent();
+  }
+
+  /** Records that all nodes have received the backup. */
+  void recordRestore(ProtocolResource protocol, String awaitedId) {
+    client
+        .resource(RestoreConfigMap.of(protocol, awaitedId))
+        .inNamespace(settings.namespace())
+        .create();
+  }
+}

@@ -1,0 +1,282 @@
+package dev.dedalus.operator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.status.BackupStatus;
+import dev.dedalus.operator.build.ObjectLabels;
+import dev.dedalus.operator.job.JobResult;
+import dev.dedalus.operator.job.JobTask;
+import dev.dedalus.testcluster.NeedsCluster;
+import dev.dedalus.testcluster.TestCluster;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReview;
+import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReviewBuilder;
+import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
+import io.fabric8.kubernetes.api.model.batch.v1.Job;
+import io.fabric8.kubernetes.api.model.batch.v1.JobBuilder;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Scheduled backups and restores with an API server, its controllers, and an operator that has only
+ * its chart's permissions. No pod runs, so the test ends the Jobs' pods.
+ */
+@NeedsCluster
+@Tag("slow-operator")
+class BackupsIT {
+  private static final String NAME = VolumeFixture.NAME;
+  private static final String ID = "b0123456789a";
+  private static final String STORAGE =
+      "{url: 's3://backups/$(HOME)/', endpoint: 'https://store.invalid', secretName: s3}";
+
+  private VolumeFixture volumes;
+  private OperatorFixture operator;
+  private TestCluster cluster;
+
+  @BeforeEach
+  void start(TestCluster cluster) {
+    this.cluster = cluster;
+    volumes = new VolumeFixture(cluster, "backups");
+    operator = volumes.operator;
+  }
+
+  @AfterEach
+  void stop() {
+    volumes.close();
+  }
+
+  private static String spec(String more) {
+    return ShardedStore.PROGRAM + "\ngoals: {maxPods: " + ShardedStore.SMALL + "}\n" + more;
+  }
+
+  private static String backup(String schedule) {
+    return "backup: {schedule: '" + schedule + "', destination: " + STORAGE + "}\n";
+  }
+
+  private static JobResult stored(int shards, List<String> omitted) {
+    return new JobResult(new JobResult.Backup(ID, "s3://backups/x", 1_234, shards, omitted), null);
+  }
+
+  @Test
+  void theResultsOfScheduledBackupsReachTheStatus() throws Exception {
+    volumes.run(spec(""));
+    Map<String, String> pods = volumes.podUids();
+    operator.apply(NAME, spec(backup("61 0 * * *")));
+    operator.awaitEvent("BackupFailed", "spec.schedule");
+
+    operator.apply(NAME, spec(backup("0 0 29 2 *")));
+    volumes.await(CronJob.class, all -> all.size() == 1);
+    assertEquals("yes", can("create", "pods/store-store-0-0", "portforward"));
+    assertEquals("no", can("create", "pods/store-router-0", "portforward"));
+    assertEquals("no", can("create", "configmaps"));
+
+    kubectl("create", "job", "first", "--from=cronjob/store-backup");
+    finish(awaitPod(JobTask.BACKUP, "first"), 0, stored(1, List.of("store[1]")));
+    BackupStatus.Success success =
+        awaitBackup(status -> status.lastSuccess() != null).lastSuccess();
+    assertEquals(
+        new BackupStatus.Success(
+            Objects.requireNonNull(success).time(),
+            "first",
+            ID,
+            "s3://backups/x",
+            1_234L,
+            List.of("store[1]")),
+        success);
+    operator.awaitEvent("BackupOmitsNodes", "store[1]");
+
+    failWithoutRetries("second", "answered 403");
+    BackupStatus failed = awaitBackup(status -> status.lastFailure() != null);
+    assertEquals(success, failed.lastSuccess());
+    assertTrue(operator.warnings(NAME, "BackupFailed").contains("Job second: answered 403"));
+
+    operator.apply(NAME, spec(""));
+    volumes.await(CronJob.class, List::isEmpty);
+    operator.await(NAME, protocol -> protocol.getStatus().backup() == null);
+    assertNull(
+        operator
+            .client
+            .rbac()
+            .roles()
+            .inNamespace(operator.namespace)
+            .withName("store-backup")
+            .get());
+    assertEquals(pods, volumes.podUids());
+  }
+
+  private void failWithoutRetries(String name, String problem) throws Exception {
+    var template = volumes.list(CronJob.class).getFirst().getSpec().getJobTemplate();
+    template.getMetadata().setName(name);
+    template.getSpec().setBackoffLimit(0);
+    operator
+        .client
+        .resource(
+            new JobBuilder()
+                .withMetadata(template.getMetadata())
+                .withSpec(template.getSpec())
+                .build())
+        .inNamespace(operator.namespace)
+        .create();
+    finish(awaitPod(JobTask.BACKUP, name), 1, new JobResult(null, problem));
+  }
+
+  @Test
+  void aRestoreFindsItsBackupOnceAndWaitsForEnoughShards() throws Exception {
+    String restore = "restore: {backup: latest, source: " + STORAGE + "}\n";
+    operator.apply(NAME, spec(restore + backup("0 0 29 2 *")));
+    finish(awaitPod(JobTask.RESOLVE, "secretName"), 1, new JobResult(null, "there is no backup"));
+    operator.awaitEvent("RestoreFailed", "there is no backup");
+    startUnready("store-store-0-0");
+    operator.await(
+        NAME,
+        protocol ->
+            String.valueOf(protocol.getStatus().waitingFor()).contains("there is no backup"));
+    assertTrue(volumes.list(CronJob.class).getFirst().getSpec().getSuspend());
+
+    operator.apply(NAME, spec(restore.replace("$(HOME)", "other") + backup("0 0 29 2 *")));
+    finish(awaitPod(JobTask.RESOLVE, "other"), 0, stored(4, List.of()));
+    Pod sender = awaitPod(JobTask.RESTORE, ID);
+    ProtocolResource protocol = operator.protocol(NAME);
+    assertEquals(4, protocol.getStatus().shards());
+    assertTrue(settings(sender).contains("\"plan\":\"" + protocol.getStatus().activePlan() + "\""));
+    assertEquals("yes", can("create", "configmaps"));
+    volumes.await(
+        Pod.class,
+        pods ->
+            pods.stream()
+                .anyMatch(pod ->
+                    pod.getSpec().getContainers().getFirst().getArgs().contains("latestbackup")));
+
+    finish(sender, 0, stored(4, List.of()));
+    operator.awaitEvent("Restored", ID);
+    volumes.await(CronJob.class, all -> !all.getFirst().getSpec().getSuspend());
+    volumes.await(Job.class, List::isEmpty);
+    assertEquals("no", can("create", "configmaps"));
+    assertEquals(ID, Objects.requireNonNull(operator.protocol(NAME).getStatus().restore()).id());
+  }
+
+  private BackupStatus awaitBackup(Predicate<BackupStatus> condition) {
+    return Objects.requireNonNull(
+        operator
+            .await(
+                NAME,
+                protocol ->
+                    Optional.ofNullable(protocol.getStatus().backup())
+                        .filter(condition)
+                        .isPresent())
+            .getStatus()
+            .backup());
+  }
+
+  private static String settings(Pod pod) {
+    return pod.getSpec().getContainers().getFirst().getEnv().getFirst().getValue();
+  }
+
+  /** Waits for a Job's pending pod whose name or settings contain a text. */
+  private Pod awaitPod(JobTask task, String text) throws Exception {
+    Predicate<Pod> isWanted =
+        pod ->
+            pod.getStatus().getPhase().equals("Pending")
+                && pod.getSpec().getContainers().getFirst().getArgs().equals(List.of(task.name()))
+                && (pod.getMetadata().getName() + settings(pod)).contains(text);
+    return operator
+        .client
+        .pods()
+        .inNamespace(operator.namespace)
+        .withLabel(ObjectLabels.BACKUP_OF, NAME)
+        .informOnCondition(pods -> pods.stream().anyMatch(isWanted))
+        .get(2, TimeUnit.MINUTES)
+        .stream()
+        .filter(isWanted)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private void finish(Pod pod, int exitCode, JobResult result) {
+    operator
+        .client
+        .resource(pod)
+        .editStatus(current ->
+            new PodBuilder(current)
+                .editStatus()
+                .withPhase(exitCode == 0 ? "Succeeded" : "Failed")
+                .addNewContainerStatus()
+                .withName("backup")
+                .withNewState()
+                .withNewTerminated()
+                .withExitCode(exitCode)
+                .withMessage(result.toJson())
+                .endTerminated()
+                .endState()
+                .endContainerStatus()
+                .endStatus()
+                .build());
+  }
+
+  private void startUnready(String name) {
+    volumes.await(
+        Pod.class, pods -> pods.stream().anyMatch(pod -> VolumeFixture.name(pod).equals(name)));
+    operator
+        .client
+        .pods()
+        .inNamespace(operator.namespace)
+        .withName(name)
+        .editStatus(pod ->
+            new PodBuilder(pod)
+                .editStatus()
+                .addNewContainerStatus()
+                .withName("node")
+                .withStarted(true)
+                .withReady(false)
+                .endContainerStatus()
+                .endStatus()
+                .build());
+  }
+
+  /** Asks the API server whether the Jobs' ServiceAccount has a permission. */
+  private String can(String verb, String resource, String... subresource) {
+    String[] object = (resource + "/").split("/", -1);
+    SubjectAccessReview review =
+        new SubjectAccessReviewBuilder()
+            .withNewSpec()
+            .withUser("system:serviceaccount:" + operator.namespace + ":store-backup")
+            .withNewResourceAttributes()
+            .withNamespace(operator.namespace)
+            .withVerb(verb)
+            .withResource(object[0])
+            .withName(object[1])
+            .withSubresource(String.join("", subresource))
+            .endResourceAttributes()
+            .endSpec()
+            .build();
+    return operator
+            .client
+            .authorization()
+            .v1()
+            .subjectAccessReview()
+            .create(review)
+            .getStatus()
+            .getAllowed()
+        ? "yes"
+        : "no";
+  }
+
+  private void kubectl(String... arguments) {
+    List<String> all = new ArrayList<>(List.of("--namespace", operator.namespace));
+    all.addAll(List.of(arguments));
+    cluster.kubectl(all.toArray(String[]::new));
+  }
+}
