@@ -99,6 +99,20 @@ groups:
       summary: "The live migration of {{ $labels.namespace }}/{{ $labels.protocol }} keeps failing or waits for pods."
       runbook_url: "docs/troubleshooting.md#a-migration-is-stuck"
 
+  - alert: DedalusBackupOld
+    # The timestamp is 0 before the first backup, which then counts as old once one has failed.
+    expr: |
+      max by (namespace, protocol) (
+        time() - (dedalus_operator_protocol_backup_last_success_timestamp_seconds > 0) > 26 * 3600
+        or dedalus_operator_protocol_backup_last_success_timestamp_seconds == 0
+          and dedalus_operator_protocol_backup_last_failure_timestamp_seconds > 0
+      )
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.namespace }}/{{ $labels.protocol }} has no backup from the last 26 hours."
+      runbook_url: "docs/troubleshooting.md#scheduled-backups-fail"
+
   - alert: DedalusCertificateExpiring
     # The pods' own metric works while the operator, which renews the certificates, is down.
     expr: |

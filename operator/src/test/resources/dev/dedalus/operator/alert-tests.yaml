@@ -175,6 +175,17 @@ tests:
     expr: count by (protocol) (ALERTS{alertname="DedalusRequestsTimingOut", alertstate="firing"})
     exp_samples: [{labels: '{protocol="slow"}', value: 1}]
 
+- name: backups
+  interval: 1m
+  input_series:
+  - {series: 'dedalus_operator_protocol_backup_last_success_timestamp_seconds{protocol="bad"}', values: 1+0x1700}
+  - {series: 'dedalus_operator_protocol_backup_last_success_timestamp_seconds{protocol="good"}', values: 86400+0x1700}
+  - {series: 'dedalus_operator_protocol_backup_last_success_timestamp_seconds{protocol="new"}', values: 0+0x1700}
+  promql_expr_test:
+  - eval_time: 27h
+    expr: count by (protocol) (ALERTS{alertname="DedalusBackupOld", alertstate="firing"})
+    exp_samples: [{labels: '{protocol="bad"}', value: 1}]
+
 - name: scrapes
   interval: 1m
   input_series:
