@@ -193,6 +193,7 @@ class TidyTest {
     return Pattern.matches(
             ".*(\\.(java|md|xml|ya?ml|json|g4|ded|sh|properties|txt|html|tsv)|/[^./]+|[^./]+)",
             file.toString())
-        && !file.toString().matches(".*(-[0-9]{12}|\\.backup|\\.png|\\.zip|/version-[0-9]+/[a-z]+)");
+        && !file.toString()
+            .matches(".*(-[0-9]{12}|\\.backup|\\.png|\\.zip|/version-[0-9]+/[a-z]+)");
   }
 }

@@ -1,6 +1,5 @@
 package dev.dedalus.library;
 
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.history.Seeds;
@@ -18,6 +17,7 @@ import dev.dedalus.testing.Tested;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,7 +28,8 @@ class GuaranteesTest {
   private static final int RUNS = Integer.getInteger("guarantees.runs", 256);
 
   @ParameterizedTest
-  @ValueSource(strings = {"kv", "chain", "log", "lock", "sharded-lock", "raft", "twopc", "quorum-write"})
+  @ValueSource(
+      strings = {"kv", "chain", "log", "lock", "sharded-lock", "raft", "twopc", "quorum-write"})
   void holdsUnoptimizedAndAfterRandomRewrites(String name) {
     CheckedProgram program = Tested.program(text(name));
     for (Seeds seeds : SEEDS.slow()) {

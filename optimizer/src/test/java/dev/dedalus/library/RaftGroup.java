@@ -44,7 +44,8 @@ final class RaftGroup {
           public void lost(Message message) {}
         };
     SimulationSettings settings = SimulationSettings.of(seed).withManualTimers();
-    this.shards = new ShardedNetwork(new StepFunctionCache(placement), 1, settings, any -> listener);
+    this.shards =
+        new ShardedNetwork(new StepFunctionCache(placement), 1, settings, any -> listener);
     awaitReady();
   }
 
@@ -112,7 +113,8 @@ final class RaftGroup {
 
   /** Sends a request, whose columns begin with {@code id} and {@code low}. */
   void submit(int to, int client, String request, Object... columns) {
-    shards.submit(new ClientValue(0, client), request, SimulatedService.values(columns), server(to));
+    shards.submit(
+        new ClientValue(0, client), request, SimulatedService.values(columns), server(to));
   }
 
   /** Sends the only request of a new client, whose number it returns. */

@@ -349,7 +349,8 @@ class RaftTest {
     group.shards().split(4);
     group.awaitReady();
     List<SimulatedNetwork> shards = group.shards().networks();
-    assertEquals(20, shards.stream().mapToInt(one -> RaftGroup.rows(one, 0, "replies").size()).sum());
+    assertEquals(
+        20, shards.stream().mapToInt(one -> RaftGroup.rows(one, 0, "replies").size()).sum());
     for (int g = 0; g < 4; g++) {
       assertEquals(List.of(g % 3), RaftGroup.leaders(shards.get(g)));
     }

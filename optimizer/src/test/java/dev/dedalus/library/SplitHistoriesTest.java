@@ -26,8 +26,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The sharded programs of the library are linearizable across two splits, with requests in flight,
- * retries, crashes and lost disks ({@link SplittingRun}). For the programs on Paxos and Raft, odd seeds use
- * limits so small that replicas are abandoned and state transfers take many chunks.
+ * retries, crashes and lost disks ({@link SplittingRun}). For the programs on Paxos and Raft, odd
+ * seeds use limits so small that replicas are abandoned and state transfers take many chunks.
  *
  * <p>{@code -Dsplits.seeds=500} runs more seeds, and {@code -Dsplits.first=N} starts at another
  * one.

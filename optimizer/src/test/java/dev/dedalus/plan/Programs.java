@@ -1,6 +1,5 @@
 package dev.dedalus.plan;
 
-import java.util.List;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.plan.search.Planner;
@@ -11,6 +10,7 @@ import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.ParseResult;
 import dev.dedalus.syntax.Parser;
 import dev.dedalus.value.Value;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
