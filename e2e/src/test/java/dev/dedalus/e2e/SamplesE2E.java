@@ -66,6 +66,7 @@ class SamplesE2E {
             List.of(new Call("begin", "{\"payload\":\"aGk=\"}", "\"committed\""))),
         new Sample("chain", store()),
         new Sample("kv", store()),
+        new Sample("kv-backup", store()),
         new Sample("kv-sharded", store()),
         new Sample("raft", store()),
         new Sample("lock", lock()),

@@ -16,8 +16,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -46,6 +49,7 @@ class ScheduledBackupE2E {
   private static final String BUCKET = "s3://" + S3Server.BUCKET + "/";
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
   private static final int KEYS_MAX = 600;
+  private static final int LARGE_VALUES = 670;
 
   private final TestCluster cluster;
   private final KeyValues before;
@@ -171,6 +175,63 @@ class ScheduledBackupE2E {
     awaitField(after, "{.status.restore.completed}", "Z");
     after.awaitReady(NAME);
     after.requireAll(NAME);
+  }
+
+  /** Prints the figures of docs/performance.md. Both replicas are in the backup. */
+  @Test
+  void aBackupOfAGigabyteFitsTheJobsMemoryLimit() throws Exception {
+    String large =
+        "durability: {size: 8Gi}\n  components: {replica: {resources: {limits: {memory: 4Gi}}}}\n  ";
+    apply(before, secret(secretKey()), protocol(8, large + backup("0 0 29 2 *", "large/")));
+    before.awaitReady(NAME);
+    try (PortForward router = PortForward.open(cluster, OLD, NAME, 8080)) {
+      for (int key = 0; key < LARGE_VALUES; key++) {
+        String fields = "{\"key\":\"k%d\",\"value\":\"%s\"}".formatted(key, largeValue(key));
+        assertTrue(router.postFields("/v1/requests/put", fields).contains("stored"));
+      }
+    }
+
+    measure(
+        "backup",
+        () -> {
+          backUpNow("large");
+          awaitField(before, "{.status.backup.lastSuccess.id}", "b");
+        });
+    long bytes = Long.parseLong(success(before, "bytes"));
+    System.err.printf("the backup has %,d bytes%n", bytes);
+    assertTrue(bytes > 1_000_000_000L);
+    cluster.kubectl("delete", "namespace", OLD, "--timeout=280s");
+
+    apply(after, secret(secretKey()), protocol(8, large + restore("latest", "large/")));
+    measure("restore", () -> awaitField(after, "{.status.restore.completed}", "Z"));
+    after.awaitReady(NAME);
+    try (PortForward router = PortForward.open(cluster, NEW, NAME, 8080)) {
+      for (int key = 0; key < LARGE_VALUES; key++) {
+        String reply = router.postFields("/v1/requests/get", after.get().formatted(key));
+        assertTrue(reply.contains("\"" + largeValue(key) + "\""), "key " + key);
+      }
+    }
+  }
+
+  /** Returns a megabyte of text that compresses by only a quarter. */
+  private static String largeValue(int key) {
+    byte[] random = new byte[750_000];
+    new SplittableRandom(key).nextBytes(random);
+    return Base64.getEncoder().encodeToString(random);
+  }
+
+  private static void measure(String task, Runnable action) {
+    long start = System.nanoTime();
+    try (PeakMemory job = new PeakMemory("BackupMain " + task.toUpperCase(Locale.ROOT));
+        PeakMemory operator = new PeakMemory("-jar /app/quarkus-run.jar")) {
+      action.run();
+      System.err.printf(
+          "%s: %d s, peak memory of the Job %d MiB, and of the operator %d MiB%n",
+          task,
+          Duration.ofNanos(System.nanoTime() - start).toSeconds(),
+          job.mebibytes(),
+          operator.mebibytes());
+    }
   }
 
   private String secretKey() {

@@ -1,0 +1,17 @@
+# A key-value store with a nightly backup to S3-compatible storage. Adjust the destination, and create its Secret:
+#   kubectl create secret generic s3 --from-literal=accessKeyId=... --from-literal=secretAccessKey=...
+# docs/scheduled-backups.md explains how to restore.
+apiVersion: dedalus.dev/v1alpha1
+kind: DedalusProtocol
+metadata: {name: kv-backup}
+spec:
+  program: {library: kv}
+  goals: {maxPods: 9}
+  access: {from: [{podSelector: {}}]}
+  backup:
+    schedule: "0 3 * * *"
+    destination:
+      url: s3://backups/kv/
+      endpoint: https://s3.example.com
+      secretName: s3
+    retention: {count: 14}
