@@ -25,7 +25,7 @@ public final class RecordedState {
     if (running.program() != null
         && Objects.equals(running.program(), wanted.program())
         && running.sharding() == null) {
-      return Optional.of(new SchemaChange(List.of(), new TreeMap<>()));
+      return Optional.of(new SchemaChange(List.of(), new TreeMap<>(), Optional.empty()));
     }
     return schema(running)
         .flatMap(before -> schema(wanted).map(after -> SchemaChange.between(before, after)));

@@ -11,6 +11,10 @@ record Machines(TestCluster cluster) {
     return NAME + machine;
   }
 
+  static int number(String name) {
+    return Integer.parseInt(name.substring(NAME.length()));
+  }
+
   /** One that runs neither the cluster's names nor the operator. */
   int expendable() {
     int names = behind("kube-system", "kube-dns");
@@ -27,7 +31,7 @@ record Machines(TestCluster cluster) {
             "endpointslices",
             "--selector=kubernetes.io/service-name=" + service,
             "--output=jsonpath={.items[0].endpoints[?(@.conditions.ready==true)].nodeName}");
-    return Integer.parseInt(name.substring(NAME.length()));
+    return number(name);
   }
 
   /** Waits until Kubernetes says this of a machine: {@code True}, or {@code Unknown}. */

@@ -66,7 +66,7 @@ record CopyReporter(TransferConnection connection, List<String> relations) {
   }
 
   private boolean isWanted(SegmentHeader.DurableRelation relation) {
-    return relations.contains(relation.name()) && relation.columns().equals(List.of("int"));
+    return relations.contains(relation.name()) && relation.columns().indexOf("int") == 0;
   }
 
   /** Returns the maxima by the relations' numbers in the WAL. */

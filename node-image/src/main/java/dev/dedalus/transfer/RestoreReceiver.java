@@ -54,6 +54,7 @@ public final class RestoreReceiver implements Closeable {
   private final Listener server;
   private final Executor threads;
   private int copies;
+  private boolean resizes;
   private Set<String> discard = Set.of();
 
   /**
@@ -154,7 +155,7 @@ public final class RestoreReceiver implements Closeable {
         }
         case LOAD -> {
           DeltaReceiver deltas =
-              new DeltaReceiver(connection, directory.share(), assignment, copies, discard);
+              new DeltaReceiver(connection, directory.share(), assignment(), copies, discard);
           threads.execute(() -> giveWay(deltas));
           return Optional.of(deltas);
         }
@@ -193,6 +194,11 @@ public final class RestoreReceiver implements Closeable {
     }
     connection.writeLine(hasRows() ? TransferProtocol.KEPT : TransferProtocol.WAITS);
     String line = connection.readLine();
+    resizes = line.equals(TransferProtocol.RESIZE);
+    if (resizes) {
+      connection.writeLine(TransferProtocol.RESIZE);
+      line = connection.readLine();
+    }
     discard = Set.of();
     if (line.startsWith(TransferProtocol.DISCARD)) {
       discard = Set.of(line.substring(TransferProtocol.DISCARD.length()).split(" "));
@@ -225,6 +231,10 @@ public final class RestoreReceiver implements Closeable {
     }
     connection.writeLine(TransferProtocol.RUNS);
     return Outcome.GO_ON;
+  }
+
+  private RowAssignment assignment() {
+    return resizes ? assignment.allowingResize() : assignment;
   }
 
   /** Deletes the received files and the marker, which makes the WAL usable. */
@@ -261,7 +271,7 @@ public final class RestoreReceiver implements Closeable {
       }
     }
     try (InitialWal log = new InitialWal(directory.lock(), assignment.kept())) {
-      SnapshotImport snapshots = new SnapshotImport(Map.of(assignment, log), discard);
+      SnapshotImport snapshots = new SnapshotImport(Map.of(assignment(), log), discard);
       for (int copy = 0; copy < copies; copy++) {
         try (SnapshotFile rows = SnapshotFile.open(directory.share(), ReceivedFile.name(0, copy))) {
           snapshots.add(rows);

@@ -5,9 +5,11 @@ import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Routing;
 import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
 import dev.dedalus.wal.SegmentHeader;
 import java.io.IOException;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
@@ -26,6 +28,8 @@ import java.util.stream.Collectors;
 public final class RowAssignment {
   private final Placement placement;
   private final PhysicalNode node;
+  private final String plan;
+  private final boolean allowsResize;
   private final WalSchema kept;
   private final Set<SegmentHeader.DurableRelation> keptByAny = new LinkedHashSet<>();
 
@@ -35,6 +39,12 @@ public final class RowAssignment {
    * @param plan the plan's nodes hash, which covers what its nodes run
    */
   public RowAssignment(Placement placement, PhysicalNode node, String plan) {
+    this(placement, node, plan, false);
+  }
+
+  private RowAssignment(Placement placement, PhysicalNode node, String plan, boolean allowsResize) {
+    this.plan = plan;
+    this.allowsResize = allowsResize;
     this.placement = placement;
     this.node = node;
     this.kept = WalSchema.of(placement, node, plan);
@@ -43,6 +53,29 @@ public final class RowAssignment {
         keptByAny.addAll(WalSchema.of(placement, part, plan).owner().relations());
       }
     }
+  }
+
+  /** Returns the assignment for sources that have other numbers of logical nodes. */
+  RowAssignment allowingResize() {
+    return new RowAssignment(placement, node, plan, true);
+  }
+
+  /** Returns whether a value is or contains a logical node that a resize removes. */
+  boolean namesRemovedNode(Value value) {
+    return switch (value) {
+      case Value.NodeValue(String component, int ordinal) ->
+          ordinal >= kept.owner().instances().getOrDefault(component, Integer.MAX_VALUE);
+      case Value.TupleValue(List<Value> elements) ->
+          elements.stream().anyMatch(this::namesRemovedNode);
+      case Value.SetValue(List<Value> elements) ->
+          elements.stream().anyMatch(this::namesRemovedNode);
+      default -> false;
+    };
+  }
+
+  /** Returns whether the sources may have other numbers of logical nodes. */
+  boolean allowsResize() {
+    return allowsResize;
   }
 
   /** Returns the node's component. */
@@ -78,14 +111,17 @@ public final class RowAssignment {
         .anyMatch(partition -> partition == node.partition());
   }
 
-  /** Requires that each component in both programs has the same number of logical nodes in each. */
+  /**
+   * Requires that each component in both programs has the same number of logical nodes in each,
+   * unless a resize is allowed.
+   */
   void requireInstances(SegmentHeader before) throws IOException {
     SequencedMap<String, Integer> now = kept.owner().instances();
     for (Map.Entry<String, Integer> component : before.instances().entrySet()) {
       Integer count = now.get(component.getKey());
-      if (count != null && !count.equals(component.getValue())) {
+      if (!allowsResize && count != null && !count.equals(component.getValue())) {
         throw new IOException(
-            "the number of logical nodes cannot change: the source has "
+            "only a live migration can change the number of logical nodes: the source has "
                 + counts(before.instances())
                 + ", but this protocol has "
                 + counts(now));

@@ -30,6 +30,10 @@ final class RowFilter {
   private final int[] keys;
 
   private final boolean[] known;
+
+  /** Whether the rows of each source relation may name a node that no longer exists. */
+  private final boolean[] mayNameRemoved;
+
   private final boolean partitionedByKey;
   private final boolean sameBytes;
 
@@ -52,6 +56,7 @@ final class RowFilter {
     numbers = new int[count];
     keys = new int[count];
     known = new boolean[count];
+    mayNameRemoved = new boolean[count];
     List<String> retained = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       SegmentHeader.DurableRelation relation = before.relations().get(i);
@@ -60,6 +65,9 @@ final class RowFilter {
       numbers[i] = lost ? NONE : now.relations().indexOf(relation);
       keys[i] = assignment.shardKey(relation.name()).orElse(NONE);
       known[i] = lost || assignment.isKeptByAny(relation);
+      mayNameRemoved[i] =
+          assignment.allowsResize()
+              && relation.columns().stream().anyMatch(type -> type.contains("node"));
       if (numbers[i] != NONE) {
         retained.add(name);
       }
@@ -99,7 +107,9 @@ final class RowFilter {
         numbers[relation] != NONE
             && rows.shard() == ancestor(shard)
             && (keys[relation] == NONE || keyShards.of(rows, keys[relation]) == shard.index())
-            && (!partitionedByKey || assignment.has(rows.relation().name(), rows.row()));
+            && (!partitionedByKey || assignment.has(rows.relation().name(), rows.row()))
+            && !(mayNameRemoved[relation]
+                && rows.row().values().stream().anyMatch(assignment::namesRemovedNode));
     return imports ? now.number(shard.index(), numbers[relation]) : NONE;
   }
 

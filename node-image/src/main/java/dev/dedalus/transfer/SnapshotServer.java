@@ -118,7 +118,7 @@ public final class SnapshotServer implements AutoCloseable {
       connection.setReadTimeout(NEXT_MILLIS_MAX);
       while (connection.readLine().equals(TransferProtocol.COPY_CHANGES)) {
         connection.setReadTimeout(STAND_MILLIS_MAX);
-        copy(connection, node, PausableNode.Extent.CHANGES, Optional.empty());
+        copy(connection, node, PausableNode.Extent.CHANGES, reporter);
         connection.setReadTimeout(NEXT_MILLIS_MAX);
       }
     } finally {

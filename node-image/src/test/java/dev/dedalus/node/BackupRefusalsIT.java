@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.backup.BackupWriter;
+import dev.dedalus.admin.backup.PaxosLogCoverage;
 import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.transfer.Backup;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -205,6 +208,21 @@ class BackupRefusalsIT {
         refusal.matches(
             ".*have only reached slot \\d\\d, and the log is trimmed below slot 1\\d\\d"),
         refusal);
+
+    // `kubectl dedalus replace` makes the same check.
+    PaxosLogCoverage coverage = PaxosLogCoverage.of(plan.placement()).orElseThrow();
+    Map<String, Endpoint> running = new TreeMap<>(sources.writer().endpoints());
+    running.remove("replica-1-0");
+    String gap =
+        coverage
+            .objectionToLosing(new PhysicalNode("replica", "replica", 1, 0), running)
+            .orElseThrow();
+    assertTrue(refusal.endsWith(gap), gap);
+    assertEquals(
+        Optional.empty(),
+        coverage.objectionToLosing(
+            new PhysicalNode("replica", "replica", 0, 0),
+            serve(plan, earlier).writer().endpoints()));
   }
 
   /** Runs requests, and then a simulated second in which the log is trimmed. */

@@ -12,6 +12,7 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
+import dev.dedalus.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
@@ -56,8 +57,17 @@ public final class LibraryPlans {
 
   /** A program that a test has written. */
   static CheckedProgram program(String name, String text) {
+    return check(name, text, Map.of());
+  }
+
+  /** Returns a program of the library with some parameters. */
+  static CheckedProgram program(String name, Map<String, Value> parameters) {
+    return check(name, ProgramLibrary.text(name).orElseThrow(), parameters);
+  }
+
+  private static CheckedProgram check(String name, String text, Map<String, Value> parameters) {
     return Checker.check(
-            Parser.parse(name, text).program().orElseThrow(), Map.of(), new LibraryFiles())
+            Parser.parse(name, text).program().orElseThrow(), parameters, new LibraryFiles())
         .program()
         .orElseThrow();
   }

@@ -154,6 +154,10 @@ final class MemoryNetwork {
     return members.stream().allMatch(MemoryNode::isReady);
   }
 
+  boolean isReady(PhysicalNode node) {
+    return members.stream().anyMatch(member -> member.node().equals(node) && member.isReady());
+  }
+
   /** How often a node's power has failed. */
   int crashes() {
     return crashes;

@@ -78,9 +78,25 @@ class MigrationHistoriesTest {
     }
   }
 
+  static List<Service> resizableServices() {
+    return List.of(PaxosService.KV, PaxosService.LOCK, PaxosService.LOG, ShardedService.KV);
+  }
+
+  @ParameterizedTest
+  @MethodSource("resizableServices")
+  @Tag("slow-simulation")
+  void changesOfFPreserveHistories(Service service, TestReporter reporter) {
+    PlacementPool placements = PlacementPool.resizing(service.program());
+    SPLIT_SEEDS.slow().forEach(seeds -> check(service, placements, seeds, reporter));
+  }
+
   private static void answersAsIfItHadNotMoved(
       Service service, Seeds seeds, TestReporter reporter) {
-    PlacementPool placements = new PlacementPool(service.program());
+    check(service, new PlacementPool(service.program()), seeds, reporter);
+  }
+
+  private static void check(
+      Service service, PlacementPool placements, Seeds seeds, TestReporter reporter) {
     MigrationEvents events = new MigrationEvents();
     for (long seed : seeds) {
       var _ = checkedHistory(service, placements, events, seed);

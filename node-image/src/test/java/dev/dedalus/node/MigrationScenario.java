@@ -4,7 +4,6 @@ import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.history.Clients;
 import dev.dedalus.history.Operation;
 import dev.dedalus.history.Service;
-import dev.dedalus.history.ShardedService;
 import dev.dedalus.history.WrongAnswerException;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.wal.SimulatedDisk;
@@ -53,10 +52,7 @@ final class MigrationScenario {
       throws IOException {
     this.events = events;
     this.random = new SplittableRandom(seed);
-    this.placements =
-        service instanceof ShardedService
-            ? placements.splitting(random)
-            : placements.alternating(random);
+    this.placements = placements.sequence(service, random);
     this.mistake = mistake;
     this.compiled = random.nextInt(4) == 0;
     this.clientOneIn = 8 << random.nextInt(4);

@@ -1,10 +1,16 @@
 package dev.dedalus.node;
 
+import dev.dedalus.history.Service;
+import dev.dedalus.history.ShardedService;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.RandomPlacements;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
+import dev.dedalus.value.Value;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -20,23 +26,53 @@ final class PlacementPool {
   private static final int PARTITIONS_MAX = 3;
 
   private final String name;
+  private final Optional<PlacementPool> larger;
   private final Placement written;
   private final RandomPlacements random;
   private final SortedMap<Integer, Placement> made = new TreeMap<>();
 
   /** Of a program of the library. */
   PlacementPool(String name) {
-    this(name, LibraryPlans.program(name));
+    this(name, LibraryPlans.program(name), Optional.empty());
   }
 
-  private PlacementPool(String name, CheckedProgram program) {
+  /** Returns a pool of a state machine on Paxos, in which every migration changes {@code f}. */
+  static PlacementPool resizing(String name) {
+    CheckedProgram program = LibraryPlans.program(name, Map.of("f", Value.of(2)));
+    PlacementPool larger = new PlacementPool(name, program, Optional.empty());
+    // The planned placement has the default f.
+    larger.made.put(0, larger.written);
+    return new PlacementPool(name, LibraryPlans.program(name), Optional.of(larger));
+  }
+
+  private PlacementPool(String name, CheckedProgram program, Optional<PlacementPool> larger) {
+    this.larger = larger;
     this.name = name;
     this.written = Placement.asWritten(program);
     this.random = new RandomPlacements(program);
   }
 
+  /** Returns the placements of one run, in the order of its migrations. */
+  List<Placement> sequence(Service service, SplittableRandom choice) {
+    List<Placement> own =
+        service instanceof ShardedService ? splitting(choice) : alternating(choice);
+    if (larger.isEmpty()) {
+      return own;
+    }
+    int parity = choice.nextInt(2);
+    List<Placement> mixed = new ArrayList<>(own);
+    for (int i = parity; i < own.size(); i += 2) {
+      mixed.set(
+          i,
+          service instanceof ShardedService
+              ? larger.get().sharded(own.get(i).shards(), choice)
+              : larger.get().any(choice));
+    }
+    return mixed;
+  }
+
   /** Returns two placements to alternate between. Making one costs more than migrating to it. */
-  List<Placement> alternating(SplittableRandom choice) {
+  private List<Placement> alternating(SplittableRandom choice) {
     return List.of(any(choice), any(choice));
   }
 
@@ -44,7 +80,7 @@ final class PlacementPool {
    * Returns placements with two successive splits, and then one that only has other numbers of
    * partitions.
    */
-  List<Placement> splitting(SplittableRandom choice) {
+  private List<Placement> splitting(SplittableRandom choice) {
     int first = choice.nextInt(4) == 0 ? 2 : 1;
     return IntStream.of(first, 2 * first, 4 * first, 4 * first)
         .mapToObj(shards -> sharded(shards, choice))

@@ -76,10 +76,12 @@ class PreCopyTransferIT {
     }
     try (PreCopyTransfer gone =
             new PreCopyTransfer(
-                new RestoreCoordinator(ID, names(to), Endpoint.at(waiting), Set.of()));
+                new RestoreCoordinator(ID, names(to), Endpoint.at(waiting), Set.of()),
+                Optional.empty());
         PreCopyTransfer early =
             new PreCopyTransfer(
-                new RestoreCoordinator(ID, names(to), Endpoint.at(waiting), Set.of()))) {
+                new RestoreCoordinator(ID, names(to), Endpoint.at(waiting), Set.of()),
+                Optional.empty())) {
       gone.begin(names(from), Endpoint.at(copies));
       clients.await(REQUESTS);
       early.begin(names(from), Endpoint.at(copies));

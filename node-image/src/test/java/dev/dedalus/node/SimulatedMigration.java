@@ -14,6 +14,9 @@ import dev.dedalus.node.MigrationEvents.Phase;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.plan.DurableSchema;
+import dev.dedalus.plan.PaxosResize;
+import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.transfer.SimulatedPort;
 import dev.dedalus.transfer.SimulatedScheduler;
 import dev.dedalus.transfer.SimulatedScheduler.SimulatedProcess;
@@ -81,6 +84,7 @@ final class SimulatedMigration implements AutoCloseable {
 
   private final SimulatedPlan from;
   private final Placement next;
+  private final Optional<PaxosResize> resize;
   private final boolean compiled;
   private final Mistake mistake;
   private final MigrationEvents events;
@@ -114,6 +118,8 @@ final class SimulatedMigration implements AutoCloseable {
       SplittableRandom random) {
     this.from = from;
     this.next = next;
+    this.resize =
+        SchemaChange.between(DurableSchema.of(from.placement()), DurableSchema.of(next)).resize();
     this.compiled = compiled;
     this.mistake = mistake;
     this.events = events;
@@ -210,7 +216,9 @@ final class SimulatedMigration implements AutoCloseable {
         coordinate();
         state = State.FINISHED;
       } catch (IOException failed) {
-        if (!disturbed && from.crashes() == crashesBefore) {
+        // A resize also fails if its nodes stay slow or down.
+        boolean isPostponed = String.valueOf(failed.getMessage()).contains("cannot change yet");
+        if (!disturbed && !isPostponed && from.crashes() == crashesBefore) {
           throw new AssertionError("the migration failed without a fault", failed);
         }
         lastFailure = failed.toString();
@@ -232,7 +240,7 @@ final class SimulatedMigration implements AutoCloseable {
       names.put(source.node().name(), ShardHost.of(from.placement(), source.node()));
       ports.put(source.node().name(), source.port());
     }
-    try (PreCopyTransfer transfer = new PreCopyTransfer(restore)) {
+    try (PreCopyTransfer transfer = new PreCopyTransfer(restore, resize)) {
       transfer.begin(names, ports);
       enter(Phase.DELTAS);
       serveClients();
@@ -345,7 +353,7 @@ final class SimulatedMigration implements AutoCloseable {
         new SimulatedSource(scheduler, target.port(), plan, node, any -> disturbed = true, random));
     if (waiting.isEmpty()) {
       enter(Phase.RELEASED);
-      if (mistake != Mistake.ONE_LEFT_OUT) {
+      if (mistake != Mistake.ONE_LEFT_OUT && resize.isEmpty()) {
         assertEquals(oldRows, newRows, "the new nodes must have the old nodes' last rows");
       }
     } else if (phase == Phase.AFTER_COMMIT) {

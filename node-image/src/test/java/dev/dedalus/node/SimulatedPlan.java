@@ -99,6 +99,10 @@ final class SimulatedPlan {
         && network.logs().values().stream().allMatch(MemoryWal::hasWritten);
   }
 
+  boolean isReady(PhysicalNode node) {
+    return network.isReady(node);
+  }
+
   /** Whether a node is without power. */
   boolean isDown(PhysicalNode node) {
     return away.contains(node);

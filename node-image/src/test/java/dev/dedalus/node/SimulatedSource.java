@@ -6,6 +6,7 @@ import dev.dedalus.transfer.SimulatedPort;
 import dev.dedalus.transfer.SimulatedScheduler;
 import dev.dedalus.transfer.SimulatedScheduler.SimulatedProcess;
 import dev.dedalus.transfer.SnapshotServer;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
@@ -87,6 +88,11 @@ final class SimulatedSource implements PausableNode {
     }
     rowsAtLastCut = rows;
     return wal.pause(extent);
+  }
+
+  @Override
+  public Optional<String> unready() {
+    return plan.isReady(node) ? Optional.empty() : Optional.of("is not ready");
   }
 
   @Override

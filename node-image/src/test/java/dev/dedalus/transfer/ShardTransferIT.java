@@ -79,7 +79,7 @@ class ShardTransferIT {
     Placement to = placement(TEXT, newShards, newPartitions);
     SourceNodes sources = new SourceNodes(from, scratch).change(CHANGES, KEYS);
 
-    try (PreCopyTransfer transfer = new PreCopyTransfer(coordinator(to))) {
+    try (PreCopyTransfer transfer = new PreCopyTransfer(coordinator(to), Optional.empty())) {
       transfer.begin(sources.nodes(), serve(sources));
       for (int pass = 0; pass < 2; pass++) {
         var _ = sources.change(CHANGES, KEYS);

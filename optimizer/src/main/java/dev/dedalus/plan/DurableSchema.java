@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -25,6 +26,9 @@ public record DurableSchema(
     SortedMap<String, Integer> instances,
     SortedMap<String, String> relations,
     ShardScheme sharding) {
+  /** A column with the address of a node: its type, not its name. */
+  private static final Pattern ADDRESS = Pattern.compile(":[^:]*\\bnode\\b(?!:)");
+
   public DurableSchema {
     instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
     relations = Collections.unmodifiableSortedMap(new TreeMap<>(relations));
@@ -47,6 +51,11 @@ public record DurableSchema(
       }
     }
     return new DurableSchema(instances, relations, ShardScheme.of(placement));
+  }
+
+  /** Whether a relation has a column whose values can contain the address of a node. */
+  boolean mayHoldAddresses(String relation) {
+    return ADDRESS.matcher(relations.getOrDefault(relation, "")).find();
   }
 
   /** The qualified name by which users refer to a relation of a component. */

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /**
  * The effect on the durable state of nodes when they switch to another version of their program. A
@@ -16,11 +15,10 @@ import java.util.regex.Pattern;
  *
  * @param obstacles one sentence for each reason that makes the switch impossible
  * @param losses a description of each relation whose rows would be lost, by name
+ * @param resize a change of the numbers of logical nodes, which only a live migration can make
  */
-public record SchemaChange(List<String> obstacles, SortedMap<String, String> losses) {
-  /** A column with the address of a node: its type, not its name. */
-  private static final Pattern ADDRESS = Pattern.compile(":[^:]*\\bnode\\b(?!:)");
-
+public record SchemaChange(
+    List<String> obstacles, SortedMap<String, String> losses, Optional<PaxosResize> resize) {
   public SchemaChange {
     obstacles = List.copyOf(obstacles);
     losses = Collections.unmodifiableSortedMap(new TreeMap<>(losses));
@@ -39,36 +37,52 @@ public record SchemaChange(List<String> obstacles, SortedMap<String, String> los
             losses.put(name, name + declaration + ", now " + name + now);
           }
         });
-    return new SchemaChange(obstacles(before, after, losses), losses);
+    List<String> obstacles = obstacles(before, after, losses);
+    List<String> changedCounts = changedCounts(before, after);
+    if (changedCounts.isEmpty()) {
+      return new SchemaChange(obstacles, losses, Optional.empty());
+    }
+    // In general, a quorum of the new nodes could miss a value that a quorum of the old has chosen.
+    Optional<PaxosResize> resize =
+        PaxosSchema.of(before).map(paxos -> PaxosResize.between(paxos, before, after));
+    Optional<String> cause = resize.flatMap(change -> change.obstacle(before, after));
+    if (resize.isPresent() && cause.isEmpty()) {
+      return new SchemaChange(obstacles, losses, resize);
+    }
+    obstacles.addFirst(String.join("; ", changedCounts) + cause.map(why -> ": " + why).orElse(""));
+    return new SchemaChange(obstacles, losses, Optional.empty());
   }
 
-  /**
-   * Finds the changes that no migration supports. The number of logical nodes of a component must
-   * not change, because a quorum of the larger set could miss a value that a quorum of the smaller
-   * set has chosen.
-   */
-  private static List<String> obstacles(
-      DurableSchema before, DurableSchema after, SortedMap<String, String> losses) {
-    List<String> obstacles = new ArrayList<>();
+  private static List<String> changedCounts(DurableSchema before, DurableSchema after) {
+    List<String> changes = new ArrayList<>();
     before
         .instances()
         .forEach((component, count) -> {
-          Integer now = after.instances().get(component);
-          if (now == null) {
-            before.relations().entrySet().stream()
-                .filter(kept -> !losses.containsKey(kept.getKey()))
-                .filter(kept -> ADDRESS.matcher(kept.getValue()).find())
-                .findFirst()
-                .ifPresent(kept ->
-                    obstacles.add(
-                        "the component %s cannot be removed, because %s may contain its addresses"
-                            .formatted(component, kept.getKey())));
-          } else if (!now.equals(count)) {
-            obstacles.add(
+          Integer now = after.instances().getOrDefault(component, count);
+          if (!now.equals(count)) {
+            changes.add(
                 "the number of logical nodes of %s cannot change from %d to %d"
                     .formatted(component, count, now));
           }
         });
+    return changes;
+  }
+
+  /** Finds the removed components and the changes of sharding that no migration supports. */
+  private static List<String> obstacles(
+      DurableSchema before, DurableSchema after, SortedMap<String, String> losses) {
+    List<String> obstacles = new ArrayList<>();
+    for (String component : before.instances().keySet()) {
+      if (!after.instances().containsKey(component)) {
+        before.relations().keySet().stream()
+            .filter(kept -> !losses.containsKey(kept) && before.mayHoldAddresses(kept))
+            .findFirst()
+            .ifPresent(kept ->
+                obstacles.add(
+                    "the component %s cannot be removed, because %s may contain its addresses"
+                        .formatted(component, kept)));
+      }
+    }
     List<String> retained = new ArrayList<>(before.relations().keySet());
     retained.removeAll(losses.keySet());
     if (!before.relations().isEmpty()) {

@@ -80,6 +80,9 @@ final class ReplaceCommand implements Callable<Integer> {
       NodePods pods = connected.nodePods(name);
       Replacement.requireRecoverable(
           placement, node, other -> pods.isUp(podNames.getOrDefault(other.name(), "")));
+      List<String> running =
+          names.stream().filter(other -> pods.isUp(podNames.getOrDefault(other, ""))).toList();
+      Replacement.requireNoLogGap(placement, node, connected.transferPorts(active, running));
       replace(connected, pods, podNames.getOrDefault(node.name(), ""));
       return ExitStatus.DONE;
     }

@@ -1,5 +1,7 @@
 package dev.dedalus.cli.kubectl;
 
+import dev.dedalus.admin.backup.PaxosLogCoverage;
+import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.crds.status.Condition;
 import dev.dedalus.crds.status.ConditionType;
@@ -9,7 +11,10 @@ import dev.dedalus.crds.status.Reason;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -85,6 +90,29 @@ final class Replacement {
                       : "; first bring back "
                           + names
                           + ", or see docs/operations.md#loss-of-a-quorum"));
+    }
+  }
+
+  /**
+   * Refuses if the node is a replica of {@code lib/paxos} and its peers are behind the trimmed log.
+   *
+   * @param running the state transfer ports of the nodes that are up
+   */
+  static void requireNoLogGap(Placement placement, PhysicalNode node, Map<String, Endpoint> running)
+      throws CommandException {
+    Optional<PaxosLogCoverage> coverage = PaxosLogCoverage.of(placement);
+    try {
+      Optional<String> gap =
+          coverage.isEmpty() ? Optional.empty() : coverage.get().objectionToLosing(node, running);
+      if (gap.isPresent()) {
+        throw CommandException.input(
+            "%s may hold the only copy of acknowledged writes: %s; let them catch up first"
+                .formatted(node.name(), gap.get()));
+      }
+    } catch (IOException silent) {
+      throw CommandException.failed(
+          "cannot check that the other replicas can rebuild %s: %s"
+              .formatted(node.name(), silent.getMessage()));
     }
   }
 }

@@ -153,7 +153,8 @@ public final class DataDirectory {
         return;
       }
       SchemaChange change = change(stored, wanted);
-      Optional<String> refusal = change.refusal(discard);
+      Optional<String> refusal =
+          change.refusal(discard).or(() -> change.resize().map(_ -> onlyLive()));
       if (refusal.isPresent()) {
         throw CommandException.input(
             "cannot migrate the data in " + folder + " to the new plan: " + refusal.get());
@@ -171,6 +172,12 @@ public final class DataDirectory {
     } catch (IOException e) {
       throw CommandException.failed("cannot use " + folder + ": " + e.getMessage());
     }
+  }
+
+  private String onlyLive() {
+    return ("only a live migration can change the number of logical nodes; run the recorded plan %s"
+            + " on this directory, and then use dedalus apply")
+        .formatted(planFile());
   }
 
   /** Determines how a migration between two plans affects the durable state. */

@@ -5,6 +5,7 @@ import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.cli.local.MigrationSource;
 import dev.dedalus.cli.local.TransferPorts;
+import dev.dedalus.plan.PaxosResize;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.transfer.Backup;
 import dev.dedalus.value.Sha256;
@@ -27,6 +28,7 @@ final class LocalMigration implements MigrationSource, AutoCloseable {
   private final Plan to;
   private final DataDirectory folder;
   private final Set<String> discard;
+  private final Optional<PaxosResize> resize;
   private final DataDirectory.Generation target;
   private Optional<PreCopyTransfer> handover = Optional.empty();
   private boolean waits;
@@ -50,6 +52,7 @@ final class LocalMigration implements MigrationSource, AutoCloseable {
       throw new IOException(refusal.get());
     }
     this.discard = change.losses().keySet();
+    this.resize = change.resize();
     this.target = folder.next(to);
   }
 
@@ -72,7 +75,7 @@ final class LocalMigration implements MigrationSource, AutoCloseable {
   public void prepare(Map<String, Endpoint> waiting) throws IOException {
     PreCopyTransfer early =
         new PreCopyTransfer(
-            new RestoreCoordinator(id(), Backup.hosts(to.placement()), waiting, discard));
+            new RestoreCoordinator(id(), Backup.hosts(to.placement()), waiting, discard), resize);
     handover = Optional.of(early);
     early.begin(
         Backup.hosts(from.plan().placement()),

@@ -89,7 +89,7 @@ final class CliProcess implements AutoCloseable {
     List<String> command = new ArrayList<>(java);
     command.addAll(
         List.of(
-            "-Ddedalus.local.tier=1",
+            "-Ddedalus.local.tier=" + System.getProperty("dedalus.local.tier", "1"),
             "-Ddedalus.command=./dedalus",
             "-Djava.io.tmpdir=" + temporary,
             Main.class.getName()));

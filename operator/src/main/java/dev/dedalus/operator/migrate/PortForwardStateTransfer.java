@@ -10,6 +10,7 @@ import dev.dedalus.inputs.RecordedState;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.NodePod;
 import dev.dedalus.placement.ShardRange;
+import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.value.Value.NodeValue;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -77,11 +78,10 @@ public final class PortForwardStateTransfer implements StateTransfer {
       throws IOException {
     forget(preparation -> preparation.isOver(clock.instant()));
     abandon(protocol(to));
-    Set<String> discard =
-        RecordedState.change(from.plan(), to.plan())
-            .map(change -> change.losses().keySet())
-            .orElse(Set.of());
-    PreCopyTransfer transfer = new PreCopyTransfer(handover(client, to, discard));
+    Optional<SchemaChange> change = RecordedState.change(from.plan(), to.plan());
+    Set<String> discard = change.map(known -> known.losses().keySet()).orElse(Set.of());
+    PreCopyTransfer transfer =
+        new PreCopyTransfer(handover(client, to, discard), change.flatMap(SchemaChange::resize));
     Preparation preparation = new Preparation(move(to), processes, transfer, clock.instant());
     try {
       transfer.begin(nodes(from), ports(client, from));

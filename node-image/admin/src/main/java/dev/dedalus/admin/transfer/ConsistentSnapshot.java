@@ -52,7 +52,10 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
     return take(nodes, endpoints, request.strip());
   }
 
-  /** Blocks until all nodes have written their copies. Call this once, before reading a copy. */
+  /**
+   * Blocks until all nodes have written their copies. Call this once for each cut, before reading a
+   * copy.
+   */
   public SortedMap<String, CopyReport> reports() throws IOException {
     SortedMap<String, CopyReport> reports = new TreeMap<>();
     for (SnapshotClient node : copies.values()) {

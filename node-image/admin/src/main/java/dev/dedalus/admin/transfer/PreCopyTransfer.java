@@ -1,13 +1,17 @@
 package dev.dedalus.admin.transfer;
 
+import dev.dedalus.plan.PaxosResize;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Transfers state from running nodes to waiting nodes with a bulk copy followed by deltas, so that
@@ -17,13 +21,30 @@ public final class PreCopyTransfer implements Closeable {
   private static final int PASSES_MAX = 5;
   private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
+  /** How long a resize waits for lagging nodes while clients are served. */
+  private static final Patience BEFORE_CUTOVER =
+      new Patience(Duration.ofMinutes(2), Duration.ofSeconds(1));
+
+  /** How long a resize waits for the replicas to agree while clients wait. */
+  private static final Patience IN_CUTOVER =
+      new Patience(Duration.ofSeconds(10), Duration.ofMillis(100));
+
   private final RestoreCoordinator coordinator;
+  private final Optional<PaxosResize> resize;
   private final List<RestoreTargets> parts = new ArrayList<>();
   private Optional<ConsistentSnapshot> copies = Optional.empty();
+  private Optional<ResizeGuard> guard = Optional.empty();
 
-  /** Prepares a transfer to the target nodes of a coordinator that has not started yet. */
-  public PreCopyTransfer(RestoreCoordinator coordinator) {
+  private record Patience(Duration limit, Duration pause) {}
+
+  /**
+   * Prepares a transfer to the target nodes of a coordinator that has not started yet.
+   *
+   * @param resize the change of the numbers of logical nodes, if any
+   */
+  public PreCopyTransfer(RestoreCoordinator coordinator, Optional<PaxosResize> resize) {
     this.coordinator = coordinator;
+    this.resize = resize;
   }
 
   /**
@@ -37,10 +58,20 @@ public final class PreCopyTransfer implements Closeable {
   public void begin(SortedMap<String, ShardHost> nodes, Map<String, Endpoint> endpoints)
       throws IOException {
     coordinator.awaitAll();
-    ConsistentSnapshot snapshot = ConsistentSnapshot.copy(nodes, endpoints);
+    guard = resize.map(change -> new ResizeGuard(change, nodes, coordinator.logicalNodes()));
+    ConsistentSnapshot snapshot =
+        guard.isEmpty()
+            ? ConsistentSnapshot.copy(nodes, endpoints)
+            : ConsistentSnapshot.copyAndReport(
+                guard.get().sources(), endpoints, guard.get().relations());
     copies = Optional.of(snapshot);
-    for (TransferRoute route : coordinator.routes(snapshot)) {
-      RestoreTargets targets = coordinator.targets(route);
+    readReports(snapshot);
+    List<TransferRoute> routes =
+        guard.isEmpty()
+            ? coordinator.routes(snapshot)
+            : coordinator.resizedRoutes(guard.get().remainingSources());
+    for (TransferRoute route : routes) {
+      RestoreTargets targets = coordinator.targets(route, resize.isPresent());
       parts.add(targets);
       targets.begin(snapshot, coordinator.discard(), RestoreClient::load);
     }
@@ -50,28 +81,68 @@ public final class PreCopyTransfer implements Closeable {
     }
   }
 
+  /** Passes the reports of a resize to its guard, and discards the copies of removed nodes. */
+  private void readReports(ConsistentSnapshot snapshot) throws IOException {
+    if (guard.isEmpty()) {
+      return;
+    }
+    guard.get().add(snapshot.reports());
+    SortedMap<String, ShardHost> remaining = guard.get().remainingSources();
+    for (String node : snapshot.nodes().keySet()) {
+      if (!remaining.containsKey(node)) {
+        snapshot.write(node, OutputStream.nullOutputStream());
+      }
+    }
+  }
+
   /**
-   * Transfers deltas until a round is short enough for the cutover, up to five rounds.
+   * Transfers deltas until a round is short enough for the cutover, up to five rounds. A resize
+   * then waits until the remaining nodes keep up with the others.
    *
-   * @throws IOException if a node is unavailable
+   * @throws IOException if a node is unavailable or stays behind
    */
   public void catchUp() throws IOException {
     long tookNanos = Long.MAX_VALUE;
     for (int pass = 0; pass < PASSES_MAX && tookNanos > SHORT_NANOS; pass++) {
       long from = coordinator.scheduler().nanos();
-      follow();
+      transferDelta();
       tookNanos = coordinator.scheduler().nanos() - from;
     }
+    repeatWhile(ResizeGuard::lag, BEFORE_CUTOVER);
   }
 
   /**
-   * Transfers the changes since the previous round, and waits until they are durable.
+   * Transfers the changes since the previous round, and waits until they are durable. If no client
+   * could reach the source nodes during this call, the target nodes may be released afterwards.
    *
-   * @throws IOException if a node is unavailable
+   * @throws IOException if a node is unavailable, or the state does not allow the resize
    */
   public void follow() throws IOException {
+    transferDelta();
+    repeatWhile(ResizeGuard::obstacle, IN_CUTOVER);
+  }
+
+  private void repeatWhile(Function<ResizeGuard, Optional<String>> check, Patience patience)
+      throws IOException {
+    Scheduler scheduler = coordinator.scheduler();
+    long from = scheduler.nanos();
+    for (Optional<String> obstacle = guard.flatMap(check);
+        obstacle.isPresent();
+        obstacle = guard.flatMap(check)) {
+      if (scheduler.nanos() - from > patience.limit().toNanos()) {
+        throw new IOException(
+            "the number of nodes cannot change yet, because after %d s %s"
+                .formatted(patience.limit().toSeconds(), obstacle.get()));
+      }
+      scheduler.sleep(patience.pause().toNanos());
+      transferDelta();
+    }
+  }
+
+  private void transferDelta() throws IOException {
     ConsistentSnapshot snapshot = copies.orElseThrow();
     snapshot.copyChanges();
+    readReports(snapshot);
     for (RestoreTargets targets : parts) {
       targets.follow(snapshot);
     }

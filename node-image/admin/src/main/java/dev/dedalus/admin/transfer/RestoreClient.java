@@ -49,6 +49,19 @@ final class RestoreClient implements Closeable {
     return state;
   }
 
+  /** Allows sources with other numbers of logical nodes. Call this before {@link #begin}. */
+  RestoreClient allowResize() throws IOException {
+    try {
+      connection.writeLine(TransferProtocol.RESIZE);
+      require(TransferProtocol.RESIZE);
+      return this;
+    } catch (IOException failed) {
+      connection.close();
+      throw new IOException(
+          name + " has exited, or its image is too old to change the number of nodes", failed);
+    }
+  }
+
   /**
    * Announces the number of snapshots that follow, one for each source node of the target.
    *

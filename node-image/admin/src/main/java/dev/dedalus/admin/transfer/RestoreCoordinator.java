@@ -104,7 +104,7 @@ public final class RestoreCoordinator {
       }
     }
     for (TransferRoute route : routes) {
-      try (RestoreTargets targets = targets(route)) {
+      try (RestoreTargets targets = targets(route, false)) {
         targets.begin(copies, discard, _ -> {});
         targets.each(RestoreClient::awaitKept);
       }
@@ -117,7 +117,7 @@ public final class RestoreCoordinator {
    * @throws IOException if rows of a source node would have no target, or a shard has no source
    */
   List<TransferRoute> routes(SnapshotSource copies) throws IOException {
-    List<NodeValue> targets = nodes.values().stream().map(ShardHost::logical).toList();
+    List<NodeValue> targets = logicalNodes();
     for (ShardHost source : copies.nodes().values()) {
       NodeValue copied = source.logical();
       String relations = DurableSchema.name(copied.component(), "");
@@ -132,6 +132,27 @@ public final class RestoreCoordinator {
     return TransferRoute.between(copies.nodes(), receivers);
   }
 
+  /**
+   * Returns the routes of a resize, in which a logical node without a source starts empty.
+   *
+   * @throws IOException if another logical node lacks the source of a shard
+   */
+  List<TransferRoute> resizedRoutes(SortedMap<String, ShardHost> sources) throws IOException {
+    List<NodeValue> copied = sources.values().stream().map(ShardHost::logical).toList();
+    SortedMap<String, ShardHost> receivers = new TreeMap<>();
+    SortedMap<String, ShardHost> empty = new TreeMap<>();
+    nodes.forEach(
+        (name, node) -> (copied.contains(node.logical()) ? receivers : empty).put(name, node));
+    List<TransferRoute> routes = new ArrayList<>(TransferRoute.between(sources, receivers));
+    routes.addAll(TransferRoute.between(new TreeMap<>(), empty));
+    return routes;
+  }
+
+  /** Returns the logical node of each target node. */
+  List<NodeValue> logicalNodes() {
+    return nodes.values().stream().map(ShardHost::logical).toList();
+  }
+
   /** Returns the relations whose rows are dropped. */
   Set<String> discard() {
     return discard;
@@ -142,8 +163,8 @@ public final class RestoreCoordinator {
   }
 
   /** Returns the target nodes of a route, which are not connected yet. */
-  RestoreTargets targets(TransferRoute route) {
-    return new RestoreTargets(route, this::ask);
+  RestoreTargets targets(TransferRoute route, boolean resizes) {
+    return new RestoreTargets(route, name -> resizes ? ask(name).allowResize() : ask(name));
   }
 
   /** Blocks until all nodes are reachable, and fails if one is already running. */

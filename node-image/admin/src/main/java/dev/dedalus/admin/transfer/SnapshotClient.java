@@ -92,7 +92,8 @@ public final class SnapshotClient implements Closeable {
    * TransferProtocol#COPY_AND_REPORT} or {@link TransferProtocol#COPY_CHANGES}.
    */
   public void ask(String what) throws IOException {
-    wantsReport = what.startsWith(TransferProtocol.COPY_AND_REPORT);
+    wantsReport |= what.startsWith(TransferProtocol.COPY_AND_REPORT);
+    maxima.clear();
     size = -1;
     say(what);
   }
@@ -147,11 +148,15 @@ public final class SnapshotClient implements Closeable {
     return new IOException(
         name
             + " closed the connection during the copy; the node has exited, or another backup or migration has started"
-            + (wantsReport ? ", or its image is too old for a backup that omits nodes" : ""),
+            + (wantsReport
+                ? ", or its image is too old to omit, replace, add or remove nodes"
+                : ""),
         gone);
   }
 
-  /** Blocks until the node has written the copy. Call this once, and before {@link #size}. */
+  /**
+   * Blocks until the node has written the copy. Call this once for each copy, before {@link #size}.
+   */
   CopyReport report() throws IOException {
     String line = hear();
     Optional<String> unready = Optional.empty();

@@ -17,7 +17,7 @@ public final class TransferProtocol {
 
   /**
    * Coordinator: like {@link #COPY}, and also send a {@link CopyReport}. The names of the relations
-   * to report follow, each after a space.
+   * to report follow, each after a space. Each later delta has a report too.
    */
   public static final String COPY_AND_REPORT = "copy and report 1";
 
@@ -27,7 +27,7 @@ public final class TransferProtocol {
   /** Node: it was not ready while it was paused. The rest of the line is the reason. */
   public static final String UNREADY = "unready: ";
 
-  /** Node: a shard, a relation, and the largest value of that relation's only column follow. */
+  /** Node: a shard, a relation, and the largest value of that relation's first column follow. */
   public static final String MAX = "max ";
 
   /** Coordinator: asks whether the process responds. A running node answers {@link #RUNS}. */
@@ -62,6 +62,12 @@ public final class TransferProtocol {
 
   /** Node: its rows are durable, and it is waiting for {@link #GO_ON}. */
   public static final String KEPT = "kept";
+
+  /**
+   * Coordinator: the sources have other numbers of logical nodes, and the node must skip rows that
+   * name a removed node. The node repeats the word.
+   */
+  public static final String RESIZE = "resize";
 
   /** Coordinator: the node must skip the relations whose names follow, separated by spaces. */
   public static final String DISCARD = "discard ";

@@ -1,0 +1,38 @@
+package dev.dedalus.e2e;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.dedalus.testcluster.NeedsCluster;
+import dev.dedalus.testcluster.TestCluster;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The operator raises and lowers {@code f} of a store. Five acceptors need five hosts. */
+@Tag("slow-cluster-members")
+@NeedsCluster(nodes = 5)
+class ChangingFE2E {
+  private static final String NAMESPACE = "changing-f";
+  private static final String KV =
+      "program: {library: kv}\n  parameters: {f: %d}\n  goals: {maxPods: %d}";
+
+  @Test
+  void everyKeySurvivesBothChanges(TestCluster cluster) throws Exception {
+    new Charts(cluster).prepare(NAMESPACE);
+    KeyValues store = new KeyValues(cluster, NAMESPACE);
+    try {
+      store.run("kv", KV.formatted(1, 8));
+      store.fill("kv");
+
+      store.run("kv", KV.formatted(2, 12));
+      assertEquals("12/12", store.field("ded/kv", "{.status.pods}"));
+      store.requireAll("kv");
+
+      store.run("kv", KV.formatted(1, 8));
+      assertEquals("8/8", store.field("ded/kv", "{.status.pods}"));
+      store.requireAll("kv");
+      assertEquals("", store.field("ded/kv", "{.status.lastDataLoss}"));
+    } finally {
+      Namespaces.delete(cluster, NAMESPACE);
+    }
+  }
+}
