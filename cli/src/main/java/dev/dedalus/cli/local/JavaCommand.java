@@ -16,7 +16,8 @@ final class JavaCommand {
   /** Heap of all processes together, in MiB, so that 27 of them fit into 24 GiB with the rest. */
   private static final int HEAPS_MIB = 12 * 1024;
 
-  private static final int HEAP_MIB_MAX = 1024;
+  private static final int HEAP_MIB_MAX = 2048;
+  private static final int STARTING_MIB_MAX = 256;
 
   /**
    * Others may be slow to start, or wait for rows; whoever starts them all has a limit for that.
@@ -73,7 +74,7 @@ final class JavaCommand {
     command.add("-XX:TieredStopAtLevel=" + System.getProperty("dedalus.local.tier", "4"));
     command.addAll(COMPILER);
     command.add("-Xss512k");
-    command.add("-Xms" + heapMiB / STARTING_PART + "m");
+    command.add("-Xms" + Math.min(STARTING_MIB_MAX, heapMiB / STARTING_PART) + "m");
     command.add("-Xmx" + heapMiB + "m");
     command.add("-XX:-UsePerfData");
     command.addAll(classes());
