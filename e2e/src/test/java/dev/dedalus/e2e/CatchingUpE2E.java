@@ -75,6 +75,7 @@ class CatchingUpE2E {
     Namespaces.delete(cluster, NAMESPACE);
   }
 
+  @Tag("slow-cluster-changes")
   @Test
   void anOrdinaryChangeLosesNothing() throws Exception {
     changeAll(Store.KV);

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
  * The quorum write, which survives one failure, while a machine is drained, dies, hangs, or is cut
  * off. A client that sends one request after the other never waits long, and all parts come back.
  */
+@Tag("slow-cluster-faults")
 @NeedsCluster(nodes = 3)
 class NodeLossE2E {
   private static final String NAMESPACE = "node-loss";
@@ -64,7 +65,6 @@ class NodeLossE2E {
     Namespaces.delete(cluster, NAMESPACE);
   }
 
-  @Tag("slow-cluster-faults")
   @Test
   void aMachineIsDrained() throws Exception {
     try (ClosedLoop client = client()) {
@@ -94,7 +94,6 @@ class NodeLossE2E {
     }
   }
 
-  @Tag("slow-cluster-faults")
   @Test
   void aMachineHangs() throws Exception {
     try (ClosedLoop client = client()) {
@@ -110,7 +109,6 @@ class NodeLossE2E {
     }
   }
 
-  @Tag("slow-cluster-faults")
   @Test
   void aMachineIsCutOff() throws Exception {
     try (ClosedLoop client = client()) {
