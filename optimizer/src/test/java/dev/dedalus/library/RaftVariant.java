@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Builds copies of {@code raft} whose limits a short test exceeds. */
-public final class RaftVariant {
+final class RaftVariant {
   /** A simulated minute can pass in every round, so a late duplicate would be executed again. */
   static final Map<String, String> LASTING_REPLIES =
       Map.of("const minutes = 10;", "const minutes = 1000000;");
@@ -27,7 +27,7 @@ public final class RaftVariant {
 
   /** Returns the program's text with several sets of replacements. */
   @SafeVarargs
-  public static String text(Map<String, String>... changes) {
+  static String text(Map<String, String>... changes) {
     Map<String, String> all = new TreeMap<>();
     for (Map<String, String> some : changes) {
       all.putAll(some);

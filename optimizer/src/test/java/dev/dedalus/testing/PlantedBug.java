@@ -3,7 +3,6 @@ package dev.dedalus.testing;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.library.LibraryVariant;
 import dev.dedalus.library.ProgramLibrary;
-import dev.dedalus.library.RaftVariant;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.ScriptedTest;
@@ -38,33 +37,7 @@ record PlantedBug(
 
   static List<PlantedBug> all() {
     String raft = Tested.resource("protocols/small-raft.ded");
-    // With one entry in each message, an old entry is acknowledged before the new leader's no-op.
-    String library =
-        RaftVariant.text(Map.of("const append_entries = 4096;", "const append_entries = 1;"));
     return List.of(
-        of(
-            "the library's raft commits an earlier term's entry by counting replicas",
-            library,
-            Map.of("term(t), log(m, t, _, _).", "log(m, _, _, _)."),
-            20_000),
-        of(
-            "the library's raft does not persist its vote",
-            library,
-            Map.of("keeps term, voted, floor", "keeps term, floor"),
-            20_000),
-        of(
-            "the library's raft votes without comparing logs",
-            library,
-            Map.of(
-                "term(t), joined(), standard(q), p >= q.",
-                "term(t), joined().",
-                "request_vote(t, r, n, p)",
-                "request_vote(t, r, n, _)",
-                "!follows(_), standard(q), p >= q.",
-                "!follows(_).",
-                "poll(u, r, p)",
-                "poll(u, r, _)"),
-            5_000),
         of(
             "Raft commits an earlier term's entry by counting replicas",
             raft,

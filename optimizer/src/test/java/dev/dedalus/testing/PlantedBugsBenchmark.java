@@ -1,5 +1,7 @@
 package dev.dedalus.testing;
 
+import java.util.Map;
+import java.util.HashMap;
 import dev.dedalus.placement.Placement;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,6 +18,9 @@ class PlantedBugsBenchmark {
   private static final int SEEDS = Integer.getInteger("bugs.seeds", 10);
   private static final Duration BUDGET = Duration.ofSeconds(Integer.getInteger("bugs.seconds", 60));
 
+  /** The results by program text, because several bugs share a correct version. */
+  private final Map<String, TestResult> correctVersions = new HashMap<>();
+
   @Test
   void printsTheTable() {
     System.err.println(
@@ -26,7 +31,7 @@ class PlantedBugsBenchmark {
         .forEach(bug -> System.err.println(row(bug)));
   }
 
-  private static String row(PlantedBug bug) {
+  private String row(PlantedBug bug) {
     Placement wrong = bug.wrong().get();
     List<Long> millis = new ArrayList<>();
     List<Long> runs = new ArrayList<>();
@@ -43,7 +48,11 @@ class PlantedBugsBenchmark {
             events.add((long) found.events());
           });
     }
-    TestResult correct = bug.explore(bug.correct().get(), 1, Long.MAX_VALUE, new AllCores(BUDGET));
+    Placement program = bug.correct().get();
+    TestResult correct =
+        correctVersions.computeIfAbsent(
+            program.program().source().text(),
+            _ -> bug.explore(program, 1, Long.MAX_VALUE, new AllCores(BUDGET)));
     return String.format(
         Locale.ROOT,
         "| %s | %d of %d | %.1f | %.1f | %,d | %,d | %d | %s %,d runs |",
