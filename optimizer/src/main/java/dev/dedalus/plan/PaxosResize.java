@@ -21,7 +21,7 @@ public record PaxosResize(PaxosSchema paxos, boolean shrinks) {
 
   /** The durable relations of {@code acceptor.ded}. */
   private static final List<String> ACCEPTOR_STATE =
-      List.of("accepted", "base", "entered", "joined", "promised", "room", "since", "studies");
+      List.of("accepted", "base", "entered", "joined", "origin", "promised", "room", "since", "studies");
 
   /** The relations of {@code machine.ded} without which a replica cannot serve or recover. */
   private static final List<String> REPLICA_STATE = List.of("joined", "log", "horizon", "trimmed");
@@ -68,7 +68,7 @@ public record PaxosResize(PaxosSchema paxos, boolean shrinks) {
     if (!durable.containsAll(names(ACCEPTOR, ACCEPTOR_STATE))
         || !durable.containsAll(names(REPLICA, REPLICA_STATE))) {
       return Optional.of(
-          "that needs lib/paxos/machine.ded of library revision 2 or later, with all of its tables"
+          "that needs lib/paxos/machine.ded of library revision 3 or later, with all of its tables"
               + " durable; adopt the revision in an earlier migration");
     }
     return durable.stream()

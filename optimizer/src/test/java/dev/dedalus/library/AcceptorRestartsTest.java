@@ -1,5 +1,8 @@
 package dev.dedalus.library;
 
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.testing.Tested;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -61,6 +64,17 @@ class AcceptorRestartsTest {
         LongStream.range(wrong.firstSeed(), wrong.firstSeed() + WRONG_SEEDS)
             .anyMatch(seed -> !new Run(placement, seed).wrong().isEmpty()),
         "nothing is seen in " + WRONG_SEEDS + " runs");
+  }
+
+  /**
+   * If only one acceptor was admitted before the first leader crashed, the others can join only by
+   * that acceptor's record of the first ballot.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {"kv", "lock", "log", "sharded-lock"})
+  void anAcceptorRecoversTheBallotOfTheFirstStart(String name) {
+    CheckedProgram program = Tested.program(ProgramLibrary.text(name).orElseThrow());
+    assertTrue(program.component("acceptor").keeps("paxos::origin"));
   }
 
   private static final class Run {

@@ -97,7 +97,7 @@ class PaxosResizeTest {
   void theFirstRevisionIsRefused() {
     String first = ProgramLibrary.text("kv", LibraryRevision.FIRST).orElseThrow();
     assertRefused(
-        "library revision 2 or later",
+        "library revision 3 or later",
         SchemaChange.between(
             schema(first, 1, LibraryRevision.FIRST), schema(KV, 2, LibraryRevision.LATEST)));
   }
