@@ -32,7 +32,7 @@ class HostLossE2E {
   @Test
   void replaceRestoresFullRedundancy() throws Exception {
     new Charts(cluster).prepare(NAMESPACE);
-    store.run("kv", "program: {library: kv}");
+    store.run("kv", "program: {library: kv}\n  durability: {storageClassName: local}");
     store.fill("kv");
     String host = store.field("pod/kv-replica-0-0", "{.spec.nodeName}");
     List<String> lost = podsWithVolumesOn(host);

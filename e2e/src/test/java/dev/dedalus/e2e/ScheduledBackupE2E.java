@@ -47,6 +47,7 @@ class ScheduledBackupE2E {
   private static final String NAME = "store";
   private static final String PROTOCOL = "ded/" + NAME;
   private static final String BUCKET = "s3://" + S3Server.BUCKET + "/";
+  private static final String LOCAL_VOLUMES = "durability: {storageClassName: local}\n  ";
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
   private static final int KEYS_MAX = 600;
   private static final int LARGE_VALUES = 670;
@@ -89,7 +90,7 @@ class ScheduledBackupE2E {
 
   @Test
   void oneManifestRestoresEveryKeyThatWasAcknowledgedBeforeTheBackup() throws Exception {
-    apply(before, secret(secretKey()), protocol(16, ""));
+    apply(before, secret(secretKey()), protocol(16, LOCAL_VOLUMES));
     before.awaitReady(NAME);
     int shards = Integer.parseInt(before.field(PROTOCOL, "{.status.shards}").strip());
     assertTrue(shards > 1, "shards: " + shards);
@@ -107,7 +108,7 @@ class ScheduledBackupE2E {
     uncordon();
 
     // By itself, this manifest would have one shard.
-    apply(after, secret(secretKey()), protocol(8, restore("latest", "kv/")));
+    apply(after, secret(secretKey()), protocol(8, LOCAL_VOLUMES + restore("latest", "kv/")));
     awaitField(after, "{.status.restore.completed}", "Z");
     after.awaitReady(NAME);
     assertEquals(String.valueOf(shards), after.field(PROTOCOL, "{.status.shards}").strip());
@@ -128,7 +129,7 @@ class ScheduledBackupE2E {
       takeDown(before, "replica", 1, ",apps.kubernetes.io/pod-index=0");
       awaitWrites(load, acknowledged.get() + 100);
       int keys = Math.min(acknowledged.get(), KEYS_MAX);
-      apply(before, protocol(16, backup("* * * * *", "kv/")));
+      apply(before, protocol(16, LOCAL_VOLUMES + backup("* * * * *", "kv/")));
       awaitField(before, "{.status.backup.lastSuccess.id}", "b");
       awaitWrites(load, acknowledged.get() + 10);
       return keys;
