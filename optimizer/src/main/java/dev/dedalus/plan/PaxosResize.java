@@ -21,7 +21,16 @@ public record PaxosResize(PaxosSchema paxos, boolean shrinks) {
 
   /** The durable relations of {@code acceptor.ded}. */
   private static final List<String> ACCEPTOR_STATE =
-      List.of("accepted", "base", "entered", "joined", "origin", "promised", "room", "since", "studies");
+      List.of(
+          "accepted",
+          "base",
+          "entered",
+          "joined",
+          "origin",
+          "promised",
+          "room",
+          "since",
+          "studies");
 
   /** The relations of {@code machine.ded} without which a replica cannot serve or recover. */
   private static final List<String> REPLICA_STATE = List.of("joined", "log", "horizon", "trimmed");

@@ -1,8 +1,5 @@
 package dev.dedalus.library;
 
-import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.testing.Tested;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +8,8 @@ import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.testing.Tested;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
@@ -23,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Acceptors that come back with nothing, one as soon as the one before is ready, while leaders are

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The last test of each library protocol states its guarantee, and passes a fault search. */
 @Tag("slow-explore")
 class GuaranteesTest {
-  private static final TestSeeds SEEDS = TestSeeds.of("guarantees", 1, 1).withDatedCount(0);
+  private static final TestSeeds SEEDS = TestSeeds.of("guarantees", 1, 1).withDatedCount(1);
   private static final int RUNS = Integer.getInteger("guarantees.runs", 64);
 
   @ParameterizedTest

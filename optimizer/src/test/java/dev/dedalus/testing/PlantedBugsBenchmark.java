@@ -1,12 +1,12 @@
 package dev.dedalus.testing;
 
-import java.util.Map;
-import java.util.HashMap;
 import dev.dedalus.placement.Placement;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**

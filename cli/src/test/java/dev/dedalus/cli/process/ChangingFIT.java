@@ -109,11 +109,19 @@ class ChangingFIT {
           ProcessHandle.of(running.command().pid())
               .orElseThrow()
               .descendants()
-              .filter(
-                  child -> List.of(child.info().arguments().orElse(new String[0])).contains(node))
+              .filter(child -> commandLine(child).contains("\0--node\0" + node + "\0"))
               .toList();
       assertEquals(1, found.size(), node);
       CliProcess.signal(signal, found.getFirst().pid());
+    }
+  }
+
+  /** {@link ProcessHandle#info} cuts the arguments off within the long class path. */
+  private static String commandLine(ProcessHandle process) {
+    try {
+      return Files.readString(Path.of("/proc", String.valueOf(process.pid()), "cmdline"));
+    } catch (IOException exited) {
+      return "";
     }
   }
 
