@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -131,8 +132,8 @@ class ChangingFIT {
     Outcome taken = InProcess.run(temporary, "backup", "kv", "--all-nodes", "-o", file.toString());
     assertEquals(0, taken.status(), taken.toString());
     try (BackupFile backup = BackupFile.open(file)) {
-      return ((Value.IntValue) backup.log(node).rows().get(relation).iterator().next().get(0))
-          .value();
+      var rows = Objects.requireNonNull(backup.log(node).rows().get(relation));
+      return ((Value.IntValue) rows.iterator().next().get(0)).value();
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
