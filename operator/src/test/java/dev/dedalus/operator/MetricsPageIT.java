@@ -21,6 +21,11 @@ class MetricsPageIT {
   private static final Pattern SERVED = Pattern.compile("(?m)^([a-z_0-9]+)[ {]");
   private static final int HEAP = 128;
 
+  /** Only a protocol with a schedule has the metrics of backups. */
+  private static final String BACKUP =
+      "backup: {schedule: '0 0 29 2 *', destination:"
+          + " {url: 's3://backups/', endpoint: 'https://store.invalid', secretName: s3}}";
+
   private final TestCluster cluster;
 
   MetricsPageIT(TestCluster cluster) {
@@ -35,7 +40,8 @@ class MetricsPageIT {
       fixture.stopOperator();
       try (OperatorProcess operator =
           OperatorProcess.start(cluster.kubeconfig(), "measured", HEAP, variables)) {
-        fixture.apply("echo", OperatorFixture.ECHO);
+        fixture.apply(
+            "echo", OperatorFixture.ECHO.replace("durability: {mode: Ephemeral}", BACKUP));
         fixture.makeReady("echo");
         SortedSet<String> served = names(SERVED, operator.get("/q/metrics"));
         SortedSet<String> described = names(NAME, Files.readString(PAGE));

@@ -64,7 +64,7 @@ class OperatorProcessIT {
         "clusterrole",
         "leaseless",
         "--verb=*",
-        "--resource=*.dedalus.dev,*.apps,*.policy,*.networking.k8s.io,*.discovery.k8s.io",
+        "--resource=*.dedalus.dev,*.apps,*.policy,*.networking.k8s.io,*.discovery.k8s.io,*.batch",
         "--resource=services,configmaps,pods,serviceaccounts,events,persistentvolumeclaims");
     cluster.kubectl(
         "create",

@@ -51,19 +51,20 @@ class CompositionTest {
 
   @Test
   void staysCertifiedAndAnswersAlike(TestReporter reporter) {
-    staysCertifiedAndAnswersAlike(SEEDS.quick(), reporter);
+    staysCertifiedAndAnswersAlike(Programs.quicklyRewritten(), SEEDS.quick(), reporter);
   }
 
   @Test
   @Tag("slow-rewrites")
   void allSeeds(TestReporter reporter) {
     for (Seeds seeds : SEEDS.slow()) {
-      staysCertifiedAndAnswersAlike(seeds, reporter);
+      staysCertifiedAndAnswersAlike(ProgramLibrary.names(), seeds, reporter);
     }
   }
 
-  private void staysCertifiedAndAnswersAlike(Seeds seeds, TestReporter reporter) {
-    for (String name : Programs.rewrittenWith(seeds)) {
+  private void staysCertifiedAndAnswersAlike(
+      List<String> names, Seeds seeds, TestReporter reporter) {
+    for (String name : names) {
       long before = compared;
       CheckedProgram checkedAgain = Programs.checked(ProgramLibrary.text(name).orElseThrow());
       for (long seed : seeds) {

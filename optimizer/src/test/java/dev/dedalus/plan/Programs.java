@@ -1,6 +1,5 @@
 package dev.dedalus.plan;
 
-import dev.dedalus.history.Seeds;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.plan.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
@@ -29,11 +28,9 @@ public final class Programs {
     return LIBRARY.computeIfAbsent(name, key -> checked(ProgramLibrary.text(key).orElseThrow()));
   }
 
-  /** The library programs that a test rewrites. {@code raft} is too large for the quick seeds. */
-  static List<String> rewrittenWith(Seeds seeds) {
-    return ProgramLibrary.names().stream()
-        .filter(name -> seeds.isFull() || !name.equals("raft"))
-        .toList();
+  /** The library programs that tier 1 rewrites. {@code raft} is too large for that. */
+  static List<String> quicklyRewritten() {
+    return ProgramLibrary.names().stream().filter(name -> !name.equals("raft")).toList();
   }
 
   public static CheckedProgram checked(String text) {

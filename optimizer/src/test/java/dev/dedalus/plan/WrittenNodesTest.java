@@ -55,19 +55,19 @@ class WrittenNodesTest {
 
   @Test
   void doWhatTheyDoAsWritten(TestReporter reporter) {
-    doWhatTheyDoAsWritten(SEEDS.quick(), reporter);
+    doWhatTheyDoAsWritten(Programs.quicklyRewritten(), SEEDS.quick(), reporter);
   }
 
   @Test
   @Tag("slow-rewrites")
   void allSeeds(TestReporter reporter) {
     for (Seeds seeds : SEEDS.slow()) {
-      doWhatTheyDoAsWritten(seeds, reporter);
+      doWhatTheyDoAsWritten(ProgramLibrary.names(), seeds, reporter);
     }
   }
 
-  private void doWhatTheyDoAsWritten(Seeds seeds, TestReporter reporter) {
-    for (String name : Programs.rewrittenWith(seeds)) {
+  private void doWhatTheyDoAsWritten(List<String> names, Seeds seeds, TestReporter reporter) {
+    for (String name : names) {
       for (long seed : seeds) {
         SplittableRandom random = new SplittableRandom(seed);
         CheckedProgram program =
