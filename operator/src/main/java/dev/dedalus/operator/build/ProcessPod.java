@@ -17,6 +17,8 @@ import io.fabric8.kubernetes.api.model.PodTemplateSpecBuilder;
 import io.fabric8.kubernetes.api.model.Probe;
 import io.fabric8.kubernetes.api.model.ProbeBuilder;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
+import io.fabric8.kubernetes.api.model.SecurityContext;
+import io.fabric8.kubernetes.api.model.SecurityContextBuilder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -70,6 +72,16 @@ record ProcessPod(
     return template.build();
   }
 
+  static SecurityContext containerSecurity() {
+    return new SecurityContextBuilder()
+        .withAllowPrivilegeEscalation(false)
+        .withReadOnlyRootFilesystem(true)
+        .withNewCapabilities()
+        .withDrop("ALL")
+        .endCapabilities()
+        .build();
+  }
+
   static PodSecurityContext security(Platform platform) {
     Long user = platform.user();
     return new PodSecurityContextBuilder()
@@ -112,13 +124,7 @@ record ProcessPod(
         .withStartupProbe(probe("/healthz", 1, START_SECONDS))
         .withReadinessProbe(probe("/readyz", 2, 2))
         .withLivenessProbe(probe("/healthz", 10, 3))
-        .withNewSecurityContext()
-        .withAllowPrivilegeEscalation(false)
-        .withReadOnlyRootFilesystem(true)
-        .withNewCapabilities()
-        .withDrop("ALL")
-        .endCapabilities()
-        .endSecurityContext()
+        .withSecurityContext(containerSecurity())
         .addNewVolumeMount()
         .withName("plan")
         .withMountPath(FOLDER)
