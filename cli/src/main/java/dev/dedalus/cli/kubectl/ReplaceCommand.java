@@ -80,10 +80,16 @@ final class ReplaceCommand implements Callable<Integer> {
       NodePods pods = connected.nodePods(name);
       Replacement.requireRecoverable(
           placement, node, other -> pods.isUp(podNames.getOrDefault(other.name(), "")));
+      String podName = podNames.getOrDefault(node.name(), "");
+      if (pods.isUp(podName) && !allowsReady) {
+        throw CommandException.input(
+            podName + " is ready; to delete its volume nevertheless, add --allow-ready");
+      }
+      // This check comes last, because it makes the other nodes pause and write a snapshot.
       List<String> running =
           names.stream().filter(other -> pods.isUp(podNames.getOrDefault(other, ""))).toList();
       Replacement.requireNoLogGap(placement, node, connected.transferPorts(active, running));
-      replace(connected, pods, podNames.getOrDefault(node.name(), ""));
+      replace(connected, pods, podName);
       return ExitStatus.DONE;
     }
   }
@@ -102,10 +108,6 @@ final class ReplaceCommand implements Callable<Integer> {
   }
 
   private void replace(Cluster connected, NodePods pods, String podName) throws CommandException {
-    if (pods.isUp(podName) && !allowsReady) {
-      throw CommandException.input(
-          podName + " is ready; to delete its volume nevertheless, add --allow-ready");
-    }
     Optional<Pod> pod = pods.pod(podName);
     Optional<PersistentVolumeClaim> claim = pod.flatMap(pods::claim);
     if (claim.isEmpty()) {
