@@ -19,6 +19,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,6 +45,9 @@ class PrometheusIT {
   private static final String NAMESPACE = "scraped";
   private static final String NAME = "shop";
   private static final String SPEC = ShardedStore.withPods(8);
+  private static final String BACKUP =
+      "backup: {schedule: '0 0 29 2 *', destination: {url: 's3://backups/',"
+          + " endpoint: 'https://store.invalid', secretName: s3}}";
   private static final Pattern METRIC = Pattern.compile("dedalus_[a-z_]+");
 
   @TempDir private Path directory = Path.of("");
@@ -61,8 +66,9 @@ class PrometheusIT {
       fixture.stopOperator();
       try (var operator = OperatorProcess.start(cluster.kubeconfig(), NAMESPACE, 128, variables)) {
         int operatorPort = operator.port();
-        fixture.apply(NAME, "{" + SPEC + "}");
+        fixture.apply(NAME, "{" + SPEC + ", " + BACKUP + "}");
         fixture.makeReady(NAME);
+        recordBackup(cluster);
         assertPoliciesAdmitPrometheus(fixture);
         Process run = runLocally();
         try {
@@ -86,6 +92,25 @@ class PrometheusIT {
         }
       }
     }
+  }
+
+  /** Writes the result that a Job would have reported. BackupsIT tests that path. */
+  private static void recordBackup(TestCluster cluster) {
+    String patch =
+        """
+        {"status": {"backup": {"lastSuccess": {"time": "%s", "job": "first",
+          "id": "b0123456789a", "url": "s3://backups/x", "bytes": 1234}}}}
+        """
+            .formatted(Instant.now().truncatedTo(ChronoUnit.SECONDS));
+    cluster.kubectl(
+        "patch",
+        "--namespace",
+        NAMESPACE,
+        "ded/" + NAME,
+        "--subresource=status",
+        "--type=merge",
+        "--patch",
+        patch);
   }
 
   private static void assertPoliciesAdmitPrometheus(OperatorFixture fixture) {

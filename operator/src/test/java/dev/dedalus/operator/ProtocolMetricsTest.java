@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.status.BackupStatus;
 import dev.dedalus.crds.status.Condition;
+import dev.dedalus.crds.status.JobFailure;
 import dev.dedalus.crds.status.ProtocolStatus;
 import dev.dedalus.operator.build.Blueprint;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -70,6 +72,29 @@ class ProtocolMetricsTest {
     assertEquals(2, value("nodes.down", "component", "acceptor"));
     assertEquals(0, value("nodes.down", "component", "replica"));
     assertEquals(1, value("survives", "component", "acceptor"));
+  }
+
+  @Test
+  void theBackupGaugesFollowTheStatus() {
+    JobFailure failure = new JobFailure("1970-01-01T00:02:00Z", "second", "answered 403");
+    observe(new BackupStatus(null, failure, null));
+    assertEquals(0, value("backup.last.success.timestamp.seconds"));
+    assertEquals(120, value("backup.last.failure.timestamp.seconds"));
+
+    observe(
+        new BackupStatus(
+            new BackupStatus.Success(
+                "1970-01-01T00:03:00Z", "third", "b01", "s3://b/x", 1_234L, List.of("replica[1]")),
+            failure,
+            null));
+    assertEquals(180, value("backup.last.success.timestamp.seconds"));
+    assertEquals(1_234, value("backup.last.success.bytes"));
+    assertEquals(1, value("backup.last.success.omitted.nodes"));
+  }
+
+  private void observe(BackupStatus backup) {
+    metrics.observed(
+        one, ProtocolStatus.NONE.withBackups(backup, null), Optional.empty(), List.of());
   }
 
   /** All pods are ready, except in the named StatefulSets. */

@@ -7,16 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,11 +73,15 @@ class S3ConnectionIT {
   }
 
   private static S3Settings settings(String endpoint) {
-    return S3Settings.of(
-        Map.of(
-            S3Settings.ENDPOINT, endpoint,
-            S3Settings.ACCESS_KEY_ID, "own-id",
-            S3Settings.SECRET_ACCESS_KEY, "own-secret"));
+    return settings(endpoint, Map.of());
+  }
+
+  private static S3Settings settings(String endpoint, Map<String, String> more) {
+    Map<String, String> variables = new HashMap<>(more);
+    variables.put(S3Settings.ENDPOINT, endpoint);
+    variables.put(S3Settings.ACCESS_KEY_ID, "own-id");
+    variables.put(S3Settings.SECRET_ACCESS_KEY, "own-secret");
+    return S3Settings.of(variables);
   }
 
   private static String failure(Executable action) {
@@ -79,7 +89,11 @@ class S3ConnectionIT {
   }
 
   private String failedDownload(String endpoint) throws IOException {
-    try (BackupStore store = new BackupStore(settings(endpoint))) {
+    return failedDownload(settings(endpoint));
+  }
+
+  private String failedDownload(S3Settings settings) throws IOException {
+    try (BackupStore store = new BackupStore(settings)) {
       return failure(() -> store.download(OBJECT, directory.resolve("download")));
     }
   }
@@ -133,6 +147,68 @@ class S3ConnectionIT {
     String message = failedDownload(serve("store", exchange -> answer(exchange, 403)));
 
     assertEquals(List.of("store own-id"), requests, message);
+  }
+
+  @Test
+  void aPrivateAuthorityIsTrustedOnlyThroughTheCaFile() throws Exception {
+    HttpsServer server =
+        HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
+    server.setHttpsConfigurator(new HttpsConfigurator(selfSigned("store")));
+    server.createContext("/", exchange -> answer(exchange, 403));
+    server.start();
+    servers.add(server);
+    String endpoint = "https://127.0.0.1:" + server.getAddress().getPort();
+    var _ = selfSigned("other");
+
+    assertTrue(failedDownload(endpoint).contains("no valid response"));
+    assertTrue(failedDownload(endpoint, "other.pem").contains("no valid response"));
+    assertTrue(failedDownload(endpoint, "store.pem").contains("answered 403"));
+    assertTrue(failure(() -> failedDownload(endpoint, "none.pem")).endsWith("it does not exist"));
+  }
+
+  private String failedDownload(String endpoint, String caFile) throws IOException {
+    Map<String, String> more = Map.of(S3Settings.CA_FILE, directory.resolve(caFile).toString());
+    return failedDownload(settings(endpoint, more));
+  }
+
+  /** Returns the context of a server on loopback, and writes its certificate to NAME.pem. */
+  private SSLContext selfSigned(String name) throws Exception {
+    keytool(name, "-genkeypair -keyalg EC -dname CN=" + name + " -ext san=ip:127.0.0.1");
+    keytool(name, "-exportcert -rfc -file " + name + ".pem");
+    char[] password = "password".toCharArray();
+    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(KeyStore.getInstance(directory.resolve(name).toFile(), password), password);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keys.getKeyManagers(), null, null);
+    return context;
+  }
+
+  private void keytool(String keyStore, String arguments) throws Exception {
+    List<String> words = new ArrayList<>();
+    words.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+    words.addAll(List.of(arguments.split(" ", -1)));
+    words.addAll(List.of("-keystore", keyStore, "-storepass", "password", "-alias", "own"));
+    assertEquals(0, new ProcessBuilder(words).directory(directory.toFile()).start().waitFor());
+  }
+
+  /** Only the URL is built, because no subdomain is certain to resolve to loopback. */
+  @Test
+  void virtualAddressingPutsTheBucketIntoTheHostName() throws IOException {
+    assertEquals("https://backups.store.invalid/kv.backup", objectUrl("virtual"));
+    assertEquals("https://store.invalid/backups/kv.backup", objectUrl("path"));
+  }
+
+  private static String objectUrl(String addressing) throws IOException {
+    S3Settings settings =
+        settings("https://store.invalid", Map.of(S3Settings.ADDRESSING, addressing));
+    try (S3Connection s3 = new S3Connection(settings)) {
+      return s3.call(
+              "address",
+              OBJECT,
+              client ->
+                  client.utilities().getUrl(url -> url.bucket(OBJECT.bucket()).key(OBJECT.key())))
+          .toString();
+    }
   }
 
   @Test
