@@ -1,9 +1,13 @@
 package dev.dedalus.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,16 +27,28 @@ class ChangingFE2E {
       store.run("kv", KV.formatted(1, 8));
       store.fill("kv");
 
-      store.run("kv", KV.formatted(2, 12));
+      migrate(store, KV.formatted(2, 12));
       assertEquals("12/12", store.field("ded/kv", "{.status.pods}"));
       store.requireAll("kv");
 
-      store.run("kv", KV.formatted(1, 8));
+      migrate(store, KV.formatted(1, 8));
       assertEquals("8/8", store.field("ded/kv", "{.status.pods}"));
       store.requireAll("kv");
       assertEquals("", store.field("ded/kv", "{.status.lastDataLoss}"));
     } finally {
       Namespaces.delete(cluster, NAMESPACE);
     }
+  }
+
+  /** Twenty pods start on one machine, which can take longer than a single wait. */
+  private static void migrate(KeyValues store, String spec) throws IOException {
+    String before = store.activePlan("kv");
+    store.apply("kv", spec);
+    long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(15);
+    while (store.activePlan("kv").equals(before)) {
+      assertTrue(System.nanoTime() - deadline < 0, () -> store.field("ded/kv", "{.status}"));
+      LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(2));
+    }
+    store.run("kv", spec);
   }
 }
