@@ -34,6 +34,12 @@ final class ChangeCursor implements Comparable<ChangeCursor> {
     return true;
   }
 
+  /** Moves to the change at an offset of the body's array. */
+  void moveTo(int offset) {
+    body.between(offset, body.array().length);
+    var _ = next();
+  }
+
   /** Returns whether this entry records an incarnation ({@link #lifeMillis}) instead of a row. */
   boolean isLife() {
     return relation == ChangeBuffer.LIFE;
@@ -86,6 +92,11 @@ final class ChangeCursor implements Comparable<ChangeCursor> {
   /** Returns the relation number of the change at an offset. */
   static int relation(byte[] bytes, int at) {
     return (short) Bytes.LITTLE_SHORT.get(bytes, at) & ~ChangeBuffer.GOES & 0xffff;
+  }
+
+  /** Returns whether the change at an offset is an insertion. */
+  static boolean comes(byte[] bytes, int at) {
+    return ((short) Bytes.LITTLE_SHORT.get(bytes, at) & ChangeBuffer.GOES) == 0;
   }
 
   /** Returns the row length in bytes of the change at an offset. */

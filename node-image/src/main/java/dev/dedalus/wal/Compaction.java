@@ -90,7 +90,7 @@ final class Compaction {
       Optional<Long> before, long first, long next, HeaderBlock firstBlock, boolean withGone)
       throws IOException {
     try {
-      List<Run> runs = sort(first, next);
+      List<Run> runs = sort(before, first, next, withGone);
       while (runs.size() > 2 && runs.stream().mapToLong(Run::readerBytes).sum() > memoryBytes) {
         runs = mergeNeighbours(runs);
       }
@@ -105,16 +105,31 @@ final class Compaction {
     }
   }
 
-  private List<Run> sort(long first, long next) throws IOException {
+  private List<Run> sort(Optional<Long> before, long first, long next, boolean withGone)
+      throws IOException {
+    Optional<String> snapshot = before.map(WalFileNames::snapshot);
     RowSorter sorter =
         new RowSorter(
             memoryBytes,
+            withGone ? OlderRows.unknown() : OlderRows.sizedFor(size(snapshot), memoryBytes),
             rowBytesMax -> new BlockWriter(disk, newRun(rowBytesMax).name(), HeaderBlock.EMPTY));
+    if (snapshot.isPresent()) {
+      sorter.startAfter(disk, snapshot.get());
+    }
     for (long log = first; log < next; log++) {
       sorter.add(disk, WalFileNames.log(log));
     }
     sorter.flush();
     return List.copyOf(created);
+  }
+
+  private long size(Optional<String> name) throws IOException {
+    if (name.isEmpty()) {
+      return 0;
+    }
+    try (Disk.DiskFile file = disk.open(name.get())) {
+      return file.size();
+    }
   }
 
   private Run newRun(int rowBytesMax) {

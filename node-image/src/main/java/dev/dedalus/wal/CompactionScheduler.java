@@ -81,6 +81,11 @@ final class CompactionScheduler {
   /** Handles the start of a segment. */
   void segmentStarted(long number) {
     active = number;
+    // A small compaction ends long before the next segment is needed, and frees a segment to reuse.
+    boolean compactsFirst = durableSize.bytes() <= settings.fileBytes();
+    if (compactsFirst) {
+      compactIfDue();
+    }
     try {
       if (!shortOfSpace) {
         preallocated.prepare();
@@ -88,7 +93,9 @@ final class CompactionScheduler {
     } catch (IOException full) {
       // The compaction may free space, and the writer reports a full disk when it needs a segment.
     }
-    compactIfDue();
+    if (!compactsFirst) {
+      compactIfDue();
+    }
   }
 
   /**

@@ -7,7 +7,10 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
-/** The latest change of each row, unordered and encoded as in {@link ChangeBuffer}. */
+/**
+ * The latest change of each row, unordered and encoded as in {@link ChangeBuffer}. A deletion is
+ * dropped if no older file has its row, so short-lived rows are never sorted or written.
+ */
 final class LatestChanges {
   private static final int BYTES_FIRST = 256 * 1024;
 
@@ -32,10 +35,15 @@ final class LatestChanges {
   private int[] slots = new int[2 * starts.length];
 
   private final int memoryBytes;
+  private final OlderRows older;
   private int rowBytesMax;
 
+  /** The size at which needless deletions are next dropped. */
+  private long purgeBytes = BYTES_FIRST / 2;
+
   /** Creates an empty set that is full at about the given size in memory. */
-  LatestChanges(int memoryBytes) {
+  LatestChanges(int memoryBytes, OlderRows older) {
+    this.older = older;
     this.memoryBytes = memoryBytes;
   }
 
@@ -44,8 +52,40 @@ final class LatestChanges {
     return count == 0 || size + length + (long) count * ENTRY_BYTES <= memoryBytes;
   }
 
-  /** Removes all changes. */
+  /** Records the rows of a block that precedes all changes. */
+  void addOlder(WireInput body) {
+    ChangeCursor rows = new ChangeCursor(body);
+    for (int start = body.position(); rows.next(); start = rows.end()) {
+      older.add(hash(body.array(), start, rows.end()));
+    }
+  }
+
+  /** Drops the deletions of rows that no older file has. */
+  void purge() {
+    int kept = 0;
+    size = 0;
+    for (int change = 0; change < count; change++) {
+      int start = starts[change];
+      if (ChangeCursor.comes(bytes, start) || older.mayContain(hashes[change])) {
+        int length = ChangeCursor.HEAD + ChangeCursor.length(bytes, start);
+        System.arraycopy(bytes, start, bytes, size, length);
+        starts[kept] = size;
+        hashes[kept++] = hashes[change];
+        size += length;
+      }
+    }
+    count = kept;
+    purgeBytes = Math.max(BYTES_FIRST / 2, 2L * size);
+    Arrays.fill(slots, 0);
+    index();
+  }
+
+  /** Removes all changes, which have been written to a file that precedes all later changes. */
   void clear() {
+    for (int change = 0; change < count; change++) {
+      older.add(hashes[change]);
+    }
+    purgeBytes = BYTES_FIRST / 2;
     size = 0;
     count = 0;
     rowBytesMax = 0;
@@ -72,6 +112,9 @@ final class LatestChanges {
     ChangeCursor rows = new ChangeCursor(body);
     for (int start = body.position(); rows.next(); start = rows.end()) {
       if (!rows.isLife()) {
+        if (size >= purgeBytes) {
+          purge();
+        }
         if (!fits(rows.end() - start)) {
           spill.run();
         }
@@ -94,7 +137,8 @@ final class LatestChanges {
     append(block, start, end, hash);
     slots[at] = count;
     if (2 * count > slots.length) {
-      grow();
+      slots = new int[2 * slots.length];
+      index();
     }
   }
 
@@ -120,8 +164,8 @@ final class LatestChanges {
     rowBytesMax = Math.max(rowBytesMax, length);
   }
 
-  private void grow() {
-    slots = new int[2 * slots.length];
+  /** Enters all changes into the empty hash table. */
+  private void index() {
     int mask = slots.length - 1;
     for (int change = 0; change < count; change++) {
       int at = hashes[change] & mask;

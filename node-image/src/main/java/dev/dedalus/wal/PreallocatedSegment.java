@@ -43,10 +43,7 @@ final class PreallocatedSegment {
    */
   synchronized long prepare(long bytes) throws IOException {
     prepare();
-    long size;
-    try (Disk.DiskFile file = disk.open(WalFileNames.SPARE)) {
-      size = file.size();
-    }
+    long size = size(WalFileNames.SPARE);
     if (size >= bytes) {
       return size;
     }
@@ -54,20 +51,30 @@ final class PreallocatedSegment {
     return bytes;
   }
 
-  /** Reuses an obsolete segment as the preallocated file, or deletes it if that file exists. */
+  /**
+   * Reuses an obsolete segment as the preallocated file, or deletes it if that file exists or the
+   * segment does not have the usual size.
+   */
   synchronized void recycle(String name) throws IOException {
-    if (disk.names().contains(WalFileNames.SPARE)) {
+    if (disk.names().contains(WalFileNames.SPARE) || size(name) != bytesMax) {
       disk.delete(name);
     } else {
       disk.rename(name, WalFileNames.SPARE);
     }
   }
 
+  private long size(String name) throws IOException {
+    try (Disk.DiskFile file = disk.open(name)) {
+      return file.size();
+    }
+  }
+
   private void fill(long bytes) throws IOException {
     String name = WalFileNames.NEW + WalFileNames.SPARE;
     try (Disk.DiskFile file = disk.open(name)) {
+      byte[] zeros = new byte[(int) Math.min(PIECE_BYTES, bytes)];
       for (long at = 0; at < bytes; at += PIECE_BYTES) {
-        file.write(ByteBuffer.allocate((int) Math.min(PIECE_BYTES, bytes - at)), at);
+        file.write(ByteBuffer.wrap(zeros, 0, (int) Math.min(PIECE_BYTES, bytes - at)), at);
       }
       file.force();
     } catch (IOException noRoom) {

@@ -29,17 +29,31 @@ final class RowSorter {
    *
    * @param memoryBytes the memory for the changes of one run
    */
-  RowSorter(int memoryBytes, Runs runs) {
+  RowSorter(int memoryBytes, OlderRows older, Runs runs) {
     this.runs = runs;
-    this.changes = new LatestChanges(memoryBytes);
+    this.changes = new LatestChanges(memoryBytes, older);
+  }
+
+  /** Notes the rows of the snapshot that the segments follow. Call this before {@link #add}. */
+  void startAfter(Disk disk, String snapshot) throws IOException {
+    read(disk, snapshot, changes::addOlder);
   }
 
   /** Adds the changes of a complete segment, which must be newer than all added before. */
   void add(Disk disk, String log) throws IOException {
+    LatestChanges.Spill spill = this::flush;
+    read(disk, log, body -> changes.add(body, spill));
+  }
+
+  private interface BodyReader {
+    void read(WireInput body) throws IOException;
+  }
+
+  private static void read(Disk disk, String log, BodyReader reader) throws IOException {
     try (BlockReader blocks = new BlockReader(disk, log, WINDOW_BYTES)) {
       while (blocks.next()) {
         if (blocks.kind() == Kind.CHANGES) {
-          changes.add(blocks.body(), this::flush);
+          reader.read(blocks.body());
         }
       }
       if (blocks.kind() != Kind.END) {
@@ -50,13 +64,14 @@ final class RowSorter {
 
   /** Writes the changes in memory as a run. */
   void flush() throws IOException {
+    changes.purge();
     byte[] bytes = changes.bytes();
     int[] starts = changes.starts();
     RowOrder.sort(bytes, starts);
     try (BlockWriter out = runs.create(changes.rowBytesMax())) {
+      ChangeCursor row = new ChangeCursor(new WireInput(bytes, 0, bytes.length));
       for (int start : starts) {
-        ChangeCursor row = new ChangeCursor(new WireInput(bytes, start, bytes.length));
-        row.next();
+        row.moveTo(start);
         out.add(row.relation(), row.comes(), row.row());
       }
       out.finish();

@@ -125,7 +125,7 @@ class RollbackTest {
   void powerFailuresAndRunsOfAnEarlierReleaseCauseNoAlarm() throws IOException {
     SplittableRandom random = new SplittableRandom(1);
     List<WalPosition> reported = new ArrayList<>();
-    for (int life = 0; life < 300; life++) {
+    for (int life = 0; life < 400; life++) {
       node.disk.failAt(1 + random.nextInt(60));
       try {
         if (life % 50 == 49) {

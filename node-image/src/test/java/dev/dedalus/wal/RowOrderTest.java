@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.frame.WireInput;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -21,7 +23,7 @@ class RowOrderTest {
   @ValueSource(longs = {1, 2, 3, 4, 5})
   void sortsAsComparingDoes(long seed) throws Exception {
     SplittableRandom random = new SplittableRandom(seed);
-    LatestChanges changes = new LatestChanges(Integer.MAX_VALUE);
+    LatestChanges changes = new LatestChanges(Integer.MAX_VALUE, OlderRows.unknown());
     Map<String, Boolean> last = new HashMap<>();
     for (int block = 0; block < 20; block++) {
       ChangeBuffer some = new ChangeBuffer();
@@ -50,10 +52,42 @@ class RowOrderTest {
     assertEquals(last, found);
   }
 
+  @Test
+  void aDeletionIsKeptOnlyIfAnOlderFileMayHaveItsRow() throws Exception {
+    LatestChanges changes = new LatestChanges(1 << 20, OlderRows.sizedFor(0, 1 << 20));
+    changes.addOlder(changesOf(0, true));
+    changes.add(changesOf(1, true), Assertions::fail);
+    changes.clear();
+
+    // Without purging, these rows would take the memory several times over.
+    for (int row = 0; row < 100_000; row++) {
+      changes.add(changesOf(row, true), Assertions::fail);
+      changes.add(changesOf(row, false), Assertions::fail);
+    }
+    changes.purge();
+
+    List<Long> deleted = new ArrayList<>();
+    ChangeCursor cursor = new ChangeCursor(new WireInput(changes.bytes(), 0, 0));
+    for (int start : changes.starts()) {
+      cursor.moveTo(start);
+      Assertions.assertFalse(cursor.comes());
+      deleted.add(cursor.row().readLongLe());
+    }
+    assertEquals(List.of(0L, 1L), deleted.subList(0, 2));
+    Assertions.assertTrue(deleted.size() < 100, "false positives: " + deleted.size());
+  }
+
+  private static WireInput changesOf(long row, boolean comes) {
+    ByteBuffer change =
+        ByteBuffer.allocate(ChangeCursor.HEAD + Long.BYTES).order(ByteOrder.LITTLE_ENDIAN);
+    change.putShort((short) (comes ? 0 : ChangeBuffer.GOES)).putInt(Long.BYTES).putLong(row);
+    return new WireInput(change.array(), 0, change.capacity());
+  }
+
   /** Each row is the one before with one more byte, so that sorting gets ever deeper. */
   @Test
   void sortsRowsThatContainEachOther() throws Exception {
-    LatestChanges changes = new LatestChanges(Integer.MAX_VALUE);
+    LatestChanges changes = new LatestChanges(Integer.MAX_VALUE, OlderRows.unknown());
     ChangeBuffer some = new ChangeBuffer();
     byte[] row = new byte[4_000];
     for (int length = row.length; length > 0; length--) {
