@@ -290,6 +290,9 @@ public final class CompiledNode {
       flushOutgoing(sends);
     }
     standing.addAll(wiring.takeStanding());
+    if (durable != null) {
+      durable.endStep();
+    }
     if (first) {
       endFirstStep();
     }

@@ -3,6 +3,7 @@ package dev.dedalus.engine.io;
 import dev.dedalus.engine.operators.RetentionListener;
 import dev.dedalus.engine.storage.BlobColumns;
 import dev.dedalus.engine.storage.BlobPool;
+import dev.dedalus.engine.storage.IntList;
 import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.engine.storage.Table;
 import dev.dedalus.frame.MalformedFrameException;
@@ -10,11 +11,15 @@ import dev.dedalus.frame.WireInput;
 import dev.dedalus.transport.RowBytes;
 import dev.dedalus.wal.ChangeBuffer;
 import dev.dedalus.wal.DurableRowSink;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the changes of one durable relation for the write-ahead log. Recovered rows are already
  * in the log, so retaining them in the first step is not logged again.
+ *
+ * <p>Insertions are logged at the end of the step, so a row that the same step deletes is never
+ * logged. A register that changes in every tick therefore costs two changes per step.
  */
 final class DurableRows implements RetentionListener {
   private final int number;
@@ -23,6 +28,14 @@ final class DurableRows implements RetentionListener {
   private final ChangeBuffer changes;
   private final RowBytes encoded = new RowBytes(LeafCodec.BUFFER_BYTES_RETAINED);
   private @Nullable Table recovered;
+
+  /** The table whose insertions wait for the end of the step; null if none may wait. */
+  private @Nullable Table deferring;
+
+  private final IntList inserted = new IntList();
+
+  /** One bit for each row number, set while the row's insertion has not been logged. */
+  private long[] unlogged = {};
 
   /**
    * Creates the encoder for one relation.
@@ -64,6 +77,58 @@ final class DurableRows implements RetentionListener {
     if (recovered == null || !comes || !removeIfPresent(recovered, cells, from)) {
       write(cells, from, comes);
     }
+  }
+
+  /** Defers the insertions of a table, which must be the only source of this relation's changes. */
+  void defer(Table table) {
+    deferring = table;
+  }
+
+  @Override
+  public void change(Table table, int row, boolean comes) {
+    int from = row * table.width;
+    if (deferring == null) {
+      change(table.cells, from, comes);
+    } else if (!comes) {
+      if (!takeUnlogged(row)) {
+        write(table.cells, from, false);
+      }
+    } else if (recovered == null || !removeIfPresent(recovered, table.cells, from)) {
+      markUnlogged(row);
+    }
+  }
+
+  private void markUnlogged(int row) {
+    int word = row / Long.SIZE;
+    if (word >= unlogged.length) {
+      unlogged = Arrays.copyOf(unlogged, 2 * word + 1);
+    }
+    unlogged[word] |= 1L << row;
+    inserted.add(row);
+  }
+
+  private boolean takeUnlogged(int row) {
+    int word = row / Long.SIZE;
+    if (word >= unlogged.length || (unlogged[word] & 1L << row) == 0) {
+      return false;
+    }
+    unlogged[word] &= ~(1L << row);
+    return true;
+  }
+
+  /** Logs the insertions whose rows have outlived the step. */
+  void endStep() {
+    Table table = deferring;
+    if (table == null || inserted.size == 0) {
+      return;
+    }
+    for (int i = 0; i < inserted.size; i++) {
+      if (takeUnlogged(inserted.items[i])) {
+        write(table.cells, inserted.items[i] * table.width, true);
+      }
+    }
+    inserted.clear();
+    inserted.trim();
   }
 
   private boolean removeIfPresent(Table rows, long[] cells, int from) {

@@ -62,12 +62,17 @@ public final class DurableState implements DurableRowSink {
       numbers[i] = store;
       rows.add(of);
       RegisterRelation register = stores.registerOf(store);
+      CogroupOperator cogroups = stores.cogroupsOf(store);
       if (register != null) {
         register.retention.logTo(of);
+        of.defer(register.top().table);
       } else if (stores.input(store) instanceof CountedRelation counted) {
         counted.retention.logTo(of);
+        // A row that moves from a cogroup to the table is in the log already.
+        if (cogroups == null) {
+          of.defer(counted.table);
+        }
       }
-      CogroupOperator cogroups = stores.cogroupsOf(store);
       if (cogroups != null) {
         cogroups.rows().logTo(store, of);
       }
@@ -138,6 +143,11 @@ public final class DurableState implements DurableRowSink {
     for (int row : rows.rows()) {
       to.add(rows.cells, row * rows.width);
     }
+  }
+
+  /** Logs the remaining changes of a step. Call this before rows or blobs are moved or freed. */
+  public void endStep() {
+    rows.forEach(DurableRows::endStep);
   }
 
   /** Completes recovery after the first step. */

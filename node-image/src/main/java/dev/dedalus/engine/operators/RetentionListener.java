@@ -1,5 +1,7 @@
 package dev.dedalus.engine.operators;
 
+import dev.dedalus.engine.storage.Table;
+
 /** Observes which rows a relation retains across ticks, so that the changes can be logged. */
 public interface RetentionListener {
   /**
@@ -8,4 +10,7 @@ public interface RetentionListener {
    * @param from the offset of the row in {@code cells}
    */
   void change(long[] cells, int from, boolean retained);
+
+  /** Like {@link #change}, for a row that keeps its number in a table while it is retained. */
+  void change(Table table, int row, boolean retained);
 }

@@ -20,7 +20,7 @@ public final class RetentionTracker {
   void update(Table table, int row, boolean comes) {
     count += comes ? 1 : -1;
     if (listener != null) {
-      listener.change(table.cells, row * table.width, comes);
+      listener.change(table, row, comes);
     }
   }
 
