@@ -11,12 +11,22 @@ interface DurabilityBarrier {
 
   /**
    * Ends a pass. The staged messages are sent once the pass's changes to durable state have been
-   * fsynced. No other pass may run until then.
+   * fsynced. Until then, another pass may run only after {@link #tryOverlap}.
    */
   void endPass(MessageSender sender);
 
   /** Returns whether the next pass must wait, because of an fsync or a pause for a copy. */
   default boolean isWriting() {
+    return false;
+  }
+
+  /** Returns whether one pass may run although an fsync is in flight. The pass must then run. */
+  default boolean tryOverlap(MessageSender sender) {
+    return false;
+  }
+
+  /** Returns whether passes have run during an fsync. The next {@link #endPass} writes them. */
+  default boolean hasOverlapped() {
     return false;
   }
 

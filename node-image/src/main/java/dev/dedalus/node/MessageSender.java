@@ -40,6 +40,12 @@ interface MessageSender {
   /** Guarantees that no staged message is sent before the next {@link #flush}. */
   default void withhold() {}
 
+  /** Marks the messages that have been staged so far, while they are withheld. */
+  default void mark() {}
+
+  /** Like {@link #flush}, but continues to withhold the messages after the {@link #mark}. */
+  default void flushMarked() {}
+
   /** Marks all received messages as processed, and sends the staged messages. */
   void flush();
 

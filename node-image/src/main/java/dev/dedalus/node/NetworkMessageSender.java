@@ -149,6 +149,17 @@ final class NetworkMessageSender implements MessageSender {
   }
 
   @Override
+  public void mark() {
+    network.mark();
+  }
+
+  @Override
+  public void flushMarked() {
+    network.taken();
+    network.flushMarked();
+  }
+
+  @Override
   public void flush() {
     network.taken();
     network.flush();

@@ -373,7 +373,8 @@ public final class NodeProcess implements Receiver, AutoCloseable {
 
   private void runPass() {
     try {
-      if (stepLoop().pass()) {
+      // A recovery from a lost disk ends only when no change is waiting for the WAL.
+      if (guard.isReady() ? stepLoop().passOrOverlap() : stepLoop().pass()) {
         planPass();
       }
     } catch (StepException | FunctionException reason) {

@@ -31,9 +31,8 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Connects a node's step loop to its WAL. A writer thread appends the changes of a pass while the
- * node waits. Messages that arrive meanwhile are processed in the next pass and share its fsync
- * (group commit). Another thread writes snapshots and copies.
+ * Connects a node's step loop to its WAL. A writer thread appends the changes of passes, as {@link
+ * GroupCommit} directs. Another thread writes snapshots and copies.
  */
 public final class NodeWal implements DurabilityBarrier, PausableNode {
   private static final int CLOSE_SECONDS_MAX = 2;
@@ -42,7 +41,8 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
 
   private final ExecutorService writer = daemonThread("log");
   private final ExecutorService others = daemonThread("snapshots");
-  private final ChangeBuffer changes = new ChangeBuffer();
+  private final GroupCommit commit = new GroupCommit(this::startWrite);
+  private final ChangeBuffer changes = commit.changes();
   private final WalSchema kept;
   private final Optional<NodeStorage> storage;
   private final boolean isNew;
@@ -52,12 +52,9 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
   private Consumer<Throwable> failed = reason -> {};
   private final CountDownLatch ends = new CountDownLatch(1);
   private Optional<DeltaReceiver> late = Optional.empty();
-  private boolean writing;
   private boolean standing;
   private Optional<Runnable> wanted = Optional.empty();
   private boolean broken;
-  private long lifeMillis;
-  private long lifeWritten;
   private LongConsumer durable = offset -> {};
   private volatile Optional<String> waitsFor = Optional.empty();
 
@@ -159,12 +156,12 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
    * @return the incarnation's start time in milliseconds
    */
   public long begin(long nowMillis) throws IOException {
-    lifeMillis = Math.max(nowMillis, log.lifeMillis() + 1);
+    long lifeMillis = Math.max(nowMillis, log.lifeMillis() + 1);
     if (isNew) {
       kept.begin(changes::add);
     }
     log.write(changes, lifeMillis);
-    lifeWritten = lifeMillis;
+    commit.startWrittenLife(lifeMillis);
     return lifeMillis;
   }
 
@@ -248,6 +245,8 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
       throw new IOException("its WAL is being copied, or a write is stalled");
     }
     ChangeBuffer deletions = new ChangeBuffer();
+    // The current rows reflect the passes that overlapped the last write.
+    changes.moveTo(deletions);
     current.handOut((relation, comes, row) -> deletions.add(relation, false, row));
     kept.begin(deletions::add);
     try {
@@ -307,29 +306,36 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
 
   @Override
   public boolean isWriting() {
-    return writing || standing;
+    return commit.isWriting() || standing;
+  }
+
+  @Override
+  public boolean tryOverlap(MessageSender sender) {
+    return !standing && commit.tryOverlap(sender);
+  }
+
+  @Override
+  public boolean hasOverlapped() {
+    return commit.hasOverlapped();
   }
 
   @Override
   public void startLife(long startMillis) {
-    lifeMillis = startMillis;
+    commit.startLife(startMillis);
   }
 
   @Override
   public void endPass(MessageSender sender) {
-    if (changes.isEmpty() && lifeMillis == lifeWritten) {
-      sender.flush();
-      return;
-    }
-    sender.withhold();
-    writing = true;
-    long life = lifeMillis;
-    writer.execute(() -> write(sender, life));
+    commit.endPass(sender);
   }
 
-  private void write(MessageSender sender, long life) {
+  private void startWrite(ChangeBuffer rows, long life, Runnable whenDurable) {
+    writer.execute(() -> write(rows, life, whenDurable));
+  }
+
+  private void write(ChangeBuffer rows, long life, Runnable whenDurable) {
     try {
-      log.write(changes, life);
+      log.write(rows, life);
       waitsFor = Optional.empty();
     } catch (IOException | RuntimeException | Error reason) {
       fail(reason);
@@ -338,9 +344,7 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
     long offset = log.offset();
     loop.execute(() -> {
       durable.accept(offset);
-      writing = false;
-      lifeWritten = life;
-      sender.flush();
+      whenDurable.run();
       written();
     });
   }
@@ -368,7 +372,7 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
     loop.execute(() -> {
       standing = true;
       wanted = Optional.of(() -> copy(copy, rows));
-      if (!writing) {
+      if (!commit.isWriting()) {
         written();
       }
     });
@@ -388,7 +392,7 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
   public void resume() {
     loop.execute(() -> {
       standing = false;
-      if (!writing) {
+      if (!commit.isWriting()) {
         written();
       }
     });
@@ -406,7 +410,7 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
 
   @Override
   public void rest() {
-    if (!writing) {
+    if (!commit.isWriting()) {
       writer.execute(this::writeRest);
     }
   }

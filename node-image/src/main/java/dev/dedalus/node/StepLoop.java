@@ -119,9 +119,41 @@ final class StepLoop {
    */
   boolean pass() {
     counters.blocked.set(sender.isBlocked() ? 1 : 0);
-    if (sender.isBlocked() || barrier.isWriting()) {
+    if (barrier.isWriting()) {
       return false;
     }
+    if (!sender.isBlocked()) {
+      return runSteps();
+    }
+    if (barrier.hasOverlapped()) {
+      // The peer that blocks this node may be waiting for the messages of those passes.
+      barrier.endPass(sender);
+    }
+    return false;
+  }
+
+  /**
+   * Like {@link #pass}, but also runs during an fsync, provided that enough arrivals wait. Smaller
+   * steps would cost more than the overlap saves.
+   */
+  boolean passOrOverlap() {
+    boolean wantsOverlap = barrier.isWriting() && started && isBacklogged() && !sender.isBlocked();
+    return (wantsOverlap && barrier.tryOverlap(sender)) ? runSteps() : pass();
+  }
+
+  private boolean isBacklogged() {
+    return waiting() >= (long) StepSize.MIN * shards.length;
+  }
+
+  private long waiting() {
+    long waiting = 0;
+    for (ShardStepper shard : shards) {
+      waiting += shard.waiting();
+    }
+    return waiting;
+  }
+
+  private boolean runSteps() {
     long start = clock.nanos();
     long targetNanos = StepSize.NANOS / Math.max(1, busyShards(start));
     long now = start;
@@ -146,13 +178,11 @@ final class StepLoop {
     GateEnd gate = shards[0].gate();
     sender.holdArrivals(!gate.takesArrivals() && shards[0].waiting() >= StepSize.MAX);
     barrier.endPass(sender);
-    long waiting = 0;
     boolean more = false;
     for (ShardStepper shard : shards) {
-      waiting += shard.waiting();
       more |= shard.hasMore(now);
     }
-    counters.arrivalsWaiting.set(waiting);
+    counters.arrivalsWaiting.set(waiting());
     counters.batchesOutstanding.set(gate.outstanding());
     return more;
   }

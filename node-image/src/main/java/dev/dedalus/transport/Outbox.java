@@ -47,6 +47,11 @@ final class Outbox {
   private long next = 1;
   private long confirmed;
   private long ended;
+
+  /** The last message before the mark, and the last that may be written while others wait. */
+  private long marked;
+
+  private long released;
   private long generation = 1;
   private long bytes;
 
@@ -118,6 +123,22 @@ final class Outbox {
     return !waiting.isEmpty();
   }
 
+  /** Seals the open batch, and marks the messages so far. */
+  void mark() {
+    seal();
+    marked = next - 1;
+  }
+
+  /** Allows the messages before the mark to be written. */
+  void releaseMarked() {
+    released = marked;
+  }
+
+  /** Whether the next waiting batch has been released by {@link #releaseMarked}. */
+  boolean hasReleased() {
+    return hasWaiting() && waiting.getFirst().last() <= released;
+  }
+
   /** Passes the next waiting batch to a writer, which must release the buffer. */
   void writeNext(Consumer<ByteBuf> writer) {
     Sealed batch = waiting.remove();
@@ -169,6 +190,8 @@ final class Outbox {
     generation++;
     next = 1;
     confirmed = 0;
+    marked = 0;
+    released = 0;
     return lost;
   }
 

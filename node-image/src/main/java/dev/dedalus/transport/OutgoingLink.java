@@ -66,13 +66,13 @@ final class OutgoingLink {
     if (network.storage().isFenced()) {
       return;
     }
-    if (network.isWithheld()) {
-      network.stage(peer);
-      return;
-    }
     Outbox outbox = peer.outbox();
-    outbox.seal();
-    if (!outbox.hasWaiting() || !to.isWritable()) {
+    if (network.staged().isWithheld()) {
+      network.staged().add(peer);
+    } else {
+      outbox.seal();
+    }
+    if (!canWrite(to)) {
       return;
     }
     if (peer.incoming().isConfirmDue()) {
@@ -81,7 +81,7 @@ final class OutgoingLink {
       var _ = to.write(confirm, to.voidPromise());
     }
     var _ = writePosition(to);
-    while (outbox.hasWaiting() && to.isWritable()) {
+    while (canWrite(to)) {
       outbox.writeNext(frame -> {
         peer.counters().bytesSent.add(frame.readableBytes());
         var _ = to.write(frame, to.voidPromise());
@@ -90,6 +90,12 @@ final class OutgoingLink {
     network.counters().writes.increment();
     to.flush();
     ackTimeout.watch();
+  }
+
+  private boolean canWrite(Channel to) {
+    Outbox outbox = peer.outbox();
+    return (network.staged().isWithheld() ? outbox.hasReleased() : outbox.hasWaiting())
+        && to.isWritable();
   }
 
   /** Writes this node's WAL position, and returns whether the peer did not have it yet. */

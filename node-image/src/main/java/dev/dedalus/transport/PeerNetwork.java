@@ -55,11 +55,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   /** The peers in the order of the numbers that {@link #number} has assigned. */
   private final List<Peer> numbered = new ArrayList<>();
 
-  /** The peers with messages that the next {@link #flush} writes. */
-  private final List<Peer> staged = new ArrayList<>();
-
-  /** Whether nothing may be written before the next {@link #flush}. */
-  private boolean withheld;
+  private final StagedPeers staged = new StagedPeers();
 
   /**
    * Creates the network of a process without a WAL. It does not listen yet.
@@ -191,17 +187,14 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     }
     counters.sent[relation].increment();
     peer.counters().messagesSent.increment();
-    stage(peer);
+    staged.add(peer);
     if (peer.outbox().bytes() > settings.unconfirmedBytesMax()) {
       overflow(peer);
     }
   }
 
-  /** Makes the next {@link #flush} write to a peer. */
-  void stage(Peer peer) {
-    if (peer.stage()) {
-      staged.add(peer);
-    }
+  StagedPeers staged() {
+    return staged;
   }
 
   /**
@@ -249,23 +242,24 @@ public final class PeerNetwork implements Transport, AutoCloseable {
 
   @Override
   public void withhold() {
-    withheld = true;
+    staged.withhold();
   }
 
-  /** Whether connections must not write before the next {@link #flush}, even if they could. */
-  boolean isWithheld() {
-    return withheld;
+  @Override
+  public void mark() {
+    staged.mark();
+  }
+
+  @Override
+  public void flushMarked() {
+    staged.flushMarked();
+    enforceTotalLimit();
+    acks.flush();
   }
 
   @Override
   public void flush() {
-    withheld = false;
-    for (Peer peer : staged) {
-      peer.unstage();
-      peer.link().flush();
-      peer.counters().bytesUnconfirmed.set(peer.outbox().bytes());
-    }
-    staged.clear();
+    staged.flush();
     enforceTotalLimit();
     acks.flush();
   }

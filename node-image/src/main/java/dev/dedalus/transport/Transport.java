@@ -45,6 +45,12 @@ public interface Transport {
   /** Prevents any staged message from being written before the next {@link #flush}. */
   default void withhold() {}
 
+  /** Marks the messages that have been staged so far, while they are withheld. */
+  default void mark() {}
+
+  /** May write the messages before the {@link #mark}. All later messages stay withheld. */
+  default void flushMarked() {}
+
   /** Writes the staged messages, in one write per peer. */
   void flush();
 

@@ -79,6 +79,15 @@ public final class ChangeBuffer {
     return block;
   }
 
+  /** Moves all changes to an empty buffer, without copying them. */
+  public void moveTo(ChangeBuffer empty) {
+    ByteBuf unused = empty.block;
+    empty.block = block;
+    empty.growthBytes = growthBytes;
+    block = unused;
+    growthBytes = 0;
+  }
+
   /** Removes all changes, and releases the buffer if it has grown large. */
   public void clear() {
     growthBytes = 0;

@@ -56,6 +56,16 @@ final class RecordingSender implements MessageSender {
   }
 
   @Override
+  public void mark() {
+    posted.add("mark");
+  }
+
+  @Override
+  public void flushMarked() {
+    posted.add("flush marked");
+  }
+
+  @Override
   public void flush() {
     posted.add("flush");
   }

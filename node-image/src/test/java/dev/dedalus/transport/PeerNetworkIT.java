@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.transport.AddressBook.Address;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
@@ -43,6 +46,32 @@ class PeerNetworkIT {
     assertEquals(ids(1, 1000), b.await(1000));
     assertEquals(ids(1, 1000), a.await(1000));
     assertEquals(0, a.unexpected() + b.unexpected());
+  }
+
+  @Test
+  void onlyMarkedMessagesLeaveWhileLaterOnesAreWithheld() throws Exception {
+    TestPeer a = start(TestPeer.settings("a"));
+    TestPeer b = start(TestPeer.settings("b"));
+    a.send("b", 1, 1, 20);
+    assertEquals(ids(1, 1), b.await(1));
+    IntFunction<Row> put = id -> Row.of(Value.ClientValue.NOBODY, Value.of(id), Value.bytes("x"));
+    int tag = WireProgram.relations().number("put");
+
+    boolean isLaterWithheld =
+        a.run(network -> {
+          network.withhold();
+          network.send("b", tag, null, put.apply(2));
+          network.mark();
+          network.send("b", tag, null, put.apply(3));
+          network.peer("b").outbox().seal();
+          network.flushMarked();
+          return network.peer("b").outbox().hasWaiting();
+        });
+
+    assertTrue(isLaterWithheld);
+    assertEquals(ids(2, 2), b.await(1));
+    a.send("b", 4, 4, 20);
+    assertEquals(ids(3, 4), b.await(2));
   }
 
   @Test
