@@ -41,11 +41,17 @@ public final class ProgramLibrary {
           "lib/paxos/acceptor.ded",
           "lib/paxos/machine.ded",
           "lib/paxos/proposer.ded",
+          "lib/paxos/reads/acceptor.ded",
+          "lib/paxos/reads/proposer.ded",
+          "lib/paxos/reads/replica.ded",
           "lib/paxos/replica.ded",
           "lib/quorum.ded");
 
   /** The revision that added each program that the first revision lacks. */
   private static final Map<String, Integer> ADDED_IN = Map.of("raft", 3, "sharded-lock", 3);
+
+  /** These files need the other files of revision 3. */
+  private static final String READS = "lib/paxos/reads/";
 
   private ProgramLibrary() {}
 
@@ -85,7 +91,9 @@ public final class ProgramLibrary {
 
   /** Returns the text of such a file in a revision, or empty if there is none of this name. */
   public static Optional<String> file(String name, LibraryRevision revision) {
-    return FILES.contains(name) ? Optional.of(read(name, revision)) : Optional.empty();
+    return FILES.contains(name) && (revision.number() >= 3 || !name.startsWith(READS))
+        ? Optional.of(read(name, revision))
+        : Optional.empty();
   }
 
   private static String read(String name, LibraryRevision revision) {

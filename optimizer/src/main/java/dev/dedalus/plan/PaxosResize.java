@@ -35,7 +35,7 @@ public record PaxosResize(PaxosSchema paxos, boolean shrinks) {
   /** The relations of {@code machine.ded} without which a replica cannot serve or recover. */
   private static final List<String> REPLICA_STATE = List.of("joined", "log", "horizon", "trimmed");
 
-  /** The relations of {@code machine.ded} whose rows only describe the peer that they name. */
+  /** The relations of {@code machine.ded} whose rows only concern the peer that they name. */
   private static final List<String> ABOUT_PEERS =
       List.of(
           "abandoned",
@@ -43,6 +43,7 @@ public record PaxosResize(PaxosSchema paxos, boolean shrinks) {
           "briefed",
           "continues",
           "done",
+          "early",
           "follows_on",
           "heard",
           "learner",

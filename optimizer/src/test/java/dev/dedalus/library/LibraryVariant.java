@@ -61,11 +61,18 @@ public final class LibraryVariant {
 
   private static Placement check(
       String text, Map<String, Integer> parameters, String file, Map<String, String> changes) {
-    String changed = replace(ProgramLibrary.file(file).orElseThrow(), changes);
+    return check(text, parameters, Map.of(file, changes));
+  }
+
+  /** Any program, with changes to the files of the library, by their names. */
+  static Placement check(
+      String text, Map<String, Integer> parameters, Map<String, Map<String, String>> changes) {
     IncludedTexts files =
         (from, path) ->
-            path.equals(file)
-                ? new IncludedTexts.Present(new IncludedText(path, changed))
+            changes.containsKey(path)
+                ? new IncludedTexts.Present(
+                    new IncludedText(
+                        path, replace(ProgramLibrary.file(path).orElseThrow(), changes.get(path))))
                 : new LibraryFiles().find(from, path);
     Map<String, Value> values = new TreeMap<>();
     parameters.forEach((name, value) -> values.put(name, Value.of(value)));

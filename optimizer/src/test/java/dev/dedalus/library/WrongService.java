@@ -46,7 +46,7 @@ record WrongService(
             Map.of(
                 "get(id: int, low: int, key: string) sharded by key to any proposer",
                 "get(id: int, low: int, key: string) sharded by key to any replica",
-                "  paxos::waiting((c, id, low, (fetch, k, \"\", \"\"))) :- get(c, id, low, k).\n",
+                "paxos::reads((c, id, low, (fetch, k, \"\", \"\")))   :- get(c, id, low, k).",
                 "",
                 "found@c(id, v)            :~ paxos::result(c, id, (2, v)).",
                 "found@c(id, v) :~ get(c, id, _, k), data(k, _, v, true).",

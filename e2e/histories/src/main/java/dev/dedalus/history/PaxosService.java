@@ -86,6 +86,12 @@ public enum PaxosService implements Service {
   /** Of a log so much is read at last. */
   private static final int OFFSETS = 12;
 
+  /** A read bypasses the log, so it may return a newer value when it is sent again. */
+  @Override
+  public boolean answersAlike(String request) {
+    return !request.equals("get") && !request.equals("read");
+  }
+
   @Override
   public String program() {
     return name().toLowerCase(Locale.ROOT);

@@ -28,9 +28,14 @@ public enum ShardedService implements Service {
         default -> new Call("compare_exchange", List.of(key, value, anyValue(random)));
       };
     }
+
+    @Override
+    public boolean answersAlike(String request) {
+      return !request.equals("get");
+    }
   },
 
-  /** The same requests. A read that is sent again may return a newer value. */
+  /** The same requests. In both, a read that is sent again may return a newer value. */
   RAFT {
     @Override
     public Call next(List<Operation> own, SplittableRandom random) {

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * channels and functions right before the component. No later pass knows of files.
  */
 final class Inclusion {
+  private static final String PAXOS = "lib/paxos/";
+
   private final ParsedProgram source;
   private final IncludedTexts files;
   private final DiagnosticCollector report;
@@ -116,10 +118,16 @@ final class Inclusion {
   }
 
   private void statements(List<Declaration> statements, Place place, Whole whole) {
-    Map<String, Span> prefixes = new HashMap<>();
+    List<Declaration.Include> earlier = new ArrayList<>();
     for (Declaration statement : statements) {
       if (statement instanceof Declaration.Include include) {
-        Span first = prefixes.putIfAbsent(include.prefix(), include.span());
+        Span first =
+            earlier.stream()
+                .filter(other -> clash(include, other))
+                .map(Declaration.Include::span)
+                .findFirst()
+                .orElse(null);
+        earlier.add(include);
         if (checkPrefix(include, first)) {
           include(include, place, whole);
         }
@@ -129,6 +137,15 @@ final class Inclusion {
         included(statement, place, whole);
       }
     }
+  }
+
+  /** The files of {@code lib/paxos} are written to share their names, and so may share a prefix. */
+  private static boolean clash(Declaration.Include one, Declaration.Include other) {
+    boolean belongTogether =
+        one.file().startsWith(PAXOS)
+            && other.file().startsWith(PAXOS)
+            && !one.file().equals(other.file());
+    return one.prefix().equals(other.prefix()) && !belongTogether;
   }
 
   private boolean checkPrefix(Declaration.Include include, @Nullable Span first) {

@@ -1,0 +1,150 @@
+package dev.dedalus.library;
+
+import static dev.dedalus.library.ReplicaGroup.acceptor;
+import static dev.dedalus.library.ReplicaGroup.proposer;
+import static dev.dedalus.library.ReplicaGroup.replica;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.placement.Placement;
+import dev.dedalus.value.Value;
+import dev.dedalus.value.Value.ClientValue;
+import dev.dedalus.value.Value.NodeValue;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** The reads of {@code lib/paxos/reads}, which bypass the log. */
+class LogFreeReadsTest {
+  private static final int SEEDS = 4;
+  private static final Placement KV = SimulatedService.asWritten("kv");
+
+  private static ReplicaGroup storeWithOldValue(Placement placement, long seed) {
+    ReplicaGroup store = new ReplicaGroup(placement, seed);
+    assertEquals("stored(1)", store.call(1, 1, "put", "k", "old"));
+    store.rounds(2);
+    return store;
+  }
+
+  private static long storedAnswers(ReplicaGroup store, int replica) {
+    return store.rows(replica, "paxos::answered").size();
+  }
+
+  @Test
+  void aReadIsNotRecordedUnlessItMayHaveAnIdempotencyKey() {
+    ReplicaGroup store = storeWithOldValue(KV, 0);
+    long before = storedAnswers(store, 0);
+
+    assertEquals("found(2, \"old\")", store.call(2, 2, "get", "k"));
+    assertEquals("absent(2)", store.call(3, 2, "get", "other"));
+    assertEquals(before, storedAnswers(store, 0));
+
+    assertEquals("found(1, \"old\")", store.call(4, 1, "get", "k"));
+    assertEquals("stored(2)", store.call(1, 2, "put", "k", "new"));
+    assertEquals("found(1, \"old\")", store.call(4, 1, "get", "k"), "a retry with a key");
+    assertEquals("found(2, \"new\")", store.call(2, 2, "get", "k"), "any other retry");
+  }
+
+  @Test
+  void aReadWhoseReplicaIsDownIsAnsweredWithoutARetry() {
+    for (int down = 0; down < 2; down++) {
+      ReplicaGroup store = storeWithOldValue(KV, down);
+      store.network().crash(replica(down));
+
+      for (int id = 2; id < 5; id++) {
+        assertEquals(Optional.of("absent(" + id + ")"), store.attempt(9, 2, id, "get", "other"));
+      }
+      store.rounds(3);
+      assertEquals(List.of(), store.rows(proposer(store.leads(0) ? 0 : 1), "paxos::queued"));
+    }
+  }
+
+  @Test
+  void aDeposedLeaderServesNoStaleRead() {
+    assertFalse(isStaleAtADeposedLeader(mutant("proposer", "k >= q,", "k >= q,")));
+  }
+
+  @Test
+  void aLeaderThatNeedsNoQuorumIsCaught() {
+    assertTrue(
+        isStaleAtADeposedLeader(
+            mutant("proposer", "quorum(q), k >= q, probing", "k >= 1, probing")));
+  }
+
+  /** The old leader keeps one acceptor and one replica, and the other nodes move on. */
+  private static boolean isStaleAtADeposedLeader(Placement placement) {
+    return LongStream.range(0, SEEDS)
+        .anyMatch(seed -> {
+          ReplicaGroup store = storeWithOldValue(placement, seed);
+          int old = store.leads(0) ? 0 : 1;
+          List<NodeValue> majority =
+              List.of(proposer(1 - old), acceptor(1), acceptor(2), replica(1));
+          for (NodeValue node : List.of(proposer(old), acceptor(0), replica(0))) {
+            store.cut(node, majority, true);
+          }
+          store.await(() -> store.leads(1 - old), "the other proposer leads");
+          store
+              .network()
+              .submit(
+                  new ClientValue(0, 1),
+                  "put",
+                  SimulatedService.values(2, 2, "k", "new"),
+                  proposer(1 - old));
+          store.await(
+              () -> store.network().replies().getLast().row().get(0).equals(Value.of(2)), "stored");
+          return readsOldValue(store);
+        });
+  }
+
+  @Test
+  void aReplicaThatIsBehindServesNoStaleRead() {
+    assertFalse(isStaleAtALaggingReplica(KV));
+  }
+
+  @Test
+  void aReplicaThatDoesNotWaitIsCaught() {
+    assertTrue(
+        isStaleAtALaggingReplica(mutant("replica", "at(m), m >= s, caught_up()", "caught_up()")));
+  }
+
+  /** Replica 0 misses a write, and cannot fetch it from its peer. */
+  private static boolean isStaleAtALaggingReplica(Placement placement) {
+    return LongStream.range(0, SEEDS)
+        .anyMatch(seed -> {
+          ReplicaGroup store = storeWithOldValue(placement, seed);
+          NodeValue leader = proposer(store.leads(0) ? 0 : 1);
+          store.cut(replica(0), List.of(replica(1)), true);
+          store.network().lose(leader, replica(0));
+          assertEquals("stored(2)", store.call(1, 2, "put", "k", "new"));
+          store.network().heal(leader, replica(0));
+          return readsOldValue(store);
+        });
+  }
+
+  private static boolean readsOldValue(ReplicaGroup store) {
+    for (int client = 2; client < 8; client++) {
+      if (store.call(client, 2, "get", "k").contains("old")) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * A simulated minute passes in every round. These variants propose no command then, because a
+   * read would wait for it, which would hide a mistake.
+   */
+  private static Placement mutant(String component, String before, String after) {
+    return LibraryVariant.check(
+        ProgramLibrary.text("kv").orElseThrow(),
+        Map.of(),
+        Map.of(
+            "lib/paxos/reads/" + component + ".ded",
+            Map.of(before, after),
+            "lib/paxos/proposer.ded",
+            Map.of(":- minute(b), leads(b),", ":- minute(b), !leads(b),")));
+  }
+}
