@@ -17,7 +17,7 @@ final class JavaCommand {
   private static final int HEAPS_MIB = 12 * 1024;
 
   private static final int HEAP_MIB_MAX = 2048;
-  private static final int STARTING_MIB_MAX = 256;
+  private static final int STARTING_MIB_MAX = 48;
 
   /**
    * Others may be slow to start, or wait for rows; whoever starts them all has a limit for that.
@@ -25,9 +25,8 @@ final class JavaCommand {
   private static final int ADDRESSES_SECONDS_MAX = 60 * 60;
 
   /**
-   * Which part of its heap a process starts with. The young generation stays a third of what the
-   * heap starts with, however large it grows; too small, what lives for a tenth of a second gets
-   * old, and each collection of it looks through all that has.
+   * A process starts with at most this fraction of its heap. The young generation is a third of the
+   * initial heap, and all of it becomes resident. Requests allocate little, so it can be small.
    */
   private static final int STARTING_PART = 4;
 
@@ -77,6 +76,8 @@ final class JavaCommand {
     command.add("-Xms" + Math.min(STARTING_MIB_MAX, heapMiB / STARTING_PART) + "m");
     command.add("-Xmx" + heapMiB + "m");
     command.add("-XX:-UsePerfData");
+    // Returns the JIT compiler's scratch memory. Only glibc can; elsewhere the JVM would log that.
+    command.addAll(List.of("-XX:TrimNativeHeapInterval=5000", "-Xlog:trimnative=off"));
     command.addAll(classes());
     command.add("--enable-native-access=ALL-UNNAMED");
     command.add("--sun-misc-unsafe-memory-access=allow");
