@@ -21,18 +21,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Protocols of the library beside leaders that are written by hand, and beside other systems, on
- * this machine, in turn and under the same load. {@code ./build benchmark} runs it, prints one
- * table, and fails where the busiest node of a protocol costs a tenth more than it did, in units of
- * the hand-written leader that does the same or comes nearest; {@code -Daccept=true} stores these
- * ratios anew, {@code -Drounds=1 -Dsamples=kv,log} has a quick look at some, {@code
- * -Doutstanding=600} doubles the load.
+ * Measures protocols of the library beside hand-written leaders and other systems, in turn and
+ * under the same load. {@code ./build benchmark} runs it and prints one table. It fails if a
+ * request is lost or answered incorrectly; {@link CommitBenchmark} finds regressions.
  */
 class FloorBenchmark {
-  private static final double DEARER_MAX = 1.1;
   private static final int ROUNDS = Integer.getInteger("rounds", 3);
-  private static final int STORED_OUTSTANDING = 300;
-  private static final int OUTSTANDING = Integer.getInteger("outstanding", STORED_OUTSTANDING);
+  private static final int OUTSTANDING = Integer.getInteger("outstanding", 300);
 
   /** As many as {@code dedalus bench} has. */
   private static final int CONNECTIONS = 6;
@@ -62,7 +57,7 @@ class FloorBenchmark {
   }
 
   @Test
-  void libraryCostsNoMoreThanItDid() throws Exception {
+  void everySampleAnswersCorrectlyUnderLoad() throws Exception {
     Map<String, Run> runs = new LinkedHashMap<>();
     for (String protocol : List.of("voting", "twopc", "paxos", "twopc" + FORCED)) {
       List<String> leader = Processes.java(LeaderMain.class, protocol);
@@ -84,25 +79,17 @@ class FloorBenchmark {
     }
     StringBuilder table = new StringBuilder(Figures.head());
     found.forEach((who, figures) -> table.append(median(figures, Figures::busiestMicros).row(who)));
-    List<String> dearer = new ArrayList<>();
     for (Map.Entry<String, String> sample : samples.entrySet()) {
       double ratio = median(ratios.getOrDefault(sample.getKey(), List.of()), Double::doubleValue);
-      double stored =
-          OUTSTANDING == STORED_OUTSTANDING ? StoredRatios.of(sample.getKey(), ratio) : 0;
       table.append(
           String.format(
               Locale.ROOT,
-              "%s: %.1f times %s, stored %s%n",
+              "%s: %.1f times %s%n",
               sample.getKey(),
               ratio,
-              sample.getValue() + BY_HAND,
-              stored > 0 ? stored : "none for this load and processor"));
-      if (stored > 0 && ratio > DEARER_MAX * stored) {
-        dearer.add(sample.getKey());
-      }
+              sample.getValue() + BY_HAND));
     }
     System.err.println(table);
-    assertEquals(List.of(), dearer, table.toString());
   }
 
   private static Map<String, String> samples() {

@@ -31,10 +31,22 @@ final class Processes implements AutoCloseable {
 
   /** Starts one. */
   Process start(List<String> command) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command);
-    Process process = builder.redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    return start(command, Path.of("."));
+  }
+
+  /** Starts one in a working directory. */
+  Process start(List<String> command, Path directory) throws IOException {
+    Process process = launch(command, directory);
     all.add(process);
     return process;
+  }
+
+  /** Starts a process that the caller waits for. */
+  static Process launch(List<String> command, Path directory) throws IOException {
+    return new ProcessBuilder(command)
+        .directory(directory.toFile())
+        .redirectError(ProcessBuilder.Redirect.INHERIT)
+        .start();
   }
 
   /** What they cost counts from now on. */

@@ -1,0 +1,96 @@
+package dev.dedalus.floor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Compares the CPU time per request of this checkout with that of a commit: {@code ./build
+ * benchmark --against COMMIT}. Both run at the same time, so the ratio depends little on the host
+ * and on its other work.
+ */
+class CommitBenchmark {
+  private static final double RATIO_MAX = 1.1;
+  private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
+  private static final List<String> SAMPLES =
+      List.of(System.getProperty("samples", "voting-small,benchmark-paxos,kv").split(",", -1));
+
+  @Test
+  void noSampleCostsATenthMore() throws Exception {
+    Path other = checkOut(System.getProperty("against", "HEAD"));
+    for (Path checkout : List.of(ROOT, other)) {
+      // The launcher builds its checkout.
+      var _ = output(start(checkout, "./dedalus", "--version"));
+    }
+    StringBuilder table = new StringBuilder(Figures.head());
+    List<String> dearer = new ArrayList<>();
+    for (String sample : SAMPLES) {
+      double ratio = compare(sample, other, table);
+      table.append(String.format(Locale.ROOT, "%s: %.2f times the CPU time%n", sample, ratio));
+      if (ratio > RATIO_MAX) {
+        dearer.add(sample);
+      }
+    }
+    System.err.println(table);
+    assertEquals(List.of(), dearer, table.toString());
+  }
+
+  private static double compare(String sample, Path other, StringBuilder table) throws Exception {
+    Path named = Path.of(sample);
+    Path manifest = named.isAbsolute() ? named : ROOT.resolve("crds/samples/" + sample + ".yaml");
+    String[] command = {
+      "./dedalus",
+      "bench",
+      "--base",
+      "--threads",
+      "--warmup=30",
+      "--seconds=15",
+      "--output=json",
+      manifest.toString()
+    };
+    try (Processes running = new Processes()) {
+      Process theirs = running.start(List.of(command), other);
+      Process ours = running.start(List.of(command), ROOT);
+      Figures before = Figures.of(new JsonMapper().readTree(output(theirs)));
+      Figures after = Figures.of(new JsonMapper().readTree(output(ours)));
+      table.append(before.row("the commit")).append(after.row("this checkout"));
+      return after.allMicros() / before.allMicros();
+    }
+  }
+
+  /** Returns a directory with the files of a commit, which later runs reuse. */
+  private static Path checkOut(String commit) throws Exception {
+    String hash =
+        output(
+                start(
+                    ROOT, "git", "rev-parse", "--verify", "--end-of-options", commit + "^{commit}"))
+            .strip();
+    Path directory = Files.createDirectories(ROOT.resolve("target/benchmark/" + hash));
+    Path extracted = directory.resolve("extracted");
+    if (!Files.exists(extracted)) {
+      Path archive = directory.resolve("commit.tar");
+      var _ = output(start(ROOT, "git", "archive", "--output=" + archive, hash));
+      var _ = output(start(directory, "tar", "-xf", archive.toString()));
+      Files.delete(archive);
+      Files.createFile(extracted);
+    }
+    return directory;
+  }
+
+  private static Process start(Path directory, String... command) throws IOException {
+    return Processes.launch(List.of(command), directory);
+  }
+
+  private static String output(Process process) throws IOException, InterruptedException {
+    String output = process.inputReader().readAllAsString();
+    assertEquals(0, process.waitFor(), output);
+    return output;
+  }
+}
