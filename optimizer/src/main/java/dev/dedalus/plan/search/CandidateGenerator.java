@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  */
 final class CandidateGenerator {
   static final String RELAY = "relay";
+  private static final int INLINED_TOGETHER_MAX = 8;
   private static final List<String> DECOUPLINGS =
       List.of(
           "mutually-independent-decoupling",
@@ -148,15 +149,34 @@ final class CandidateGenerator {
   List<SearchState> normalised(SearchState from, Part part) {
     GatedSuffix order = GatedSuffix.of(task.program(), from.replay());
     Part whole = order.before().placement().part(order.origin(part.name()));
+    List<EnablingStep> steps = EnablingStep.others(order.before().placement(), whole);
     return measured(
         from,
         part,
-        prepared(
-                order.before(),
-                whole,
-                EnablingStep.others(order.before().placement(), whole),
-                refusal -> {})
+        Stream.concat(
+                prepared(order.before(), whole, steps, refusal -> {}),
+                allInlined(order.before(), whole).stream())
             .flatMap(next -> order.after(next).stream()));
+  }
+
+  /**
+   * Inlines every relation of a part that can be inlined, if that makes the part partitionable.
+   * Each of several relations may drop the key. The search later removes the needless steps.
+   */
+  private Optional<Replay> allInlined(Replay from, Part part) {
+    List<EnablingStep> steps = EnablingStep.inlined(from.placement(), part);
+    if (steps.size() < 2 || steps.size() > INLINED_TOGETHER_MAX || !isAllowed("inlining")) {
+      return Optional.empty();
+    }
+    Replay replay = from;
+    for (int i = 0; i < steps.size() && mayTry(); i++) {
+      tries++;
+      if (replay.then(steps.get(i).step()) instanceof Replay.Followed(Replay next)) {
+        replay = next;
+      }
+    }
+    return Optional.of(replay)
+        .filter(after -> helpsAlone(steps.getFirst(), from, after, part.name()));
   }
 
   private List<SearchState> measured(SearchState from, Part part, Stream<Replay> candidates) {

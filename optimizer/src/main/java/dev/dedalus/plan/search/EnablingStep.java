@@ -120,11 +120,12 @@ record EnablingStep(Step step, List<List<String>> moves) {
         sender.rules().stream()
             .filter(rule -> rule.rule().kind() == Rule.Kind.SEND)
             .filter(rule -> rule.rule().head().relation().equals(channel.name()))
-            .forEach(rule ->
-                found.add(
-                    new EnablingStep(
-                        Step.changing("splitting", sender.name(), rule.id()),
-                        readers(part, channel.name()))));
+            .map(rule -> Step.changing("splitting", sender.name(), rule.id()))
+            .forEach(step -> {
+              found.add(new EnablingStep(step, readers(part, channel.name())));
+              // With a channel of their own, the messages can have their own partition key.
+              found.add(new EnablingStep(step, List.of()));
+            });
       }
     }
     return found;
@@ -140,7 +141,7 @@ record EnablingStep(Step step, List<List<String>> moves) {
   /**
    * Inlining steps, for relations that may lack the column by which the others can be partitioned.
    */
-  private static List<EnablingStep> inlined(Placement placement, Part part) {
+  static List<EnablingStep> inlined(Placement placement, Part part) {
     SequencedMap<String, List<String>> deriving = new LinkedHashMap<>();
     for (CheckedRule rule : part.rules()) {
       String head = rule.rule().head().relation();
