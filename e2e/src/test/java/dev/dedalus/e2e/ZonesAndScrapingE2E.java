@@ -70,7 +70,7 @@ class ZonesAndScrapingE2E {
             "--set=monitoring.prometheus.namespace=" + NAMESPACE,
             "--set=monitoring.prometheus.podLabels.run=prometheus");
     store.await(
-        "networkpolicy/store-replica",
+        "networkpolicy/store-replica-part",
         "{.spec.ingress[-1:].from[0].podSelector.matchLabels.run}=prometheus");
     for (String pod : new String[] {"prometheus", "other"}) {
       store.kubectl("run", pod, "--image=testcluster.local/busybox:1", "--", "sleep", "3600");
