@@ -108,10 +108,11 @@ final class Compaction {
   private List<Run> sort(Optional<Long> before, long first, long next, boolean withGone)
       throws IOException {
     Optional<String> snapshot = before.map(WalFileNames::snapshot);
+    long snapshotBytes = snapshot.isPresent() ? disk.size(snapshot.get()) : 0;
     RowSorter sorter =
         new RowSorter(
             memoryBytes,
-            withGone ? OlderRows.unknown() : OlderRows.sizedFor(size(snapshot), memoryBytes),
+            withGone ? OlderRows.unknown() : OlderRows.sizedFor(snapshotBytes, memoryBytes),
             rowBytesMax -> new BlockWriter(disk, newRun(rowBytesMax).name(), HeaderBlock.EMPTY));
     if (snapshot.isPresent()) {
       sorter.startAfter(disk, snapshot.get());
@@ -121,15 +122,6 @@ final class Compaction {
     }
     sorter.flush();
     return List.copyOf(created);
-  }
-
-  private long size(Optional<String> name) throws IOException {
-    if (name.isEmpty()) {
-      return 0;
-    }
-    try (Disk.DiskFile file = disk.open(name.get())) {
-      return file.size();
-    }
   }
 
   private Run newRun(int rowBytesMax) {

@@ -302,21 +302,15 @@ final class CompactionScheduler {
 
   private long snapshotBytes() throws IOException {
     Optional<Long> newest = newest();
-    return newest.isPresent() ? size(WalFileNames.snapshot(newest.get())) : 0;
+    return newest.isPresent() ? disk.size(WalFileNames.snapshot(newest.get())) : 0;
   }
 
   private long segmentBytes(long first, long next) throws IOException {
     long bytes = 0;
     for (long log : WalFileNames.numbers(disk, WalFileNames.LOG)) {
-      bytes += log >= first && log < next ? size(WalFileNames.log(log)) : 0;
+      bytes += log >= first && log < next ? disk.size(WalFileNames.log(log)) : 0;
     }
     return bytes;
-  }
-
-  private long size(String name) throws IOException {
-    try (Disk.DiskFile file = disk.open(name)) {
-      return file.size();
-    }
   }
 
   /** Reads files of the WAL. */

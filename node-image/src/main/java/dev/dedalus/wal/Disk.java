@@ -17,6 +17,13 @@ public interface Disk extends Closeable {
   /** Opens a file, and creates it if necessary. */
   DiskFile open(String name) throws IOException;
 
+  /** Returns the size in bytes of an existing file. */
+  default long size(String name) throws IOException {
+    try (DiskFile file = open(name)) {
+      return file.size();
+    }
+  }
+
   /** Renames a file, replacing any file that has the new name. */
   void rename(String from, String to) throws IOException;
 

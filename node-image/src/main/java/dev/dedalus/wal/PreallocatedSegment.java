@@ -43,7 +43,7 @@ final class PreallocatedSegment {
    */
   synchronized long prepare(long bytes) throws IOException {
     prepare();
-    long size = size(WalFileNames.SPARE);
+    long size = disk.size(WalFileNames.SPARE);
     if (size >= bytes) {
       return size;
     }
@@ -56,16 +56,10 @@ final class PreallocatedSegment {
    * segment does not have the usual size.
    */
   synchronized void recycle(String name) throws IOException {
-    if (disk.names().contains(WalFileNames.SPARE) || size(name) != bytesMax) {
+    if (disk.names().contains(WalFileNames.SPARE) || disk.size(name) != bytesMax) {
       disk.delete(name);
     } else {
       disk.rename(name, WalFileNames.SPARE);
-    }
-  }
-
-  private long size(String name) throws IOException {
-    try (Disk.DiskFile file = disk.open(name)) {
-      return file.size();
     }
   }
 
