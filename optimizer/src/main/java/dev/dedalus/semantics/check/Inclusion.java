@@ -118,12 +118,14 @@ final class Inclusion {
   }
 
   private void statements(List<Declaration> statements, Place place, Whole whole) {
-    List<Declaration.Include> earlier = new ArrayList<>();
+    Map<String, List<Declaration.Include>> byPrefix = new HashMap<>();
     for (Declaration statement : statements) {
       if (statement instanceof Declaration.Include include) {
+        List<Declaration.Include> earlier =
+            byPrefix.computeIfAbsent(include.prefix(), _ -> new ArrayList<>());
         Span first =
             earlier.stream()
-                .filter(other -> clash(include, other))
+                .filter(other -> !maySharePrefix(include, other))
                 .map(Declaration.Include::span)
                 .findFirst()
                 .orElse(null);
@@ -140,12 +142,10 @@ final class Inclusion {
   }
 
   /** The files of {@code lib/paxos} are written to share their names, and so may share a prefix. */
-  private static boolean clash(Declaration.Include one, Declaration.Include other) {
-    boolean belongTogether =
-        one.file().startsWith(PAXOS)
-            && other.file().startsWith(PAXOS)
-            && !one.file().equals(other.file());
-    return one.prefix().equals(other.prefix()) && !belongTogether;
+  private static boolean maySharePrefix(Declaration.Include one, Declaration.Include other) {
+    return one.file().startsWith(PAXOS)
+        && other.file().startsWith(PAXOS)
+        && !one.file().equals(other.file());
   }
 
   private boolean checkPrefix(Declaration.Include include, @Nullable Span first) {
