@@ -65,13 +65,24 @@ final class NextTickAnalysis {
         others.add(target(rule.head()));
       }
     }
-    for (List<Integer> component : StronglyConnected.of(edges())) {
-      if ((component.size() > 1 || edges().get(component.getFirst()).containsAll(component))
-          && !countsUp(Set.copyOf(component))) {
-        others.addAll(component);
+    List<List<Integer>> edges = edges();
+    for (int store : stores) {
+      if (edges.get(store).contains(store) && !countsUp(Set.of(store))) {
+        others.add(store);
       }
     }
-    return stores.removeAll(others);
+    // Without these stores, the rest of a cycle through them may qualify.
+    return stores.removeAll(others) || removeLastingCycles(edges);
+  }
+
+  private boolean removeLastingCycles(List<List<Integer>> edges) {
+    boolean any = false;
+    for (List<Integer> component : StronglyConnected.of(edges)) {
+      if (component.size() > 1 && !countsUp(Set.copyOf(component))) {
+        any |= stores.removeAll(component);
+      }
+    }
+    return any;
   }
 
   private boolean isNext(PlainRule rule) {
