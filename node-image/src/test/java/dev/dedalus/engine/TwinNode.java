@@ -55,14 +55,16 @@ final class TwinNode {
     return Placement.asWritten(checked.program().orElseThrow(() -> new AssertionError(checked)));
   }
 
-  /** Returns a request whose columns are integers and strings. */
+  /** Returns a request whose columns are integers, booleans and strings. */
   static Fact request(String name, Object... columns) {
     List<Value> values = new ArrayList<>(List.of(new Value.ClientValue(1, 1)));
     for (Object column : columns) {
       values.add(
-          column instanceof Number number
-              ? Value.of(number.longValue())
-              : Value.of((String) column));
+          switch (column) {
+            case Number number -> Value.of(number.longValue());
+            case Boolean flag -> Value.of(flag);
+            default -> Value.of((String) column);
+          });
     }
     return new Fact(name, Row.of(values));
   }

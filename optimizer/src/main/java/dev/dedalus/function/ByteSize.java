@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code byte_size(v) -> (n: int)}: the length of the canonical bytes of a value of any type. */
-record ByteSize() implements BytesFunction {
+public record ByteSize() implements BytesFunction {
   @Override
   public String name() {
     return "byte_size";

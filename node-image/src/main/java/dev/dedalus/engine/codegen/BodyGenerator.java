@@ -5,6 +5,7 @@ import dev.dedalus.engine.operators.FunctionCall;
 import dev.dedalus.engine.operators.NodeStores;
 import dev.dedalus.engine.operators.SmallRowSet;
 import dev.dedalus.engine.operators.StageWorklist;
+import dev.dedalus.engine.plan.AntiJoin;
 import dev.dedalus.engine.plan.JoinPlans;
 import dev.dedalus.engine.storage.Index;
 import dev.dedalus.engine.storage.LeafCodec;
@@ -21,6 +22,7 @@ import java.lang.classfile.Label;
 import java.lang.classfile.TypeKind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.stream.IntStream;
 
@@ -171,10 +173,8 @@ final class BodyGenerator {
     }
     Index index = context.index(stores, lookup.store(), lookup.index());
     int row = code.allocateLocal(TypeKind.INT);
-    terms.store(index.key, terms.slots(lookup.key()));
-    RuntimeMember first =
-        index.key.length == 0 ? RuntimeMember.INDEX_FIRST_OF_ALL : RuntimeMember.INDEX_FIRST;
-    first.emit(objects.load(code, index)).istore(row);
+    first(index, terms.slots(lookup.key()));
+    code.istore(row);
     Label loop = code.newBoundLabel();
     Label next = code.newLabel();
     code.iload(row).iflt(fail);
@@ -189,10 +189,39 @@ final class BodyGenerator {
     values.putAll(
         terms.byColumn(stores.indexColumns(lookup.store(), lookup.index()), lookup.key()));
     heads.read(context.table(stores, lookup.store()), row, values);
+    if (context.isTransient() && lookup.columns().size() == 0) {
+      // A semi-join: further matches would derive the same rows again.
+      write(lookup.next(), fail);
+      code.goto_(fail);
+      return;
+    }
     write(lookup.next(), next);
     code.labelBinding(next);
     objects.load(code, index).iload(row);
     RuntimeMember.INDEX_NEXT.emit(code).istore(row).goto_(loop);
+  }
+
+  /** Pushes the first row that has a key. */
+  private void first(Index index, List<Operand> key) {
+    terms.store(index.key, key);
+    RuntimeMember first =
+        index.key.length == 0 ? RuntimeMember.INDEX_FIRST_OF_ALL : RuntimeMember.INDEX_FIRST;
+    first.emit(objects.load(code, index));
+  }
+
+  private void write(Instruction.Contains absent, AntiJoin join, Label fail) {
+    List<Operand> columns = terms.slots(absent.key());
+    List<Operand> key = new ArrayList<>();
+    for (AntiJoin.KeyPart part : join.key()) {
+      key.add(
+          switch (part) {
+            case AntiJoin.KeyPart.Column(int number) -> columns.get(number);
+            case AntiJoin.KeyPart.Constant(var value) -> terms.constant(value);
+          });
+    }
+    first(stores.index(join.store(), join.index()), key);
+    code.ifge(fail);
+    write(absent.next(), fail);
   }
 
   private void write(Instruction.Contains contains, SmallRowSet smallSet, Label fail) {
@@ -213,6 +242,11 @@ final class BodyGenerator {
     SmallRowSet smallSet = context.smallSet(contains.store());
     if (smallSet != null) {
       write(contains, smallSet, fail);
+      return;
+    }
+    Optional<AntiJoin> join = stores.antiJoin(contains.store());
+    if (join.isPresent()) {
+      write(contains, join.get(), fail);
       return;
     }
     int row = code.allocateLocal(TypeKind.INT);

@@ -307,7 +307,11 @@ public final class RuleGenerator {
     }
     code.if_icmpge(end);
     body.from(start, row, next);
-    code.labelBinding(next).iinc(row, 1).goto_(loop);
+    code.labelBinding(next);
+    // If the literal binds nothing, further rows would derive the same rows again.
+    if (join.columns().size() > 0) {
+      code.iinc(row, 1).goto_(loop);
+    }
     code.labelBinding(end).return_();
   }
 

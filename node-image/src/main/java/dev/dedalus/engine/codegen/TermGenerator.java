@@ -125,7 +125,7 @@ final class TermGenerator {
     };
   }
 
-  private Operand constant(Value value) {
+  Operand constant(Value value) {
     return new Operand(
         LeafCodec.typeOf(value),
         Arrays.stream(codec.constant(value))

@@ -1,8 +1,10 @@
 package dev.dedalus.engine.operators;
 
 import dev.dedalus.engine.storage.CanonicalEncoder;
+import dev.dedalus.engine.storage.CanonicalSize;
 import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.engine.storage.RowLayout;
+import dev.dedalus.function.ByteSize;
 import dev.dedalus.function.BytesFunction;
 import dev.dedalus.function.ProgramFunction;
 import dev.dedalus.transport.RowBytes;
@@ -26,6 +28,10 @@ public final class FunctionCall implements BytesFunction.Result {
 
   private final ProgramFunction function;
   private final BytesFunction.@Nullable Site site;
+
+  /** Not null for {@code byte_size}, which need not encode its argument. */
+  private final @Nullable CanonicalSize size;
+
   private final RowLayout types;
   private final LeafCodec codec;
   private final CanonicalEncoder[] writers;
@@ -35,6 +41,10 @@ public final class FunctionCall implements BytesFunction.Result {
   public FunctionCall(ProgramFunction function, List<Type> types, LeafCodec codec) {
     this.function = function;
     this.site = function instanceof BytesFunction onBytes ? onBytes.site() : null;
+    this.size =
+        function instanceof ByteSize
+            ? CanonicalSize.of(types.getFirst(), codec).orElse(null)
+            : null;
     this.types = RowLayout.of(types);
     this.codec = codec;
     this.arguments = new long[this.types.width()];
@@ -48,6 +58,10 @@ public final class FunctionCall implements BytesFunction.Result {
 
   /** Calls the function, and returns whether it has a value for the arguments. */
   public boolean apply() {
+    if (size != null) {
+      results[0] = size.of(arguments, 0);
+      return true;
+    }
     if (site == null) {
       return applyToValues();
     }

@@ -1,5 +1,6 @@
 package dev.dedalus.engine.operators;
 
+import dev.dedalus.engine.plan.AntiJoin;
 import dev.dedalus.engine.plan.CogroupPlan;
 import dev.dedalus.engine.plan.DuplicateAnalysis;
 import dev.dedalus.engine.plan.RecursiveComponents;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -267,6 +269,11 @@ public final class NodeStores {
   /** Like {@link #owner}, but for a recursive store returns the operator of its input. */
   public @Nullable HeadSink input(int store) {
     return heads[plan.cycles().input(store)];
+  }
+
+  /** Returns the lookup that replaces a projection, if the projection is not computed. */
+  public Optional<AntiJoin> antiJoin(int store) {
+    return plan.antiJoin(store);
   }
 
   public Table table(int store) {

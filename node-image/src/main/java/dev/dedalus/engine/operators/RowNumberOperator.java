@@ -81,6 +81,10 @@ final class RowNumberOperator implements MemoryOwner {
   /** Retracts the previous results and numbers all rows again. */
   void renumber() {
     support(-1);
+    rows.clear();
+    for (int row = all.first(); row != Table.NONE; row = all.next(row)) {
+      rows.add(row);
+    }
     number();
     support(1);
   }
@@ -94,6 +98,10 @@ final class RowNumberOperator implements MemoryOwner {
 
   /** Numbers the rows of a transient body. */
   void numberTransient() {
+    rows.clear();
+    for (int row = 0; row < body.top; row++) {
+      rows.add(row);
+    }
     number();
     for (int i = 0; i < headCount; i++) {
       head.derive(heads, i * width);
@@ -102,10 +110,6 @@ final class RowNumberOperator implements MemoryOwner {
   }
 
   private void number() {
-    rows.clear();
-    for (int row = all.first(); row != Table.NONE; row = all.next(row)) {
-      rows.add(row);
-    }
     sort.sort(rows);
     headCount = rows.size;
     if (heads.length < headCount * width) {

@@ -2,6 +2,8 @@ package dev.dedalus.engine.operators;
 
 import dev.dedalus.engine.storage.BatchQueue;
 import dev.dedalus.engine.storage.IntList;
+import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Tracks the stages that must run in this tick, and the stores that have work at the end of the
@@ -20,6 +22,25 @@ public final class StageWorklist {
   public final IntList forgetting = new IntList();
 
   private boolean first = true;
+
+  /** A set of stages, as the words of a bit set without the leading zero words. */
+  static final class Stages {
+    private final int firstWord;
+    private final long[] words;
+
+    private Stages(int firstWord, long[] words) {
+      this.firstWord = firstWord;
+      this.words = words;
+    }
+
+    static Stages of(int... stages) {
+      BitSet set = new BitSet();
+      Arrays.stream(stages).forEach(set::set);
+      long[] all = set.toLongArray();
+      int first = Math.max(0, set.nextSetBit(0)) / Long.SIZE;
+      return new Stages(first, Arrays.copyOfRange(all, first, all.length));
+    }
+  }
 
   /**
    * Creates an empty worklist.
@@ -47,6 +68,13 @@ public final class StageWorklist {
   /** Schedules a stage. */
   void schedule(int stage) {
     due[stage / Long.SIZE] |= 1L << stage;
+  }
+
+  /** Schedules several stages. */
+  void schedule(Stages some) {
+    for (int i = 0; i < some.words.length; i++) {
+      due[some.firstWord + i] |= some.words[i];
+    }
   }
 
   /** Schedules the stage that propagates a store's changes. */

@@ -20,11 +20,13 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
   private final int number;
   private final boolean distinct;
   private final Table later;
-  private int[] readers = {};
+  private StageWorklist.Stages readers = StageWorklist.Stages.of();
   private boolean ends;
 
   /** Whether the rows of this tick are hashed. */
   private boolean hashed;
+
+  private boolean laterHashed;
 
   /** The sizes of both tables in the tick before the one that {@link #tickAfter} names. */
   private int sizeBefore;
@@ -51,7 +53,7 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
 
   /** Sets the stages to schedule when the relation gets its first row. */
   void readBy(int[] stages) {
-    readers = stages;
+    readers = StageWorklist.Stages.of(stages);
   }
 
   @Override
@@ -73,10 +75,20 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
   @Override
   public void deriveNext() {
     worklist.budget.countDerivation();
-    if (later.add(table.key, 0) >= 0) {
+    if (!laterHashed && needsHashing(later)) {
+      laterHashed = true;
+      later.deduplicate();
+    }
+    if (!laterHashed) {
+      later.append(table.key, 0);
+    } else if (later.add(table.key, 0) >= 0) {
       checkLimits(later, laterSizeBefore, 0);
     }
     end();
+  }
+
+  private boolean needsHashing(Table rows) {
+    return rows.top >= DUPLICATE_ROWS_MAX || rows.top >= worklist.budget.rowsMax();
   }
 
   private void end() {
@@ -87,38 +99,25 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
   }
 
   private void add(long[] cells, int from) {
-    if (!hashed && (table.top >= DUPLICATE_ROWS_MAX || table.top >= worklist.budget.rowsMax())) {
-      deduplicate();
+    if (!hashed && needsHashing(table)) {
+      hashed = true;
+      table.deduplicate();
     }
     int row = hashed ? table.add(cells, from) : table.append(cells, from);
-    if (row < 0) {
-      return;
-    }
     if (row == 0) {
-      end();
-      for (int stage : readers) {
-        worklist.schedule(stage);
-      }
+      begin();
     }
-    for (Index index : indexes) {
-      index.add(row);
-    }
-    if (hashed) {
+    if (hashed && row >= 0) {
       checkLimits(table, sizeBefore, indexes.length);
     }
   }
 
-  /** Drops duplicates. No rule has read the rows yet, because readers are in later stages. */
-  private void deduplicate() {
-    hashed = true;
+  /** Readers are in later stages, so the table is complete before any index is used. */
+  private void begin() {
+    end();
+    worklist.schedule(readers);
     for (Index index : indexes) {
-      index.clear();
-    }
-    table.deduplicate();
-    for (Index index : indexes) {
-      for (int row = 0; row < table.top; row++) {
-        index.add(row);
-      }
+      index.defer();
     }
   }
 
@@ -153,7 +152,8 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
       index.clear();
     }
     table.clear();
-    if (later.size() == 0) {
+    laterHashed = false;
+    if (later.top == 0) {
       return false;
     }
     for (int row = 0; row < later.top; row++) {

@@ -3,9 +3,11 @@ package dev.dedalus.engine.plan;
 import dev.dedalus.evaluate.Instruction;
 import dev.dedalus.evaluate.ir.Catalog;
 import dev.dedalus.evaluate.ir.Catalog.Role;
+import dev.dedalus.evaluate.ir.Fold;
 import dev.dedalus.evaluate.ir.PlainItem;
 import dev.dedalus.evaluate.ir.PlainRule;
 import dev.dedalus.syntax.Term;
+import dev.dedalus.syntax.Term.AggregateKind;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +35,9 @@ public final class DuplicateAnalysis {
     joins.transients().stream()
         .filter(start -> catalog.shape(start.head()).role() == Role.FORGET)
         .forEach(start -> distinct.add(start.store()));
-    plan.aggregates().forEach(rule -> distinct.add(rule.body()));
+    plan.aggregates().stream()
+        .filter(rule -> !rule.columns().stream().allMatch(DuplicateAnalysis::ignoresDuplicates))
+        .forEach(rule -> distinct.add(rule.body()));
     plan.numberings().forEach(rule -> distinct.add(rule.body()));
     for (PlainRule rule : plan.rules()) {
       if (isUnique(rule)) {
@@ -45,6 +49,12 @@ public final class DuplicateAnalysis {
         }
       }
     }
+  }
+
+  private static boolean ignoresDuplicates(Fold fold) {
+    return !(fold instanceof Fold.Over(AggregateKind kind, _))
+        || kind == AggregateKind.MIN
+        || kind == AggregateKind.MAX;
   }
 
   private void probe(Instruction instruction, boolean inRange) {

@@ -46,6 +46,9 @@ public record JoinPlans(
             new ArrayList<>(),
             new ArrayList<>());
     for (PlainRule rule : plan.rules()) {
+      if (plan.antiJoin(rule.head()).isPresent()) {
+        continue;
+      }
       if (plan.isTransient(rule)) {
         int literal = widest(rule, plan);
         joins.transients.add(start(given, rule, literal));

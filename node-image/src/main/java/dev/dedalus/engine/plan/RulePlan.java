@@ -40,6 +40,7 @@ public final class RulePlan {
   private final EvaluationOrder order;
   private final NextTickAnalysis nextTick;
   private final List<CogroupPlan> cogroups;
+  private final Map<Integer, AntiJoin> antiJoins;
 
   private RulePlan(StepRules given) {
     this.given = given;
@@ -71,6 +72,7 @@ public final class RulePlan {
     shadow();
     order.sort();
     cogroups = CogroupFinder.of(given, this);
+    antiJoins = AntiJoin.findAll(given, this);
   }
 
   /**
@@ -120,6 +122,11 @@ public final class RulePlan {
   /** Returns the cogroup plans. */
   public List<CogroupPlan> cogroups() {
     return cogroups;
+  }
+
+  /** Returns the lookup that replaces a projection, if the projection is not computed. */
+  public Optional<AntiJoin> antiJoin(int store) {
+    return Optional.ofNullable(antiJoins.get(store));
   }
 
   /** Marks a store as transient if everything that derives it is transient. */

@@ -84,6 +84,9 @@ final class HashChains {
    * Removes all entries, which must be less than {@code top}, in time proportional to {@code top}.
    */
   void clear(int top) {
+    if (size == 0) {
+      return;
+    }
     if (top > heads.length / FIRST + 2) {
       Arrays.fill(heads, 0);
     } else {

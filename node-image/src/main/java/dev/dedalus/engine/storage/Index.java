@@ -8,7 +8,8 @@ import java.util.Arrays;
  *
  * <p>Many indexes serve rare events, such as an election. An index that was not queried while its
  * rows were replaced several times is suspended: it only records which rows exist, and the next
- * lookup rebuilds it.
+ * lookup rebuilds it. The index of a table that only grows can also be {@linkplain #defer
+ * deferred}.
  */
 public final class Index {
   /** A larger index is never suspended, because rebuilding it would pause the node. */
@@ -28,18 +29,29 @@ public final class Index {
   private final Table table;
   private final int[] columns;
 
-  /** The first row of each list. */
+  /** The first row of each list, unless the key is empty. */
   private final HashChains firsts = new HashChains();
 
   private final AdaptiveHash hasher;
 
-  /** The next row of each list; the last row holds the complement of the first. */
-  private int[] next = new int[ROWS_FIRST];
+  /** The first row of the only list if the key is empty. */
+  private int firstOfAll = Table.NONE;
 
-  private int[] previous = new int[ROWS_FIRST];
+  /**
+   * For each row, the next and then the previous row of its list. The last row has the complement
+   * of the first as its next, and the first row has the last as its previous.
+   */
+  private int[] links = new int[2 * ROWS_FIRST];
+
   private boolean[] present = new boolean[ROWS_FIRST];
   private int removalsSinceLookup;
   private boolean suspended;
+
+  /** Whether the next lookup must add all rows of the table. */
+  private boolean deferred;
+
+  /** Whether no row has been added since the index was cleared. */
+  private boolean clear = true;
 
   public Index(Table table, int[] columns) {
     this.table = table;
@@ -50,6 +62,9 @@ public final class Index {
 
   /** The first row with these columns, or {@link Table#NONE}. */
   public int first() {
+    if (columns.length == 0) {
+      return firstOfAll();
+    }
     noteLookup();
     int hash = hasher.ofKey(key, 0);
     int row = firsts.first(hash);
@@ -62,12 +77,12 @@ public final class Index {
   /** Like {@link #first}, for an index with an empty key. */
   public int firstOfAll() {
     noteLookup();
-    return firsts.first(RowHash.OF_NOTHING);
+    return firstOfAll;
   }
 
   private void noteLookup() {
     removalsSinceLookup = 0;
-    if (suspended) {
+    if (suspended || deferred) {
       rebuild();
     }
   }
@@ -77,7 +92,7 @@ public final class Index {
    * since {@link #first}.
    */
   public int next(int row) {
-    return Math.max(next[row], Table.NONE);
+    return Math.max(links[2 * row], Table.NONE);
   }
 
   private boolean isKey(int row) {
@@ -99,12 +114,21 @@ public final class Index {
     return true;
   }
 
+  /**
+   * Makes the next lookup index all rows that the table has by then, which replaces the calls of
+   * {@link #add}. The index must be empty, and the table must not have removed a row.
+   */
+  public void defer() {
+    deferred = true;
+  }
+
   /** Indexes a row that was added to the table. */
   public void add(int row) {
     if (row >= present.length) {
       makeRoom(row);
     }
     present[row] = true;
+    clear = false;
     if (!suspended) {
       link(row);
     }
@@ -112,8 +136,7 @@ public final class Index {
 
   private void makeRoom(int row) {
     int size = 2 * Integer.highestOneBit(row);
-    next = Arrays.copyOf(next, size);
-    previous = Arrays.copyOf(previous, size);
+    links = Arrays.copyOf(links, 2 * size);
     present = Arrays.copyOf(present, size);
     if (suspended && size > SUSPENDED_ROWS_MAX) {
       rebuild();
@@ -121,22 +144,36 @@ public final class Index {
   }
 
   private void link(int row) {
+    if (columns.length == 0) {
+      firstOfAll = firstOfAll < 0 ? startList(row) : append(firstOfAll, row);
+      return;
+    }
     int hash = hasher.ofRow(row);
     int others = 0;
     for (int first = firsts.first(hash); first >= 0; first = firsts.next(first)) {
       if (firsts.hash(first) == hash && isSame(first, row)) {
-        int last = previous[first];
-        next[last] = row;
-        next[row] = ~first;
-        previous[row] = last;
-        previous[first] = row;
+        append(first, row);
         return;
       }
       others++;
     }
-    next[row] = ~row;
-    previous[row] = row;
-    hasher.add(row, hash, others);
+    hasher.add(startList(row), hash, others);
+  }
+
+  private int startList(int row) {
+    links[2 * row] = ~row;
+    links[2 * row + 1] = row;
+    return row;
+  }
+
+  /** Appends a row to a list, and returns the first row of that list. */
+  private int append(int first, int row) {
+    int last = links[2 * first + 1];
+    links[2 * last] = row;
+    links[2 * row] = ~first;
+    links[2 * row + 1] = last;
+    links[2 * first + 1] = row;
+    return first;
   }
 
   /** Removes a row from the index. */
@@ -148,17 +185,16 @@ public final class Index {
   }
 
   private void unlink(int row) {
-    int after = next[row];
-    int before = previous[row];
-    if (next[before] >= 0) {
-      next[before] = after;
-      previous[after < 0 ? ~after : after] = before;
+    int after = links[2 * row];
+    int before = links[2 * row + 1];
+    if (links[2 * before] >= 0) {
+      links[2 * before] = after;
+      links[2 * (after < 0 ? ~after : after) + 1] = before;
     } else {
-      firsts.remove(row);
+      replaceFirst(row, after);
       if (after >= 0) {
-        firsts.add(after, firsts.hash(row));
-        previous[after] = before;
-        next[before] = ~after;
+        links[2 * after + 1] = before;
+        links[2 * before] = ~after;
       }
     }
     suspended =
@@ -166,8 +202,28 @@ public final class Index {
             && ++removalsSinceLookup > REPLACEMENTS * present.length;
   }
 
+  /** Replaces the first row of a list by its successor, which is negative if there is none. */
+  private void replaceFirst(int row, int successor) {
+    if (columns.length == 0) {
+      firstOfAll = Math.max(successor, Table.NONE);
+      return;
+    }
+    firsts.remove(row);
+    if (successor >= 0) {
+      firsts.add(successor, firsts.hash(row));
+    }
+  }
+
   private void rebuild() {
+    if (deferred) {
+      deferred = false;
+      for (int row = 0; row < table.top; row++) {
+        add(row);
+      }
+      return;
+    }
     suspended = false;
+    firstOfAll = Table.NONE;
     firsts.clear(present.length);
     for (int row = 0; row < present.length; row++) {
       if (present[row]) {
@@ -183,8 +239,13 @@ public final class Index {
 
   /** Removes all rows. Call this before the table is cleared. */
   public void clear() {
-    firsts.clear(table.top);
-    Arrays.fill(present, 0, Math.min(table.top, present.length), false);
+    deferred = false;
+    if (!clear) {
+      clear = true;
+      firstOfAll = Table.NONE;
+      firsts.clear(table.top);
+      Arrays.fill(present, 0, Math.min(table.top, present.length), false);
+    }
   }
 
   /** Releases the capacity that the table no longer needs. */
@@ -196,9 +257,8 @@ public final class Index {
       // The chains still hold rows that were removed since the suspension.
       rebuild();
     }
-    next = Capacity.trim(next, table.top);
-    previous = Capacity.trim(previous, table.top);
     present = Capacity.trim(present, table.top);
+    links = Arrays.copyOf(links, 2 * present.length);
     firsts.trim(table.top);
   }
 }

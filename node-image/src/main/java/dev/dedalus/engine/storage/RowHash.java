@@ -11,9 +11,6 @@ final class RowHash {
   private static final long MIX = 0x9E3779B97F4A7C15L;
   private static final long[] FACTORS = new SplittableRandom().longs(64).map(n -> n | 1).toArray();
 
-  /** The hash of no columns. */
-  static final int OF_NOTHING = of(0);
-
   private RowHash() {}
 
   /** What a column adds to the sum. */

@@ -122,9 +122,7 @@ public final class Table {
 
   /** Removes all rows, in time proportional to their number. */
   public void clear() {
-    if (chains.size() > 0) {
-      chains.clear(top);
-    }
+    chains.clear(top);
     free.clear();
     top = 0;
   }

@@ -199,6 +199,20 @@ class UnboxedValuesTest {
     }
   }
 
+  @Test
+  void sizesAreThoseOfTheCanonicalBytes() {
+    for (int size = 1; size < 40; size++) {
+      Row row = row(size);
+      Value flat =
+          new Value.TupleValue(List.of(row.get(3), row.get(2), Value.of(true), KEYS.get(0)));
+      for (Value value :
+          List.of(row.get(0), row.get(1), row.get(2), flat, new NodeValue("replica", 1))) {
+        calls.clear();
+        call("byte_size", value);
+      }
+    }
+  }
+
   /** Compares a call on leaves, at one place for each function, with that on values. */
   private Optional<Value> call(String name, Value... arguments) {
     ProgramFunction function = FunctionRegistry.INSTALLED.find(name).orElseThrow();

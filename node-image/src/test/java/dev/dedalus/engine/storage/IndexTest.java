@@ -74,6 +74,51 @@ class IndexTest {
     check(rows.getLast());
   }
 
+  @Test
+  void aDeferredIndexHasAllRowsAtItsFirstLookup() {
+    for (int size : new int[] {1, 3, 5_000, 2}) {
+      index.defer();
+      for (long i = 0; i < size; i++) {
+        List<Long> row = List.of(i, i / 3, (long) size);
+        Arrays.setAll(table.key, row::get);
+        numbers.put(row, table.add());
+        rows.add(row);
+      }
+      rows.forEach(this::check);
+      index.clear();
+      table.clear();
+      numbers.clear();
+      rows.forEach(this::check);
+      rows.clear();
+    }
+  }
+
+  @Test
+  void anEmptyKeyListsAllRows() {
+    Index all = new Index(table, new int[0]);
+    SplittableRandom random = new SplittableRandom(1);
+    List<Integer> expected = new ArrayList<>();
+    for (long i = 0; i < 5_000; i++) {
+      if (expected.size() > random.nextInt(6)) {
+        int row = expected.remove(/* index */ random.nextInt(expected.size()));
+        all.remove(row);
+        table.remove(row);
+      } else {
+        table.key[0] = i;
+        expected.add(table.add());
+        all.add(expected.getLast());
+      }
+      // The long gaps suspend the index.
+      if (i % 1_000 < 500) {
+        List<Integer> found = new ArrayList<>();
+        for (int row = all.firstOfAll(); row != Table.NONE; row = all.next(row)) {
+          found.add(row);
+        }
+        assertEquals(expected.stream().sorted().toList(), found.stream().sorted().toList());
+      }
+    }
+  }
+
   private void add(List<Long> row) {
     Arrays.setAll(table.key, row::get);
     int number = table.add();

@@ -1,0 +1,125 @@
+package dev.dedalus.engine;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.engine.plan.RulePlan;
+import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.evaluate.StepRules;
+import dev.dedalus.evaluate.StepSettings;
+import dev.dedalus.evaluate.ir.Catalog;
+import dev.dedalus.library.ProgramLibrary;
+import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.value.Fact;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The rules that run for every command get the cheap evaluation strategies. */
+class HotPathTest {
+  private static final String NEGATIONS =
+      """
+      program negations;
+      request put(id: int, key: string, flag: bool) -> done;
+      request drop(id: int, key: string) -> done;
+      request ask(id: int, key: string) -> lacks;
+      reply done(id: int);
+      reply lacks(id: int, what: string);
+      component store {
+        table data(key: string, at: int, flag: bool) until drop(_, _, key);
+        data(k, id, f) :+ put(_, id, k, f).
+        done@c(id) :~ put(c, id, _, _).
+        done@c(id) :~ drop(c, id, _).
+        lacks@c(id, "key") :~ ask(c, id, k), !data(k, _, _).
+        lacks@c(id, "flag") :~ ask(c, id, k), !data(k, _, true).
+        lacks@c(id, "rows") :~ ask(c, id, _), !data(_, _, _).
+        lacks@c(id, "put") :~ ask(c, id, k), !put(_, _, k, false).
+      }
+      """;
+
+  /** One incremental rule in this cycle would make every rule of the state machine incremental. */
+  @ParameterizedTest
+  @CsvSource({
+    "kv, replica, paxos::now",
+    "log, replica, paxos::now",
+    "lock, replica, paxos::now",
+    "sharded-lock, replica, paxos::now",
+    "raft, server, now"
+  })
+  void commandsAreExecutedByTransientRules(String program, String component, String relation) {
+    StepRules rules = rules(ProgramLibrary.text(program).orElseThrow(), component);
+
+    assertTrue(RulePlan.of(rules).isTransient(rules.store(relation).orElseThrow()));
+  }
+
+  @Test
+  void onlyProjectionsThatIncrementalRulesReadAreComputed() {
+    StepRules rules = rules(NEGATIONS, "store");
+    RulePlan plan = RulePlan.of(rules);
+    Catalog catalog = rules.catalog();
+
+    assertEquals(
+        List.of("drop"),
+        IntStream.range(0, catalog.size())
+            .filter(store -> catalog.shape(store).role() == Catalog.Role.PROJECTION)
+            .filter(store -> plan.antiJoin(store).isEmpty())
+            .mapToObj(store -> catalog.shape(store).relation())
+            .toList());
+  }
+
+  @Test
+  void antiJoinsFollowInsertionsAndDeletions() {
+    TwinNode node = new TwinNode(NEGATIONS, StepSettings.STANDARD.limits());
+
+    assertEquals(4, node.ask("ask", 1, "a").size());
+    node.ask("put", 2, "a", false);
+    assertEquals(2, node.ask("ask", 3, "a").size());
+    node.ask("put", 4, "a", true);
+    assertEquals(1, node.ask("ask", 5, "a").size());
+    node.ask("drop", 6, "a");
+    assertEquals(
+        4,
+        node.step(List.of(TwinNode.request("ask", 7, "a"), TwinNode.request("put", 8, "a", false)))
+            .size());
+  }
+
+  /** Duplicates of {@code any} would otherwise multiply the rows of {@code item}. */
+  @Test
+  void literalsThatBindNothingMatchOnce() {
+    String program =
+        """
+        program once;
+        request add(id: int);
+        request list(id: int) -> listed;
+        reply listed(id: int, item: int);
+        component store {
+          table item(client: client, n: int);
+          item(c, id) :- add(c, id).
+          any(c) :- list(c, _), item(c, _).
+          opens() :- add(_, _).
+          listed@c(0, n) :~ any(c), item(c, n), opens().
+        }
+        """;
+    TwinNode node = new TwinNode(program, StepSettings.STANDARD.limits());
+    List<Fact> arrivals = new ArrayList<>(List.of(TwinNode.request("list", 0)));
+    IntStream.range(0, 50).forEach(id -> arrivals.add(TwinNode.request("add", id)));
+
+    assertEquals(50, node.step(arrivals).size());
+    // The arrivals, the items, one row each of "any" and "opens", and the replies.
+    assertEquals(51 + 50 + 2 + 50, node.compiled().step(arrivals, StepBatch.EMPTY).rows());
+  }
+
+  private static StepRules rules(String program, String component) {
+    Placement placement = TwinNode.placement(program);
+    PhysicalNode node =
+        placement.nodes().stream()
+            .filter(each -> each.component().equals(component))
+            .findFirst()
+            .orElseThrow();
+    return StepRules.of(placement, node, StepSettings.STANDARD);
+  }
+}
