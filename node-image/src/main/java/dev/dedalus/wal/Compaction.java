@@ -9,7 +9,7 @@ import java.util.PriorityQueue;
 /**
  * Merges a snapshot and the later segments into a new snapshot, without involving the node. This is
  * an external merge sort, so its memory does not depend on the size or the number of the segments.
- * An instance is used once.
+ * An instance runs one compaction at a time, and reuses its memory.
  */
 final class Compaction {
   private static final String MERGED = WalFileNames.NEW + "snapshot";
@@ -31,6 +31,7 @@ final class Compaction {
   private final Disk disk;
   private final int memoryBytes;
   private final List<Run> created = new ArrayList<>();
+  private final LatestChanges latest = new LatestChanges();
 
   /** Creates a compaction that uses a small share of the heap. */
   Compaction(Disk disk) {
@@ -99,7 +100,9 @@ final class Compaction {
       runs.forEach(run -> files.add(run.name()));
       return mergeFiles(files, MERGED, firstBlock, withGone);
     } finally {
-      for (Run run : created) {
+      List<Run> runs = List.copyOf(created);
+      created.clear();
+      for (Run run : runs) {
         disk.delete(run.name());
       }
     }
@@ -109,18 +112,24 @@ final class Compaction {
       throws IOException {
     Optional<String> snapshot = before.map(WalFileNames::snapshot);
     long snapshotBytes = snapshot.isPresent() ? disk.size(snapshot.get()) : 0;
-    RowSorter sorter =
-        new RowSorter(
-            memoryBytes,
-            withGone ? OlderRows.unknown() : OlderRows.sizedFor(snapshotBytes, memoryBytes),
-            rowBytesMax -> new BlockWriter(disk, newRun(rowBytesMax).name(), HeaderBlock.EMPTY));
-    if (snapshot.isPresent()) {
-      sorter.startAfter(disk, snapshot.get());
+    latest.start(
+        memoryBytes,
+        withGone ? OlderRows.unknown() : OlderRows.sizedFor(snapshotBytes, memoryBytes));
+    try {
+      RowSorter sorter =
+          new RowSorter(
+              latest,
+              rowBytesMax -> new BlockWriter(disk, newRun(rowBytesMax).name(), HeaderBlock.EMPTY));
+      if (snapshot.isPresent()) {
+        sorter.startAfter(disk, snapshot.get());
+      }
+      for (long log = first; log < next; log++) {
+        sorter.add(disk, WalFileNames.log(log));
+      }
+      sorter.flush();
+    } finally {
+      latest.end();
     }
-    for (long log = first; log < next; log++) {
-      sorter.add(disk, WalFileNames.log(log));
-    }
-    sorter.flush();
     return List.copyOf(created);
   }
 

@@ -27,6 +27,7 @@ final class CompactionScheduler {
   private final PreallocatedSegment preallocated;
   private final WalSettings settings;
   private final DurableSize durableSize;
+  private final Compaction compaction;
 
   /** The segment that was active when the current task was submitted. */
   private long active;
@@ -57,6 +58,7 @@ final class CompactionScheduler {
     this.preallocated = preallocated;
     this.settings = settings;
     this.durableSize = durableSize;
+    this.compaction = new Compaction(disk);
     this.active = active;
   }
 
@@ -171,7 +173,7 @@ final class CompactionScheduler {
     long first = older.orElse(1L);
     long bytes;
     try {
-      bytes = new Compaction(disk).run(older, first, next, header(next));
+      bytes = compaction.run(older, first, next, header(next));
     } catch (IOException failed) {
       shortOfSpace = !hasSpaceFor(next);
       throw failed;
@@ -246,7 +248,7 @@ final class CompactionScheduler {
     if (retainedFrom == NONE) {
       throw new IOException(whyNotRetained);
     }
-    new Compaction(disk).changes(retainedFrom, next, header(next), CHANGES);
+    compaction.changes(retainedFrom, next, header(next), CHANGES);
     retainedFrom = next;
     return disk.open(CHANGES);
   }

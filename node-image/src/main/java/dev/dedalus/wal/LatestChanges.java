@@ -13,6 +13,10 @@ import java.util.SplittableRandom;
  */
 final class LatestChanges {
   private static final int BYTES_FIRST = 256 * 1024;
+  private static final int CHANGES_FIRST = 1024;
+
+  /** A larger array of changes is not worth keeping between compactions. */
+  private static final int BYTES_KEPT = 8 * 1024 * 1024;
 
   /** The memory of a change in the other arrays, and in those that sort it. */
   private static final int ENTRY_BYTES = 40;
@@ -26,7 +30,7 @@ final class LatestChanges {
   private int size;
 
   /** The offset of each change. */
-  private int[] starts = new int[1024];
+  private int[] starts = new int[CHANGES_FIRST];
 
   private int[] hashes = new int[starts.length];
   private int count;
@@ -34,17 +38,30 @@ final class LatestChanges {
   /** An open-addressing hash table of change numbers, from 1; 0 marks an empty slot. */
   private int[] slots = new int[2 * starts.length];
 
-  private final int memoryBytes;
-  private final OlderRows older;
+  private int memoryBytes;
+  private OlderRows older = OlderRows.unknown();
   private int rowBytesMax;
 
   /** The size at which needless deletions are next dropped. */
   private long purgeBytes = BYTES_FIRST / 2;
 
-  /** Creates an empty set that is full at about the given size in memory. */
-  LatestChanges(int memoryBytes, OlderRows older) {
-    this.older = older;
-    this.memoryBytes = memoryBytes;
+  /** Starts a compaction with an empty set, which is full at about the given size in memory. */
+  void start(int memoryBytesMax, OlderRows olderRows) {
+    clear();
+    older = olderRows;
+    memoryBytes = memoryBytesMax;
+  }
+
+  /** Ends a compaction. The next one reuses the arrays, unless they are large. */
+  void end() {
+    count = 0;
+    older = OlderRows.unknown();
+    if (bytes.length > Math.min(BYTES_KEPT, memoryBytes / 2)) {
+      bytes = new byte[BYTES_FIRST];
+      starts = new int[CHANGES_FIRST];
+      hashes = new int[CHANGES_FIRST];
+      slots = new int[2 * CHANGES_FIRST];
+    }
   }
 
   /** Returns whether another change of this size stays within the memory. The first always does. */

@@ -25,13 +25,13 @@ final class RowSorter {
   private final LatestChanges changes;
 
   /**
-   * Creates a sorter without changes.
+   * Creates a sorter.
    *
-   * @param memoryBytes the memory for the changes of one run
+   * @param changes an empty set, which holds the changes of one run
    */
-  RowSorter(int memoryBytes, OlderRows older, Runs runs) {
+  RowSorter(LatestChanges changes, Runs runs) {
     this.runs = runs;
-    this.changes = new LatestChanges(memoryBytes, older);
+    this.changes = changes;
   }
 
   /** Notes the rows of the snapshot that the segments follow. Call this before {@link #add}. */

@@ -23,7 +23,8 @@ class RowOrderTest {
   @ValueSource(longs = {1, 2, 3, 4, 5})
   void sortsAsComparingDoes(long seed) throws Exception {
     SplittableRandom random = new SplittableRandom(seed);
-    LatestChanges changes = new LatestChanges(Integer.MAX_VALUE, OlderRows.unknown());
+    LatestChanges changes = new LatestChanges();
+    changes.start(Integer.MAX_VALUE, OlderRows.unknown());
     Map<String, Boolean> last = new HashMap<>();
     for (int block = 0; block < 20; block++) {
       ChangeBuffer some = new ChangeBuffer();
@@ -54,7 +55,8 @@ class RowOrderTest {
 
   @Test
   void aDeletionIsKeptOnlyIfAnOlderFileMayHaveItsRow() throws Exception {
-    LatestChanges changes = new LatestChanges(1 << 20, OlderRows.sizedFor(0, 1 << 20));
+    LatestChanges changes = new LatestChanges();
+    changes.start(1 << 20, OlderRows.sizedFor(0, 1 << 20));
     changes.addOlder(changesOf(0, true));
     changes.add(changesOf(1, true), Assertions::fail);
     changes.clear();
@@ -87,7 +89,8 @@ class RowOrderTest {
   /** Each row is the one before with one more byte, so that sorting gets ever deeper. */
   @Test
   void sortsRowsThatContainEachOther() throws Exception {
-    LatestChanges changes = new LatestChanges(Integer.MAX_VALUE, OlderRows.unknown());
+    LatestChanges changes = new LatestChanges();
+    changes.start(Integer.MAX_VALUE, OlderRows.unknown());
     ChangeBuffer some = new ChangeBuffer();
     byte[] row = new byte[4_000];
     for (int length = row.length; length > 0; length--) {
