@@ -20,7 +20,7 @@ public final class RequestCounters {
   /** Requests sent again because a client retried them. */
   public final SingleWriterCounter repeated = new SingleWriterCounter();
 
-  /** Requests sent to another instance because one did not answer. */
+  /** Requests that were resent because an instance did not answer. */
   public final SingleWriterCounter otherInstance = new SingleWriterCounter();
 
   /** Requests answered by a reply. */

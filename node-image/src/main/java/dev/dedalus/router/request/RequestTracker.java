@@ -417,27 +417,26 @@ public final class RequestTracker {
   }
 
   private void considerOtherInstance(InFlightRequest request) {
-    if (!state(request).retryPolicy().take(request, nowMillis)) {
-      planOtherInstance(request, LOOK_AGAIN_MILLIS);
-    } else if (sendToOtherInstance(request)) {
+    if (state(request).retryPolicy().take(request, nowMillis)) {
+      resend(request);
       planOtherInstance(request, request.nextRepeatMillis());
     } else {
-      planOtherInstance(request, OTHER_INSTANCE_MILLIS);
+      planOtherInstance(request, LOOK_AGAIN_MILLIS);
     }
   }
 
-  /** Resends a request to another reachable instance, and returns false if there is none. */
-  private boolean sendToOtherInstance(InFlightRequest request) {
-    RequestType entry = request.entry();
-    int next = (request.instance() + 1) % entry.instances();
-    int other = dispatcher.reachable(request, next);
-    if (other == request.instance()) {
-      return false;
-    }
+  /**
+   * Resends a request to the next reachable instance. That may be the same one, which can have lost
+   * the request by forwarding it to an instance that has failed.
+   */
+  private void resend(InFlightRequest request) {
+    int next = (request.instance() + 1) % request.entry().instances();
+    int instance = dispatcher.reachable(request, next);
     counters.otherInstance.increment();
-    request.move(other, nowMillis);
+    if (instance != request.instance()) {
+      request.move(instance, nowMillis);
+    }
     dispatcher.send(request);
-    return true;
   }
 
   /** Forgets a request that is not the owner of its id, so that the owner can still be retried. */

@@ -386,17 +386,17 @@ class RequestTrackerTest {
   }
 
   @Test
-  void whatOnlyOneInstanceCanTakeIsNotSentToItAgain() {
+  void theOnlyReachableInstanceGetsTheRequestAgain() {
     Session session = tracker.session(ANNA).orElseThrow();
     put(session, 1);
     lost.addAll(List.of("store-0-0", "store-1-0", "store-2-0"));
     lost.remove(node(sent.get(0)));
     tracker.advance(1_000);
-    tracker.advance(2_000);
-    assertEquals(1, sent.size());
+    assertEquals(List.of(sent.get(0), sent.get(0)), sent);
     lost.clear();
-    tracker.advance(3_000);
-    assertEquals(2, sent.size());
+    tracker.advance(2_000);
+    assertEquals(3, sent.size());
+    assertNotEquals(node(sent.get(0)), node(sent.get(2)));
   }
 
   @Test
