@@ -18,16 +18,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,6 +44,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow-kills")
 @Timeout(value = 2, unit = TimeUnit.HOURS)
+@ExtendWith(CachedNodeClasses.class)
 class KillsIT {
   /** Logs are free: where they cost most, nothing is gained by taking other parts apart. */
   private static final MachineProfile QUICK_DISKS =
@@ -59,22 +58,6 @@ class KillsIT {
 
   /** Waits before restarts double, so none comes more often within a minute. */
   private static final int RESTARTS_MAX = 10;
-
-  private static final Properties BEFORE = new Properties();
-
-  /** Nodes start as a command starts them. */
-  @BeforeAll
-  static void useClassCaches() {
-    BEFORE.putAll(System.getProperties());
-    System.setProperty("java.class.path", ClassCaches.made().classPath());
-    System.setProperty("dedalus.local.classes", ClassCaches.made().shared().toString());
-    System.setProperty("dedalus.local.tier", "1");
-  }
-
-  @AfterAll
-  static void useWhatWasThere() {
-    System.setProperties(BEFORE);
-  }
 
   static Stream<String> runs() {
     return Stream.of(RUNS.split(",", -1));

@@ -58,6 +58,27 @@ final class StoreLoad implements Load {
     ask(client, random.nextBoolean() ? "put" : "get", "key" + random.nextInt(KEYS));
   }
 
+  /** Returns a load that adds only reads to this history, with higher client numbers. */
+  Load readsOnly(int clientOffset) {
+    return new Load() {
+      @Override
+      public void ask(int client, SplittableRandom random)
+          throws IOException, InterruptedException {
+        StoreLoad.this.ask(clientOffset + client, "get", "key" + random.nextInt(KEYS));
+      }
+
+      @Override
+      public String judge(Path folder) throws IOException, InterruptedException {
+        return StoreLoad.this.judge(folder);
+      }
+    };
+  }
+
+  /** Returns the number of puts that have been sent. */
+  long writes() {
+    return values.get();
+  }
+
   private void ask(int client, String operation, String key)
       throws IOException, InterruptedException {
     boolean put = operation.equals("put");

@@ -1,0 +1,121 @@
+package dev.dedalus.cli.process;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.dedalus.cli.local.LocalCluster;
+import dev.dedalus.frame.FrameLayout;
+import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.frame.WireText;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Proxies in front of the peer ports of a local cluster, which can split it into two sides. Bytes
+ * between the sides are held back, and arrive late when the partition heals.
+ */
+final class PartitionedNetwork implements AutoCloseable {
+  private static final int BODY_LENGTH_OFFSET = 8;
+
+  private final ExecutorService threads =
+      Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory());
+  private final List<ServerSocket> servers = new ArrayList<>();
+  private Set<String> isolated = Set.of();
+
+  /** Replaces the cluster's addresses. Connections that are already open bypass the proxies. */
+  PartitionedNetwork(LocalCluster cluster) throws IOException {
+    Map<String, String> addresses = new TreeMap<>();
+    for (var process : cluster.processes().values()) {
+      ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+      servers.add(server);
+      addresses.put(process.name(), "127.0.0.1:" + server.getLocalPort());
+      threads.execute(() -> accept(server, process.name(), process.port()));
+    }
+    Path written = cluster.runDirectory().resolve("proxies.json");
+    new ObjectMapper().writeValue(written.toFile(), addresses);
+    Files.move(written, written.resolveSibling("addresses.json"), StandardCopyOption.ATOMIC_MOVE);
+  }
+
+  /** Separates these processes from all others. An empty set heals the partition. */
+  synchronized void isolate(Set<String> side) {
+    isolated = Set.copyOf(side);
+    notifyAll();
+  }
+
+  private synchronized void awaitLink(String from, String to) throws InterruptedException {
+    while (isolated.contains(from) != isolated.contains(to)) {
+      wait();
+    }
+  }
+
+  private void accept(ServerSocket server, String name, int port) {
+    try {
+      while (true) {
+        Socket incoming = server.accept();
+        threads.execute(() -> relay(incoming, name, port));
+      }
+    } catch (IOException closed) {
+      // The network is being closed.
+    }
+  }
+
+  /** The first frame of a connection names the plan and then the sender. */
+  private void relay(Socket incoming, String to, int port) {
+    try (incoming) {
+      ByteBuf first = readFrame(new DataInputStream(incoming.getInputStream()));
+      var _ = WireText.read(first.skipBytes(FrameLayout.HEADER_BYTES));
+      String from = WireText.read(first);
+      awaitLink(from, to);
+      Socket outgoing = new Socket(InetAddress.getLoopbackAddress(), port);
+      outgoing.getOutputStream().write(first.array());
+      threads.execute(() -> copy(outgoing, incoming, to, from));
+      copy(incoming, outgoing, from, to);
+    } catch (IOException | MalformedFrameException | InterruptedException ended) {
+      // The sender sees a broken connection, and opens another.
+    }
+  }
+
+  private static ByteBuf readFrame(DataInputStream in) throws IOException {
+    byte[] header = new byte[FrameLayout.HEADER_BYTES];
+    in.readFully(header);
+    byte[] body = new byte[Unpooled.wrappedBuffer(header).getIntLE(BODY_LENGTH_OFFSET)];
+    in.readFully(body);
+    return Unpooled.copiedBuffer(header, body);
+  }
+
+  private void copy(Socket source, Socket target, String from, String to) {
+    byte[] bytes = new byte[16 * 1024];
+    try (source;
+        target) {
+      target.setTcpNoDelay(true);
+      for (int read; (read = source.getInputStream().read(bytes)) >= 0; ) {
+        awaitLink(from, to);
+        target.getOutputStream().write(bytes, 0, read);
+      }
+    } catch (IOException | InterruptedException ended) {
+      // Closing both sockets passes the failure on.
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    for (ServerSocket server : servers) {
+      server.close();
+    }
+    var _ = threads.shutdownNow();
+    threads.close();
+  }
+}
