@@ -29,6 +29,10 @@ final class TrafficRun {
   static final int WAVE = 128;
   private static final int FIRST_WAVE = 16;
   private static final int FIRST_FIRINGS_MAX = 8;
+
+  /** Rounds of heartbeats, after which reads can bypass the log, for example. */
+  private static final int SETTLING_FIRINGS = 3;
+
   private static final long SEED = 20;
   private static final long EVENTS_PER_WAVE = 20_000;
   private static final long ARRIVALS_ENOUGH = 20_000;
@@ -62,8 +66,8 @@ final class TrafficRun {
    * Runs traffic over a placement: {@code WAVES * WAVE} requests; fewer if it does not get quiet,
    * or if each of them takes so many messages that fewer say as much. What timers do without
    * traffic (a leader is elected) comes first and is not counted, nor is a first wave, in which
-   * nodes learn of each other; later timers fire only where requests are not answered otherwise,
-   * and no row stands so long that a keyed timer fires.
+   * nodes learn of each other, nor the heartbeats that follow it. Later timers fire only where
+   * requests are not answered otherwise, and no row stands so long that a keyed timer fires.
    *
    * @param beforeStep runs before every step; what it throws ends the run
    * @throws dev.dedalus.evaluate.StepException if a step meets a limit
@@ -75,6 +79,10 @@ final class TrafficRun {
     boolean more = run.network.run(beforeStep);
     run.network.resetCounts();
     more = more && run.wave(FIRST_WAVE, FIRST_FIRINGS_MAX, beforeStep);
+    for (int round = 0; round < SETTLING_FIRINGS && more; round++) {
+      run.network.armTimers(1);
+      more = run.network.runInTurns(beforeStep);
+    }
     if (more) {
       run.network.resetCounts();
     }

@@ -34,6 +34,21 @@ class MeterTest {
     assertEquals(NodeWork.of(2, 2, 2 * 44 + 2 * 28), measured.router());
   }
 
+  /**
+   * Reads bypass the log only after some heartbeats, and then cost the acceptors almost nothing.
+   */
+  @Test
+  void countsTheSteadyStateOfAProtocol() {
+    for (String program : List.of("log", "kv")) {
+      Traffic reads = traffic(program.equals("kv") ? "get" : "read", 16);
+
+      Measurement measured = Meter.measure(Parsed.library(program), reads);
+
+      assertEquals(0.0, measured.messages("proposer", "paxos::p2a"), program);
+      assertEquals(1.0, measured.messages("proposer", "paxos::lookup"), program);
+    }
+  }
+
   @Test
   void partitionsDoNotMatter() {
     List<Part> parts = new ArrayList<>();
@@ -192,7 +207,7 @@ class MeterTest {
 
   @Test
   void aRequestThatSeveralAnswerIsAnsweredOnce() {
-    Measurement measured = Meter.measure(Parsed.library("kv"), traffic("get", 16));
+    Measurement measured = Meter.measure(Parsed.library("kv"), traffic("put", 16));
     List<NodeWork> proposers = instances(measured, "proposer");
     // The one that does not lead hands on what it gets.
     assertEquals(0.5, proposers.stream().mapToDouble(NodeWork::sent).min().orElse(0), 0.1);
