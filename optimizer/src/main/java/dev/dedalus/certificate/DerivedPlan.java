@@ -120,9 +120,11 @@ final class DerivedPlan {
   List<JsonNode> rewritten() {
     Map<String, JsonNode> rules = new TreeMap<>();
     for (Part part : placement.parts()) {
-      List<CheckedRule> written = placement.program().component(part.component()).rules();
+      Map<String, List<CheckedRule>> written =
+          placement.program().component(part.component()).rules().stream()
+              .collect(Collectors.groupingBy(CheckedRule::id));
       part.rules().stream()
-          .filter(rule -> !written.contains(rule))
+          .filter(rule -> !written.getOrDefault(rule.id(), List.of()).contains(rule))
           .forEach(rule ->
               rules.put(rule.id(), rule(rule.id(), TextNode.valueOf(Printer.print(rule.shown())))));
     }

@@ -93,8 +93,8 @@ public final class StepRules {
             .toList();
     boolean read =
         plain.stream()
-            .filter(rule -> !own.contains(rule))
-            .anyMatch(rule -> rule.reads(name) || rule.reads(best));
+            .filter(rule -> rule.reads(name) || rule.reads(best))
+            .anyMatch(rule -> !own.contains(rule));
     if (own.size() == 3 && !read) {
       plain.removeAll(own);
       registers.add(new Register(rules.store(name), rules.store(top), register));
@@ -109,8 +109,8 @@ public final class StepRules {
             .filter(CheckedRule::implied)
             .filter(rule -> heads(rule, fresh) || rule.rule().head().relation().equals(seen))
             .toList();
-    boolean read = plain.stream().anyMatch(rule -> !own.contains(rule) && rule.reads(seen));
-    if (own.size() == 2 && !read) {
+    if (own.size() == 2
+        && plain.stream().noneMatch(rule -> rule.reads(seen) && !own.contains(rule))) {
       String rows = own.getFirst().literals().getFirst().relation();
       plain.removeAll(own);
       firstRows.add(new FirstRows(rules.store(rows), rules.store(fresh), seen));

@@ -4,8 +4,10 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Rules of a placement that the text of its program does not hold: generated or changed ones. */
 final class RewrittenRules {
@@ -15,9 +17,11 @@ final class RewrittenRules {
   static SequencedMap<String, CheckedRule> of(Placement placement) {
     SequencedMap<String, CheckedRule> rules = new TreeMap<>(new RuleOrder());
     for (Part part : placement.parts()) {
-      List<CheckedRule> written = placement.program().component(part.component()).rules();
+      Map<String, List<CheckedRule>> written =
+          placement.program().component(part.component()).rules().stream()
+              .collect(Collectors.groupingBy(CheckedRule::id));
       part.rules().stream()
-          .filter(rule -> !written.contains(rule))
+          .filter(rule -> !written.getOrDefault(rule.id(), List.of()).contains(rule))
           .forEach(rule -> rules.put(rule.id(), rule));
     }
     return rules;

@@ -73,7 +73,12 @@ public record CheckedRule(String id, Rule rule, Optional<Rule> written, boolean 
 
   /** Whether the body has a literal, positive or negated, of this relation. */
   public boolean reads(String relation) {
-    return literals().stream().anyMatch(literal -> literal.relation().equals(relation));
+    for (BodyItem item : rule.body()) {
+      if (item instanceof BodyItem.Literal literal && literal.relation().equals(relation)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether it says for which rows a timer with a key waits. */
