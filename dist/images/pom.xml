@@ -18,7 +18,6 @@
     <images.architecture>amd64</images.architecture>
     <node.modules>java.base,java.logging,java.management,java.naming,java.xml,jdk.jfr,jdk.management,jdk.unsupported</node.modules>
     <operator.modules>java.base,java.compiler,java.instrument,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.sql,java.xml,jdk.jfr,jdk.management,jdk.unsupported,jdk.zipfs</operator.modules>
-    <training.plan>${project.basedir}/../../optimizer/src/test/resources/dev/dedalus/plan/golden/voting-8-pods.json</training.plan>
   </properties>
 
   <build>
@@ -101,15 +100,8 @@
                     <argument>${node.modules}</argument>
                     <argument>${project.basedir}/node.args</argument>
                     <argument>${project.build.directory}/node-lib</argument>
-                    <argument>{"name":"leader-0-0"</argument>
-                    <argument>dev.dedalus.node.NodeMain</argument>
-                    <argument>--plan</argument>
-                    <argument>${training.plan}</argument>
-                    <argument>--node</argument>
-                    <argument>leader-0-0</argument>
-                    <argument>--addresses</argument>
-                    <argument>${project.build.directory}/no-addresses</argument>
-                    <argument>--data</argument>
+                    <argument>training complete</argument>
+                    <argument>dev.dedalus.training.TrainingMain</argument>
                     <argument>FOLDER/data</argument>
                   </arguments>
                 </configuration>

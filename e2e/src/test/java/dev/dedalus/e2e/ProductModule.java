@@ -46,7 +46,8 @@ enum ProductModule {
       "engine",
       "transfer router.request router.access",
       "router.http router.binary",
-      "node router"),
+      "node router",
+      "training"),
   CRDS(
       List.of(VALUES, OPTIMIZER, ADMIN),
       "crds crds.status",

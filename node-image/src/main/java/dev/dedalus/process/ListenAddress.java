@@ -40,6 +40,11 @@ public enum ListenAddress {
     return "-D" + property + "=" + address.getHostAddress();
   }
 
+  /** Sets the address for this process. */
+  public void set(InetAddress address) {
+    System.setProperty(property, address.getHostAddress());
+  }
+
   /** Returns the socket address to bind. */
   public InetSocketAddress withPort(int port) {
     String given = System.getProperty(property);

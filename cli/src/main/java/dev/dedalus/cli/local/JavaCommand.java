@@ -17,7 +17,7 @@ final class JavaCommand {
   private static final int HEAPS_MIB = 12 * 1024;
 
   private static final int HEAP_MIB_MAX = 2048;
-  private static final int STARTING_MIB_MAX = 48;
+  private static final int STARTING_MIB_MAX = 24;
 
   /**
    * Others may be slow to start, or wait for rows; whoever starts them all has a limit for that.
@@ -31,8 +31,8 @@ final class JavaCommand {
   private static final int STARTING_PART = 4;
 
   /**
-   * Short methods are compiled where they are called, longer ones once for all, as in the image
-   * (dist/images/node.args). With Java's own limits a node is warm later, and no faster then.
+   * The JIT settings of the image (dist/images/node.args); docs/images.md explains them. With the
+   * JVM's defaults, a node warms up more slowly and is no faster afterwards.
    */
   private static final List<String> COMPILER =
       List.of(
@@ -54,14 +54,20 @@ final class JavaCommand {
   }
 
   /**
-   * A distribution has a cache of the classes that nodes use while they start. Of one that does not
-   * fit Java would complain where the node's announcement is expected.
+   * A distribution has a cache of the classes that nodes and routers use. Of one that does not fit
+   * Java would complain where the node's announcement is expected.
    */
   private static List<String> classes() {
     String cache = System.getProperty("dedalus.local.classes", "");
     return cache.isEmpty()
         ? List.of("-Xshare:auto")
-        : List.of("-XX:AOTCache=" + cache, "-Xlog:aot*=off", "-Xlog:cds*=off");
+        : List.of(
+            "-XX:AOTCache=" + cache,
+            "-Xlog:aot*=off",
+            "-Xlog:cds*=off",
+            // At a fixed address, the processes share the pages of the cache.
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:ArchiveRelocationMode=0");
   }
 
   /** The command for a main class of our class path. */
@@ -83,6 +89,7 @@ final class JavaCommand {
     command.add("--sun-misc-unsafe-memory-access=allow");
     command.add("-Dio.netty.allocator.numHeapArenas=1");
     command.add("-Dio.netty.allocator.numDirectArenas=1");
+    command.add("-Dio.netty.allocator.maxOrder=6");
     command.add("-Dio.netty.leakDetection.level=disabled");
     command.add("-D" + AddressFile.SECONDS_MAX + "=" + ADDRESSES_SECONDS_MAX);
     command.add(ListenAddress.INTERNAL.jvmOption(InetAddress.getLoopbackAddress()));

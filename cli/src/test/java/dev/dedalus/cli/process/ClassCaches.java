@@ -1,7 +1,7 @@
 package dev.dedalus.cli.process;
 
 import dev.dedalus.cli.Main;
-import dev.dedalus.node.NodeMain;
+import dev.dedalus.training.TrainingMain;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -100,24 +100,13 @@ record ClassCaches(String classPath, Path shared) {
     start(shared, Main.class, "bench", "--threads", "--requests", "100", sample).waitFor();
   }
 
-  /** Creates a cache of a node's start only, in the same way as {@code dist/make}. */
+  /** Creates the cache of nodes and routers, in the same way as {@code dist/make}. */
   Path createNodeCache() throws IOException, InterruptedException {
     Path node = FOLDER.resolve("node.aot");
     Process running =
-        start(
-            node,
-            NodeMain.class,
-            "--plan",
-            PLAN.toString(),
-            "--node",
-            "leader-0-0",
-            "--addresses",
-            "none",
-            "--data",
-            Files.createTempDirectory(FOLDER, "data").toString());
-    String line = running.inputReader().readLine();
-    if (line == null) {
-      throw new IllegalStateException("no node starts: " + FOLDER.resolve("training.txt"));
+        start(node, TrainingMain.class, Files.createTempDirectory(FOLDER, "data").toString());
+    if (!TrainingMain.DONE.equals(running.inputReader().readLine())) {
+      throw new IllegalStateException("the training failed: " + FOLDER.resolve("training.txt"));
     }
     running.destroy();
     running.waitFor();
