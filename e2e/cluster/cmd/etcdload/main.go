@@ -1,14 +1,15 @@
-// Command etcdload puts keys into an etcd cluster: as many at once as it is told, each next one as soon as one
-// has been stored. It prints a line when it begins to count, and a second one with what it has counted: how many,
-// and the median and 99th percentile of their latency in microseconds.
+// Command etcdload sends puts and linearizable gets to an etcd cluster in a closed loop. It prints a line when the
+// warm-up ends. A second line has the number of requests, and their median and 99th percentile latency in microseconds.
 //
-// Arguments: endpoints with commas between them, puts outstanding, connections, seconds before it counts, seconds.
+// Arguments: comma-separated endpoints, requests outstanding, connections, seconds of warm-up, seconds of
+// measurement, and the percentage of gets.
 package main
 
 import (
 	"context"
 	"fmt"
 	"log"
+	"math/rand/v2"
 	"os"
 	"slices"
 	"strconv"
@@ -31,7 +32,7 @@ func number(at int) int {
 
 func main() {
 	endpoints := strings.Split(os.Args[1], ",")
-	outstanding, connections := number(2), number(3)
+	outstanding, connections, readPercent := number(2), number(3), number(6)
 	from := time.Now().Add(time.Duration(number(4)) * time.Second)
 	until := from.Add(time.Duration(number(5)) * time.Second)
 	latencies := make([][]time.Duration, outstanding)
@@ -52,7 +53,13 @@ func main() {
 						return
 					}
 					key := fmt.Sprintf("key-%012d", n%keys)
-					if _, err := client.Put(context.Background(), key, fmt.Sprintf("%016d", n)); err != nil {
+					var err error
+					if rand.IntN(100) < readPercent {
+						_, err = client.Get(context.Background(), key)
+					} else {
+						_, err = client.Put(context.Background(), key, fmt.Sprintf("%016d", n))
+					}
+					if err != nil {
 						log.Fatal(err)
 					}
 					if start.After(from) {

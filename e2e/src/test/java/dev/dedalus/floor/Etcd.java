@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three members of etcd and clients that put. The programs are those of the test cluster. */
+/** Three members of etcd and their clients. The programs are those of the test cluster. */
 final class Etcd {
   private static final Path PROGRAMS =
       Path.of(Optional.ofNullable(System.getenv("TESTCLUSTER_BIN")).orElse("cluster/target/bin"));
@@ -28,12 +28,13 @@ final class Etcd {
   }
 
   /**
-   * Keeps puts outstanding for a while, and then measures as long as it is told to.
+   * Keeps requests outstanding for a while, and then measures as long as it is told to.
    *
    * @param forced whether members force to disk what they keep
+   * @param readPercent the share of linearizable gets; the other requests are puts
    */
   static Figures run(
-      boolean forced, int outstanding, int connections, Duration warmup, Duration measured)
+      boolean forced, int readPercent, int outstanding, Duration warmup, Duration measured)
       throws IOException {
     Path data = Files.createTempDirectory("etcd");
     List<Integer> ports = freePorts();
@@ -46,8 +47,9 @@ final class Etcd {
       }
       List<String> command = new ArrayList<>();
       command.addAll(List.of(PROGRAMS.resolve("etcdload").toString(), clients));
-      command.addAll(List.of("" + outstanding, "" + connections));
+      command.addAll(List.of("" + outstanding, "" + LibraryBench.CONNECTIONS));
       command.addAll(List.of("" + warmup.toSeconds(), "" + measured.toSeconds()));
+      command.add("" + readPercent);
       BufferedReader output = load.start(command).inputReader();
       line(output);
       members.measure();

@@ -1,11 +1,7 @@
 package dev.dedalus.floor;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import dev.dedalus.cli.Main;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,9 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 class FloorBenchmark {
   private static final int ROUNDS = Integer.getInteger("rounds", 3);
   private static final int OUTSTANDING = Integer.getInteger("outstanding", 300);
-
-  /** As many as {@code dedalus bench} has. */
-  private static final int CONNECTIONS = 6;
 
   private static final Duration TIME = Duration.ofSeconds(5);
 
@@ -68,8 +61,8 @@ class FloorBenchmark {
       runs.put("voting, dfir in Rust", () -> byHand(leader));
     }
     if (Etcd.isBuilt()) {
-      runs.put("etcd", () -> Etcd.run(false, OUTSTANDING, CONNECTIONS, TIME, TIME));
-      runs.put("etcd" + FORCED, () -> Etcd.run(true, OUTSTANDING, CONNECTIONS, TIME, TIME));
+      runs.put("etcd", () -> Etcd.run(false, 0, OUTSTANDING, TIME, TIME));
+      runs.put("etcd" + FORCED, () -> Etcd.run(true, 0, OUTSTANDING, TIME, TIME));
     }
     samples.forEach((sample, floor) -> runs.put(sample, () -> beside(sample, floor)));
     for (int round = 0; round < ROUNDS; round++) {
@@ -135,32 +128,13 @@ class FloorBenchmark {
   }
 
   private static Figures byHand(List<String> leader) throws IOException {
-    return HandWritten.run(leader, OUTSTANDING, CONNECTIONS, TIME, TIME);
+    return HandWritten.run(leader, OUTSTANDING, LibraryBench.CONNECTIONS, TIME, TIME);
   }
 
   private Figures library(String sample) throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-XX:+UseSerialGC", "--enable-native-access=ALL-UNNAMED"));
-    command.add("--sun-misc-unsafe-memory-access=allow");
-    command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()));
-    command.addAll(List.of("bench", "--base", "--output", "json"));
-    if (!sample.endsWith(FORCED)) {
-      command.add("--ephemeral");
-    }
-    command.addAll(List.of("--seconds", "" + TIME.toSeconds(), "--outstanding", "" + OUTSTANDING));
     Path given = Path.of("../crds/samples", sample.replace(FORCED, "") + ".yaml");
     String durable = Files.readString(given).replace("durability: {mode: Ephemeral}", "");
-    command.add(Files.writeString(folder.resolve(given.getFileName()), durable).toString());
-    Process bench =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    byte[] report = bench.getInputStream().readAllBytes();
-    assertEquals(0, bench.waitFor());
-    JsonNode measured = new JsonMapper().readTree(report);
-    assertEquals(
-        sample.endsWith(FORCED),
-        measured.findValues("forces").stream().anyMatch(forces -> forces.asDouble() > 0),
-        "whether " + sample + " has forced anything to disk");
-    return Figures.of(measured);
+    Path manifest = Files.writeString(folder.resolve(given.getFileName()), durable);
+    return LibraryBench.run(manifest, sample.endsWith(FORCED), OUTSTANDING, TIME);
   }
 }
