@@ -110,12 +110,12 @@ final class PartitionedNetwork implements AutoCloseable {
     }
   }
 
+  /** Does not wait for the open connections, which end only with their processes. */
   @Override
   public void close() throws IOException {
     for (ServerSocket server : servers) {
       server.close();
     }
     var _ = threads.shutdownNow();
-    threads.close();
   }
 }
