@@ -61,6 +61,7 @@ final class BenchCommand implements Callable<Integer> {
   private static final long REQUESTS_MAX = 1_000_000_000_000L;
 
   private static final int RATE_MAX = 1_000_000;
+  private static final int CONNECTIONS_MAX = 1_000;
   private static final int OUTSTANDING = 300;
 
   /**
@@ -100,6 +101,15 @@ final class BenchCommand implements Callable<Integer> {
               + OUTSTANDING_OPEN
               + ").")
   private Optional<Integer> outstanding = Optional.empty();
+
+  @Option(
+      names = "--connections",
+      paramLabel = "N",
+      description =
+          "Number of client connections, each with its own session (default: "
+              + BenchOptions.CONNECTIONS
+              + "). A plan that is partitioned by client needs several for each partition.")
+  private Optional<Integer> connections = Optional.empty();
 
   @Option(
       names = "--rate",
@@ -191,6 +201,12 @@ final class BenchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     Ranges.check("--outstanding", outstanding, 1, LoadRun.OUTSTANDING_MAX);
+    Ranges.check("--connections", connections, 1, CONNECTIONS_MAX);
+    if (connections.orElse(1) > outstanding()) {
+      throw CommandException.usage(
+          "every connection needs a request in flight; set --outstanding to at least "
+              + connections.orElse(1));
+    }
     Ranges.check("--rate", rate, 1, RATE_MAX);
     Ranges.check("--seconds", Optional.of(seconds), 1, Duration.ofDays(1).toSeconds());
     Ranges.check("--warmup", Optional.of(warmup), 0, Duration.ofDays(1).toSeconds());
@@ -334,20 +350,25 @@ final class BenchCommand implements Callable<Integer> {
     return reports;
   }
 
+  private int outstanding() {
+    int usual = machine.isPresent() ? OUTSTANDING_SMALL : OUTSTANDING;
+    return outstanding.orElse(rate.isPresent() ? OUTSTANDING_OPEN : usual);
+  }
+
   /**
    * How a protocol is driven.
    *
    * @param protocols how many there are, whose processes compile at the same time
    */
   private BenchOptions options(String name, Plan plan, int protocols) {
-    int usual = machines.isPresent() ? OUTSTANDING_SMALL : OUTSTANDING;
-    int each = outstanding.orElse(rate.isPresent() ? OUTSTANDING_OPEN : usual);
+    int each = outstanding();
     boolean isFilled = compare && machines.isPresent() && rate.isEmpty();
     int most = Math.min(LoadRun.OUTSTANDING_MAX, Math.max(each, OUTSTANDING_OPEN * plan.routers()));
     int times = isFilled ? CpuQuotaSetup.partitionsMost(plan) : 1;
+    int all = Math.min(most, each * times);
+    int sessions = connections.orElse(Math.min(BenchOptions.CONNECTIONS, all));
     BenchOptions timed =
-        BenchOptions.of(
-                name, plan.steps().isEmpty() ? "base" : "plan", Math.min(most, each * times))
+        BenchOptions.of(name, plan.steps().isEmpty() ? "base" : "plan", all, sessions)
             .lasting(Duration.ofSeconds(warmup), Duration.ofSeconds(seconds))
             .settling(Duration.ofSeconds((long) protocols * SETTLING_SECONDS_MAX));
     BenchOptions paced = rate.map(timed::offering).orElse(timed);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.dedalus.cli.bench.BenchOptions;
 import dev.dedalus.cli.input.InputReader;
 import dev.dedalus.cli.local.CpuQuotas;
 import dev.dedalus.inputs.PlanningOutcome;
@@ -37,6 +38,9 @@ class PredictionBenchmark {
   private static final double OFF_MAX = 0.15;
   private static final double CORES_MAX = 0.1;
 
+  /** The plans of these samples are partitioned by client, and every partition needs clients. */
+  private static final Map<String, Integer> CONNECTIONS = Map.of("twopc", 48);
+
   @TempDir private Path temporary = Path.of("");
 
   static Stream<String> plans() {
@@ -55,7 +59,10 @@ class PredictionBenchmark {
     double cores = Math.min(CORES_MAX, CpuQuotas.coresMax(nodes + nodes / 7, available));
 
     String options =
-        "bench --compare --threads --warmup 1 --seconds 5 --output json --machine " + cores;
+        "bench --compare --threads --warmup 1 --seconds 5 --output json --machine "
+            + cores
+            + " --connections "
+            + CONNECTIONS.getOrDefault(words[0], BenchOptions.CONNECTIONS);
     Outcome bench =
         Outcome.of(
             Stream.concat(Stream.of(options.split(" ", -1)), Stream.of(file.toString()))

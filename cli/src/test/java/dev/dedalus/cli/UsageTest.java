@@ -124,6 +124,8 @@ class UsageTest {
         "x");
     assertUsage("omit --base", "bench", "--base", "--compare", SAMPLE);
     assertUsage("--outstanding must be from 1", "bench", "--outstanding", "0", SAMPLE);
+    assertUsage("--connections must be from 1 to 1000", "bench", "--connections", "1001", SAMPLE);
+    assertUsage("set --outstanding to at least 301", "bench", "--connections", "301", SAMPLE);
     assertUsage("--keys must be from 1", "bench", "--keys", "0", SAMPLE);
     assertUsage("--zipf must be from 0 to 4", "bench", "--zipf", "NaN", SAMPLE);
     assertUsage("--keys and --zipf need a program", "bench", "--base", "--zipf", "1", SAMPLE);

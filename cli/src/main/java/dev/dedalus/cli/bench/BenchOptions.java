@@ -34,16 +34,22 @@ public record BenchOptions(
     OptionalLong requests,
     ReplyCheck check,
     long seed) {
-  private static final int CONNECTIONS = 6;
+  /** The default number of connections. */
+  public static final int CONNECTIONS = 6;
 
   /** The usual: 6 connections, 3 s warm-up, 10 s measured. */
   public static BenchOptions of(String protocol, String plan, int outstanding) {
+    return of(protocol, plan, outstanding, Math.min(CONNECTIONS, outstanding));
+  }
+
+  /** The default times, with the given number of connections. */
+  public static BenchOptions of(String protocol, String plan, int outstanding, int connections) {
     return new BenchOptions(
         protocol,
         plan,
         outstanding,
         OptionalInt.empty(),
-        Math.min(CONNECTIONS, outstanding),
+        connections,
         Duration.ofSeconds(3),
         Duration.ZERO,
         Duration.ofSeconds(10),

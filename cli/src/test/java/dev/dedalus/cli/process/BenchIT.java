@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -85,6 +86,31 @@ class BenchIT {
       assertEquals(node.path("work").path("cpuMicros"), node.path("cpuMicrosPerRequest"));
     }
     assertEquals(List.of(), CliProcess.files(temporary));
+  }
+
+  @Test
+  void eachConnectionIsAClient(@TempDir Path sources) throws Exception {
+    String answersSevenClients =
+        """
+        program gathering();
+        request arrive(id: int) -> welcome;
+        reply welcome(id: int);
+        component host {
+          table guest(c: client, id: int);
+          guest(c, id)     :- arrive(c, id).
+          guests(count(c)) :- guest(c, _).
+          welcome@c(id)    :~ guest(c, id), guests(n), n >= 7.
+        }
+        """;
+    Path program = Files.writeString(sources.resolve("gathering.ded"), answersSevenClients);
+    String options = "bench --base --threads --connections 7 --outstanding 7 --requests 7";
+
+    CliProcess command =
+        CliProcess.run(temporary, (options + " --output json " + program).split(" ", -1));
+
+    assertEquals(0, command.status(), command.toString());
+    JsonNode report = new ObjectMapper().readTree(command.out());
+    assertEquals(7, report.path("requests").path("replied").asLong());
   }
 
   @Test
