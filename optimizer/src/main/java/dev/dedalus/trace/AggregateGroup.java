@@ -83,10 +83,15 @@ record AggregateGroup(List<Term> columns, List<Solution> members) {
     List<Value> values =
         members.stream().map(one -> values(inputs, one)).distinct().map(row -> row.get(0)).toList();
     return switch (aggregate.kind()) {
-      case SUM -> Value.of(values.stream().mapToLong(value -> ((IntValue) value).value()).sum());
+      case SUM -> Value.of(values.stream().mapToLong(AggregateGroup::addend).sum());
       case COLLECT -> new SetValue(values);
       default -> Value.of(values.size());
     };
+  }
+
+  /** Like the evaluator, a sum ignores values that are not integers. */
+  private static long addend(Value value) {
+    return value instanceof IntValue(long number) ? number : 0;
   }
 
   private static Comparator<Solution> by(List<Term> terms) {

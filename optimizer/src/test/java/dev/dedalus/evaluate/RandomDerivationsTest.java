@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** A trace has a derivation for every row that the evaluator derives in a random program. */
 class RandomDerivationsTest {
-  private static final TestSeeds SEEDS = TestSeeds.of("derivations", 0, 500).withQuickCount(60);
+  private static final TestSeeds SEEDS = TestSeeds.of("derivations", 0, 500).withQuickCount(70);
   private static final int STEPS = 8;
 
   @Test
