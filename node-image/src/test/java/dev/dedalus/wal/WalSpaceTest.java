@@ -1,5 +1,6 @@
 package dev.dedalus.wal;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -225,5 +226,31 @@ class WalSpaceTest {
     new Compaction(disk, memoryBytes).run(Optional.empty(), 1, last, OWNER.write(1));
     assertTrue(disk.names().stream().noneMatch(name -> name.startsWith(WalFileNames.NEW)));
     assertRecovers(open(neverRun::add));
+  }
+
+  /** The second compaction covers fewer segments, so rows that the first one left would show. */
+  @Test
+  void aFailedCompactionLeavesNothingToTheNext() throws Exception {
+    Queue<Runnable> neverRun = new ArrayDeque<>();
+    churn(open(neverRun::add), 60);
+    long last = WalFileNames.numbers(disk, WalFileNames.LOG).last();
+    int memoryBytes = 10 * ROW;
+    SimulatedDisk healthy = disk.copy();
+    new Compaction(healthy, memoryBytes).run(Optional.empty(), 1, last, OWNER.write(1));
+    long calls = healthy.calls();
+    new Compaction(healthy, memoryBytes).run(Optional.empty(), 1, 2, OWNER.write(1));
+
+    for (long call = 1; call <= calls; call++) {
+      SimulatedDisk failing = disk.copy();
+      Compaction compaction = new Compaction(failing, memoryBytes);
+      failing.refuseAt(call);
+      assertThrows(
+          IOException.class, () -> compaction.run(Optional.empty(), 1, last, OWNER.write(1)));
+      failing.refuseAt(Long.MAX_VALUE - failing.calls());
+      compaction.run(Optional.empty(), 1, 2, OWNER.write(1));
+
+      String snapshot = WalFileNames.snapshot(2);
+      assertArrayEquals(healthy.bytes(snapshot), failing.bytes(snapshot), "call " + call);
+    }
   }
 }
