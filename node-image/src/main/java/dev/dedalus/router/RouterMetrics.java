@@ -35,7 +35,7 @@ final class RouterMetrics {
     RequestCounters counters = tracker.counters();
     Metric.ROUTER_REQUESTS_SENT.count(registry, counters.sent);
     Metric.ROUTER_REQUESTS_REPEATED.count(registry, counters.repeated, "cause", "client");
-    Metric.ROUTER_REQUESTS_REPEATED.count(registry, counters.otherInstance, "cause", "silence");
+    Metric.ROUTER_REQUESTS_REPEATED.count(registry, counters.resent, "cause", "silence");
     Metric.ROUTER_REQUESTS_REPLIED.count(registry, counters.replied);
     Metric.ROUTER_REQUEST_SECONDS.times(registry, counters.waits);
     Metric.ROUTER_REQUESTS_REFUSED.count(registry, counters.refused);

@@ -189,7 +189,7 @@ final class InFlightRequest {
    */
   long nextRepeatMillis() {
     int more = Math.max(0, ++repeats - Math.max(1, entry.instances() - 1));
-    return RequestTracker.OTHER_INSTANCE_MILLIS << Math.min(more, DOUBLINGS_MAX);
+    return RequestTracker.RETRY_MILLIS << Math.min(more, DOUBLINGS_MAX);
   }
 
   /** Adds a waiter. */

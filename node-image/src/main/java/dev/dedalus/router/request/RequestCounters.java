@@ -21,7 +21,7 @@ public final class RequestCounters {
   public final SingleWriterCounter repeated = new SingleWriterCounter();
 
   /** Requests that were resent because an instance did not answer. */
-  public final SingleWriterCounter otherInstance = new SingleWriterCounter();
+  public final SingleWriterCounter resent = new SingleWriterCounter();
 
   /** Requests answered by a reply. */
   public final SingleWriterCounter replied = new SingleWriterCounter();

@@ -21,7 +21,7 @@ public final class RequestTracker {
    * The initial delay before an unanswered {@code to any} request may be retried at another
    * instance ({@link RetryPolicy}). Later retries back off exponentially.
    */
-  static final long OTHER_INSTANCE_MILLIS = 1_000;
+  static final long RETRY_MILLIS = 1_000;
 
   /** The delay before a retry that the policy declined is considered again. */
   private static final long LOOK_AGAIN_MILLIS = 250;
@@ -369,7 +369,7 @@ public final class RequestTracker {
   /** Sends a request that has replies for the first time. */
   private void start(InFlightRequest request) {
     request.sent(nowMillis);
-    planOtherInstance(request, request.nextRepeatMillis());
+    scheduleRetry(request, request.nextRepeatMillis());
     open.plan(request);
     dispatch(request);
   }
@@ -410,18 +410,18 @@ public final class RequestTracker {
     return Math.ceilDiv(nowMillis + millis, TimerWheel.TICK_MILLIS);
   }
 
-  private void planOtherInstance(InFlightRequest request, long afterMillis) {
+  private void scheduleRetry(InFlightRequest request, long afterMillis) {
     if (request.entry().hasChoice()) {
       request.retry(tickAfter(afterMillis));
     }
   }
 
-  private void considerOtherInstance(InFlightRequest request) {
+  private void considerRetry(InFlightRequest request) {
     if (state(request).retryPolicy().take(request, nowMillis)) {
       resend(request);
-      planOtherInstance(request, request.nextRepeatMillis());
+      scheduleRetry(request, request.nextRepeatMillis());
     } else {
-      planOtherInstance(request, LOOK_AGAIN_MILLIS);
+      scheduleRetry(request, LOOK_AGAIN_MILLIS);
     }
   }
 
@@ -432,7 +432,7 @@ public final class RequestTracker {
   private void resend(InFlightRequest request) {
     int next = (request.instance() + 1) % request.entry().instances();
     int instance = dispatcher.reachable(request, next);
-    counters.otherInstance.increment();
+    counters.resent.increment();
     if (instance != request.instance()) {
       request.move(instance, nowMillis);
     }
@@ -452,7 +452,7 @@ public final class RequestTracker {
   /** Processes a request's due retry and timeouts. */
   private void expire(InFlightRequest request, long tick) {
     if (request.takeRetry(tick)) {
-      considerOtherInstance(request);
+      considerRetry(request);
     }
     for (InFlightRequest.Waiting over : request.takeOverdue(tick)) {
       counters.timedOut.increment();

@@ -160,7 +160,7 @@ class ShardIsolationTest {
   void newRequestsFollowAFailoverAndReturnToThePreferredInstance() {
     ShardedTracker router = new ShardedTracker(PLACEMENT, RouterLimits.standard());
     router.put(1, 1);
-    router.advance(RequestTracker.OTHER_INSTANCE_MILLIS);
+    router.advance(RequestTracker.RETRY_MILLIS);
     router.stored(1, 1);
     router.put(2, 1);
     router.stored(2, 1);
@@ -206,10 +206,10 @@ class ShardIsolationTest {
         router.stored((round - 1) * burst + i + 1, 0);
       }
       if (round == 3) {
-        whileLearning = router.tracker.counters().otherInstance.get();
+        whileLearning = router.tracker.counters().resent.get();
       }
     }
-    assertEquals(whileLearning, router.tracker.counters().otherInstance.get());
+    assertEquals(whileLearning, router.tracker.counters().resent.get());
     assertEquals(0, router.sent.getLast().node().instance());
 
     router.advance(RetryPolicy.PATIENCE_MILLIS_MAX + 500);
