@@ -1,6 +1,5 @@
 package dev.dedalus.training;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.admin.health.Readiness;
 import dev.dedalus.node.NodeMain;
 import dev.dedalus.placement.PhysicalNode;
@@ -17,7 +16,6 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,9 +80,7 @@ record TrainingCluster(List<PortAnnouncement> processes) {
   private void writeAddresses(Path file) throws IOException {
     Map<String, String> addresses = new TreeMap<>();
     processes.forEach(process -> addresses.put(process.name(), "127.0.0.1:" + process.port()));
-    Path written = file.resolveSibling("addresses.new");
-    new ObjectMapper().writeValue(written.toFile(), addresses);
-    Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+    new AddressFile(file).write(addresses);
   }
 
   private static void await(BooleanSupplier condition) throws IOException {

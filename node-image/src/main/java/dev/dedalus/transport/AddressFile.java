@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 
@@ -32,6 +34,13 @@ public final class AddressFile implements AddressBook {
   /** How long this process waits for the file. */
   public static Duration patience() {
     return Duration.ofSeconds(Integer.getInteger(SECONDS_MAX, USUAL_SECONDS_MAX));
+  }
+
+  /** Creates or replaces the file atomically, from {@code host:port} by physical name. */
+  public void write(Map<String, String> addresses) throws IOException {
+    Path written = file.resolveSibling(file.getFileName() + ".new");
+    MAPPER.writeValue(written.toFile(), addresses);
+    Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
   /**

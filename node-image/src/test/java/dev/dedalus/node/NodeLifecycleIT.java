@@ -2,7 +2,6 @@ package dev.dedalus.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.process.PortAnnouncement;
@@ -13,7 +12,6 @@ import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.io.IOException;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,8 +112,6 @@ class NodeLifecycleIT {
   }
 
   private void write(Map<String, String> reached) throws IOException {
-    Path half = folder.resolve("addresses.json.new");
-    Files.writeString(half, new ObjectMapper().writeValueAsString(reached));
-    Files.move(half, addresses);
+    new AddressFile(addresses).write(reached);
   }
 }

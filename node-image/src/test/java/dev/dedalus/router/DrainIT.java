@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.client.ClientOptions;
 import dev.dedalus.client.DedalusClient;
 import dev.dedalus.client.RefusalReason;
@@ -18,7 +17,6 @@ import dev.dedalus.value.Value;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -106,9 +104,7 @@ class DrainIT {
     PortAnnouncement ports = router.announcement();
     Map<String, String> reached =
         Map.of("leader-0-0", "127.0.0.1:" + leader.port(), "router-0", "127.0.0.1:" + ports.port());
-    Path half = folder.resolve("addresses.json.new");
-    Files.writeString(half, new ObjectMapper().writeValueAsString(reached));
-    Files.move(half, addresses);
+    new AddressFile(addresses).write(reached);
     return ports;
   }
 

@@ -1,13 +1,11 @@
 package dev.dedalus.cli.local;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.admin.transfer.TransferSecret;
+import dev.dedalus.transport.AddressFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.SortedMap;
@@ -71,11 +69,7 @@ final class RunDirectory {
 
   /** Writes the addresses of all processes, {@code host:port} by name, at once. */
   void writeAddresses(SortedMap<String, String> addresses) throws IOException {
-    ObjectNode json = new ObjectMapper().createObjectNode();
-    addresses.forEach(json::put);
-    Path half = root.resolve("addresses.json.new");
-    Files.writeString(half, json.toString(), StandardCharsets.UTF_8);
-    Files.move(half, addresses(), StandardCopyOption.ATOMIC_MOVE);
+    new AddressFile(addresses()).write(addresses);
   }
 
   /** Deletes everything. */

@@ -1,10 +1,10 @@
 package dev.dedalus.cli.process;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.cli.local.LocalCluster;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireText;
+import dev.dedalus.transport.AddressFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.DataInputStream;
@@ -12,9 +12,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,9 +41,7 @@ final class PartitionedNetwork implements AutoCloseable {
       addresses.put(process.name(), "127.0.0.1:" + server.getLocalPort());
       threads.execute(() -> accept(server, process.name(), process.port()));
     }
-    Path written = cluster.runDirectory().resolve("proxies.json");
-    new ObjectMapper().writeValue(written.toFile(), addresses);
-    Files.move(written, written.resolveSibling("addresses.json"), StandardCopyOption.ATOMIC_MOVE);
+    new AddressFile(cluster.runDirectory().resolve("addresses.json")).write(addresses);
   }
 
   /** Separates these processes from all others. An empty set heals the partition. */
