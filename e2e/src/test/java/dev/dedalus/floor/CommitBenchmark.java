@@ -43,8 +43,7 @@ class CommitBenchmark {
   }
 
   private static double compare(String sample, Path other, StringBuilder table) throws Exception {
-    Path named = Path.of(sample);
-    Path manifest = named.isAbsolute() ? named : ROOT.resolve("crds/samples/" + sample + ".yaml");
+    Path manifest = manifest(sample, other);
     String[] command = {
       "./dedalus",
       "bench",
@@ -63,6 +62,17 @@ class CommitBenchmark {
       table.append(before.row("the commit")).append(after.row("this checkout"));
       return after.allMicros() / before.allMicros();
     }
+  }
+
+  /**
+   * Prefers the commit's version of a sample, because a newer one can have fields that it lacks.
+   */
+  private static Path manifest(String sample, Path other) {
+    if (Path.of(sample).isAbsolute()) {
+      return Path.of(sample);
+    }
+    String file = "crds/samples/" + sample + ".yaml";
+    return (Files.exists(other.resolve(file)) ? other : ROOT).resolve(file);
   }
 
   /** Returns a directory with the files of a commit, which later runs reuse. */
