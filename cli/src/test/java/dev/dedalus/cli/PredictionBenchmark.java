@@ -38,8 +38,8 @@ class PredictionBenchmark {
   private static final double OFF_MAX = 0.15;
   private static final double CORES_MAX = 0.1;
 
-  /** The plans of these samples are partitioned by client, and every partition needs clients. */
-  private static final Map<String, Integer> CONNECTIONS = Map.of("twopc", 48);
+  /** These samples divide their load by client, so a few clients would leave some nodes idle. */
+  private static final Map<String, Integer> CONNECTIONS = Map.of("twopc", 48, "quorum-write", 24);
 
   @TempDir private Path temporary = Path.of("");
 
