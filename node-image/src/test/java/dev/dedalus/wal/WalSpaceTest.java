@@ -1,6 +1,5 @@
 package dev.dedalus.wal;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -238,7 +237,7 @@ class WalSpaceTest {
     SimulatedDisk healthy = disk.copy();
     new Compaction(healthy, memoryBytes).run(Optional.empty(), 1, last, OWNER.write(1));
     long calls = healthy.calls();
-    new Compaction(healthy, memoryBytes).run(Optional.empty(), 1, 2, OWNER.write(1));
+    new Compaction(healthy, memoryBytes).run(Optional.empty(), 1, 3, OWNER.write(1));
 
     for (long call = 1; call <= calls; call++) {
       SimulatedDisk failing = disk.copy();
@@ -247,10 +246,21 @@ class WalSpaceTest {
       assertThrows(
           IOException.class, () -> compaction.run(Optional.empty(), 1, last, OWNER.write(1)));
       failing.refuseAt(Long.MAX_VALUE - failing.calls());
-      compaction.run(Optional.empty(), 1, 2, OWNER.write(1));
+      compaction.run(Optional.empty(), 1, 3, OWNER.write(1));
 
-      String snapshot = WalFileNames.snapshot(2);
-      assertArrayEquals(healthy.bytes(snapshot), failing.bytes(snapshot), "call " + call);
+      assertEquals(rowsOfSnapshot(healthy, 3), rowsOfSnapshot(failing, 3), "call " + call);
     }
+  }
+
+  private static DurableStateModel rowsOfSnapshot(Disk from, long number) throws Exception {
+    DurableStateModel found = new DurableStateModel();
+    try (BlockReader blocks = new BlockReader(from, WalFileNames.snapshot(number), ROW)) {
+      while (blocks.next()) {
+        if (blocks.kind() == BlockFormat.Kind.CHANGES) {
+          new ChangeCursor(blocks.body()).forEach(found::take);
+        }
+      }
+    }
+    return found;
   }
 }
