@@ -8,7 +8,11 @@ import java.nio.ByteBuffer;
  * as much as appending.
  */
 final class PreallocatedSegment {
-  private static final int PIECE_BYTES = 1024 * 1024;
+  /**
+   * The size of a write of zeros. Linux sizes the folios of its page cache by the write that
+   * creates them, and every later write and fsync of a block walks that block's whole folio.
+   */
+  private static final int PIECE_BYTES = 32 * 1024;
 
   private static final int FIRST_PART = 16;
 
