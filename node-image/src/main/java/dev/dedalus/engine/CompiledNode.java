@@ -283,13 +283,12 @@ public final class CompiledNode {
     int before = unsent();
     long ticks = tickLoop.run(new GateInput(batch, this::takeThroughGate));
     List<Message> sends = new ArrayList<>();
-    List<TimerRowChange> standing = new ArrayList<>();
     flushOutgoing(sends);
     if (tickLoop.forget()) {
       ticks += tickLoop.run(GateInput.NONE);
       flushOutgoing(sends);
     }
-    standing.addAll(wiring.takeStanding());
+    List<TimerRowChange> standing = List.copyOf(wiring.takeStanding());
     if (durable != null) {
       durable.endStep();
     }
@@ -483,6 +482,11 @@ public final class CompiledNode {
   /** Returns the number of rows that each relation retains across ticks. */
   public SortedMap<String, Long> carriedCounts() {
     return contents().carriedCounts();
+  }
+
+  /** Returns whether a relation had a row in the last tick. */
+  public boolean holds(String relation) {
+    return contents().holds(relation);
   }
 
   /** Returns the rows of a relation in the last tick, for tests and tools. */

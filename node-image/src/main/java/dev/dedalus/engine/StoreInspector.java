@@ -45,6 +45,14 @@ record StoreInspector(StepRules given, Catalog catalog, NodeStores stores, LeafC
     return counts;
   }
 
+  /** Returns whether a relation has a row. */
+  boolean holds(String relation) {
+    Integer store = catalog.known(relation);
+    // A ready node asks after every step, so that case decodes no rows.
+    return (store != null && stores.owner(store) instanceof CountedRelation rows && rows.size() > 0)
+        || !rows(relation).isEmpty();
+  }
+
   /** The rows of a relation. */
   List<Row> rows(String relation) {
     Integer store = catalog.known(relation);

@@ -100,6 +100,6 @@ final class CompiledExecutor implements RuleExecutor {
 
   @Override
   public boolean holds(String relation) {
-    return !steps.rows(relation).isEmpty();
+    return steps.holds(relation);
   }
 }
