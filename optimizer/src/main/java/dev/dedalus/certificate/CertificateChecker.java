@@ -46,7 +46,7 @@ public final class CertificateChecker {
     ParseResult parsed = Parser.parse("program", stated.program());
     return parsed
         .program()
-        .flatMap(program -> Checker.check(program, stated.parameters()).program())
+        .flatMap(program -> Checker.checkForErrors(program, stated.parameters()).program())
         .filter(program -> program.parameters().equals(stated.parameters()))
         .map(program -> stated.isLogged() ? program.logged() : program.ephemeral())
         .orElseThrow(

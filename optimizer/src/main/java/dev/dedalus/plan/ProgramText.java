@@ -42,7 +42,7 @@ public final class ProgramText {
     if (parsed.program().isEmpty()) {
       throw text.wrong(first(parsed.diagnostics()));
     }
-    CheckResult checked = Checker.check(parsed.program().get(), parameters);
+    CheckResult checked = Checker.checkForErrors(parsed.program().get(), parameters);
     Optional<CheckedProgram> program = checked.program();
     if (program.isEmpty()) {
       throw text.wrong(first(checked.diagnostics()));

@@ -56,16 +56,26 @@ public final class Checker {
    */
   public static CheckResult check(
       ParsedProgram source, Map<String, Value> parameters, IncludedTexts files) {
+    return check(source, parameters, files, true);
+  }
+
+  private static CheckResult check(
+      ParsedProgram source, Map<String, Value> parameters, IncludedTexts files, boolean warns) {
     DiagnosticCollector report = new DiagnosticCollector();
     ParsedProgram whole = Inclusion.expand(source, files, report);
     return report.hasErrors()
         ? new CheckResult(Optional.empty(), report.sorted())
-        : new Checker(whole).run(parameters);
+        : new Checker(whole).run(parameters, warns);
+  }
+
+  /** Like {@link #check(ParsedProgram, Map)}, but skips the search for {@link Warnings}. */
+  public static CheckResult checkForErrors(ParsedProgram source, Map<String, Value> parameters) {
+    return check(source, parameters, IncludedTexts.NONE, false);
   }
 
   /** Checks a program whose includes have already been expanded. */
   static CheckResult checkExpanded(ParsedProgram source, Map<String, Value> parameters) {
-    return new Checker(source).run(parameters);
+    return new Checker(source).run(parameters, true);
   }
 
   /** Returns the tests of a checked program, in the order of its text. */
@@ -87,7 +97,7 @@ public final class Checker {
     return List.copyOf(tests);
   }
 
-  private CheckResult run(Map<String, Value> given) {
+  private CheckResult run(Map<String, Value> given, boolean warns) {
     TypeNames types = new TypeNames(source.declarations(), report);
     SortedMap<String, Value> parameters =
         new Parameters(source, given, types, constants, report).bind();
@@ -106,8 +116,10 @@ public final class Checker {
     if (report.hasErrors()) {
       return new CheckResult(Optional.empty(), report.sorted());
     }
-    report.respect(new AllowComments(source));
-    Warnings.check(checked, tests, report);
+    if (warns) {
+      report.respect(new AllowComments(source));
+      Warnings.check(checked, tests, report);
+    }
     return new CheckResult(Optional.of(checked), report.sorted());
   }
 
