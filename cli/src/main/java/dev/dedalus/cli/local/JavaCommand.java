@@ -39,7 +39,22 @@ final class JavaCommand {
           "-XX:MaxInlineLevel=9",
           "-XX:FreqInlineSize=150",
           "-XX:InlineSmallCode=1000",
-          "-XX:LoopUnrollLimit=20");
+          "-XX:LoopUnrollLimit=20",
+          "-XX:CompileCommand=quiet");
+
+  /**
+   * Packages that are busy mainly at startup. The JIT compilers wait ten times as long for them.
+   */
+  private static final List<String> STARTUP_PACKAGES =
+      List.of(
+          "com/fasterxml",
+          "dev/dedalus/semantics",
+          "dev/dedalus/syntax",
+          "java/math",
+          "java/util",
+          "jdk/internal/classfile",
+          "jdk/internal/constant",
+          "org/antlr");
 
   /** What is ignored when Java starts stays ignored. */
   private static final String IGNORE_TERMINAL = "trap '' INT HUP; exec \"$0\" \"$@\"";
@@ -78,6 +93,9 @@ final class JavaCommand {
     command.add("-XX:+UseSerialGC");
     command.add("-XX:TieredStopAtLevel=" + System.getProperty("dedalus.local.tier", "4"));
     command.addAll(COMPILER);
+    for (String name : STARTUP_PACKAGES) {
+      command.add("-XX:CompileCommand=CompileThresholdScaling," + name + "/*.*,10.0");
+    }
     command.add("-Xss512k");
     command.add("-Xms" + Math.min(STARTING_MIB_MAX, heapMiB / STARTING_PART) + "m");
     command.add("-Xmx" + heapMiB + "m");
@@ -87,6 +105,7 @@ final class JavaCommand {
     command.addAll(classes());
     command.add("--enable-native-access=ALL-UNNAMED");
     command.add("--sun-misc-unsafe-memory-access=allow");
+    command.add("-Dio.netty.allocator.type=pooled");
     command.add("-Dio.netty.allocator.numHeapArenas=1");
     command.add("-Dio.netty.allocator.numDirectArenas=1");
     command.add("-Dio.netty.allocator.maxOrder=6");
