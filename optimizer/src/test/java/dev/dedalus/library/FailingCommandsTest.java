@@ -31,12 +31,20 @@ class FailingCommandsTest {
   }
 
   @Test
+  void aLogFreeReadThatFailsEverywhereIsSkipped() {
+    for (long seed : SEEDS.quick()) {
+      aReadIsSkipped(1, seed);
+    }
+  }
+
+  @Test
   @Tag("slow-simulation")
   void allSeeds() {
     for (Seeds seeds : SEEDS.slow()) {
       for (long seed : seeds) {
         int f = 1 + (int) (seed & 1);
         isSkipped(f, seed);
+        aReadIsSkipped(f, seed);
         aLocalFailureIsRepairedFromAPeer(f, seed);
         isNotSkippedWhileAReplicaIsDown(f, seed);
         anEmptyReplicaCannotVouch(f, seed);
@@ -61,6 +69,22 @@ class FailingCommandsTest {
     store.awaitReady();
     assertTrue(poison(store).startsWith(FAILED), "a retry gets the same error");
     assertEquals(failures, store.failures(), "the retry is not executed");
+    store.assertAgreement("data");
+  }
+
+  /**
+   * The read first fails outside the log. The leader then gives it a slot, where it fails again.
+   */
+  private static void aReadIsSkipped(int f, long seed) {
+    ReplicaGroup store = store(f, seed);
+    assertEquals("stored(1)", store.call(2, 1, "put", "poison", "v"));
+    store.rounds(2);
+    store.failSteps((_, send) -> send.relation().equals("found"));
+    String reply = store.call(SENDER, 2, "get", "poison");
+    assertTrue(reply.startsWith("client::reject(2, \"failed\""), reply);
+    assertTrue(store.sent("paxos::lookup") > 0, "the read bypassed the log at first");
+    assertEquals("stored(2)", store.call(2, 2, "put", "after", "v"));
+    store.awaitReady();
     store.assertAgreement("data");
   }
 
