@@ -2,7 +2,6 @@ package dev.dedalus.floor;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -30,13 +29,7 @@ class EtcdBenchmark {
     String[] numbers = load.split(":", -1);
     int readPercent = Integer.parseInt(numbers[0]);
     int outstanding = Integer.parseInt(numbers[1]);
-    String text =
-        Files.readString(Path.of("../crds/samples/kv.yaml"))
-            .replace("put, share: 0.5", "put, share: " + (100 - readPercent) / 100.0)
-            .replace("get, share: 0.5", "get, share: " + readPercent / 100.0)
-            .replaceAll(".*share: 0.0,.*\n", "");
-    Path manifest = Files.writeString(folder.resolve("kv.yaml"), text);
-
+    Path manifest = LibraryBench.kvManifest(folder, readPercent);
     Figures kv = LibraryBench.run(manifest, true, outstanding, TIME);
     Figures etcd = Etcd.run(true, readPercent, outstanding, ETCD_WARM_UP, TIME);
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.dedalus.cli.Main;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +18,16 @@ final class LibraryBench {
   static final int CONNECTIONS = 6;
 
   private LibraryBench() {}
+
+  /** Writes the {@code kv} sample with another share of reads to a directory. */
+  static Path kvManifest(Path directory, int readPercent) throws IOException {
+    String text =
+        Files.readString(Path.of("../crds/samples/kv.yaml"))
+            .replace("put, share: 0.5", "put, share: " + (100 - readPercent) / 100.0)
+            .replace("get, share: 0.5", "get, share: " + readPercent / 100.0)
+            .replaceAll(".*share: 0.0,.*\n", "");
+    return Files.writeString(directory.resolve("kv.yaml"), text);
+  }
 
   /** Fails if a request is lost or answered incorrectly. */
   static Figures run(Path manifest, boolean durable, int outstanding, Duration measured)

@@ -71,7 +71,7 @@ final class Processes implements AutoCloseable {
       double micros = after.get(i).minus(before.get(i)).toNanos() / 1e3 / requests;
       busiest = Math.max(busiest, micros);
       sum += micros;
-      resident += residentMiB(all.get(i));
+      resident += memoryMiB(all.get(i).toHandle(), "Rss");
     }
     return new Figures(busiest, sum, requests / seconds, p50Micros, p99Micros, resident);
   }
@@ -85,14 +85,18 @@ final class Processes implements AutoCloseable {
         latency.getValueAtPercentile(99));
   }
 
-  /** 0 where the system does not say. */
-  private static double residentMiB(Process process) throws IOException {
-    Path status = Path.of("/proc", Long.toString(process.pid()), "status");
+  /**
+   * Returns the memory of a process, or 0 on a system other than Linux.
+   *
+   * @param kind {@code Rss}, or {@code Pss} to divide each shared page among its processes
+   */
+  static double memoryMiB(ProcessHandle process, String kind) throws IOException {
+    Path status = Path.of("/proc", Long.toString(process.pid()), "smaps_rollup");
     if (!Files.exists(status)) {
       return 0;
     }
     return Files.readAllLines(status).stream()
-            .filter(line -> line.startsWith("VmRSS:"))
+            .filter(line -> line.startsWith(kind + ":"))
             .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))
             .sum()
         / 1024.0;
