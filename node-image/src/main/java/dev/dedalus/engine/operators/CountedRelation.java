@@ -3,6 +3,7 @@ package dev.dedalus.engine.operators;
 import dev.dedalus.engine.storage.BatchQueue;
 import dev.dedalus.engine.storage.BlobColumns;
 import dev.dedalus.engine.storage.Capacity;
+import dev.dedalus.engine.storage.Growth;
 import dev.dedalus.engine.storage.Index;
 import dev.dedalus.engine.storage.IntList;
 import dev.dedalus.engine.storage.Table;
@@ -43,6 +44,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
 
   public final RetentionTracker retention = new RetentionTracker();
 
+  private final Growth growth;
   private final Index[] indexes;
   private final BlobColumns blobs;
   private final StageWorklist worklist;
@@ -75,6 +77,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
       int number,
       boolean persistent) {
     this.table = table;
+    this.growth = table.assignGrowth();
     this.indexes = indexes;
     this.blobs = blobs;
     this.worklist = worklist;
@@ -181,7 +184,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
       return ~row;
     }
     if (row >= flags.length) {
-      int size = Math.max(row + 1, 2 * flags.length);
+      int size = growth.capacityFor(row);
       support = Arrays.copyOf(support, size);
       next = Arrays.copyOf(next, size);
       flags = Arrays.copyOf(flags, size);

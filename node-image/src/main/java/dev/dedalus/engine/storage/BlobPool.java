@@ -24,7 +24,7 @@ public final class BlobPool {
   private int[] length = new int[64];
 
   private int[] references = new int[64];
-  private final HashChains chains = new HashChains();
+  private final HashChains chains = new HashChains(Growth.BLOB_LINKS, Growth.BLOB_BUCKETS);
   private final IntList unreferenced = new IntList();
   private int top = 1;
   private int free;
@@ -220,7 +220,7 @@ public final class BlobPool {
       return handle;
     }
     if (top == address.length) {
-      int size = 2 * top;
+      int size = Growth.BLOB_FIELDS.capacityFor(top);
       address = Arrays.copyOf(address, size);
       length = Arrays.copyOf(length, size);
 

@@ -22,6 +22,14 @@ final class HashChains {
 
   private int size;
 
+  private final Growth linkGrowth;
+  private final Growth bucketGrowth;
+
+  HashChains(Growth linkGrowth, Growth bucketGrowth) {
+    this.linkGrowth = linkGrowth;
+    this.bucketGrowth = bucketGrowth;
+  }
+
   /** Returns the first entry in the bucket of a hash, or {@link Table#NONE}. */
   int first(int hash) {
     return heads[hash & (heads.length - 1)] - 1;
@@ -48,7 +56,7 @@ final class HashChains {
 
   /** Whether the load factor calls for a {@link #rehash}. */
   boolean isFull() {
-    return 2 * size > heads.length;
+    return 2 * size > heads.length && size > bucketGrowth.limit(heads.length / 2);
   }
 
   void add(int number, int hash) {
@@ -63,7 +71,7 @@ final class HashChains {
   }
 
   private void makeRoom(int number) {
-    links = Arrays.copyOf(links, 4 * Integer.highestOneBit(number));
+    links = Arrays.copyOf(links, 2 * linkGrowth.capacityFor(number));
   }
 
   void remove(int number) {

@@ -30,9 +30,10 @@ public final class Index {
   private final int[] columns;
 
   /** The first row of each list, unless the key is empty. */
-  private final HashChains firsts = new HashChains();
+  private final HashChains firsts;
 
   private final AdaptiveHash hasher;
+  private final Growth growth;
 
   /** The first row of the only list if the key is empty. */
   private int firstOfAll = Table.NONE;
@@ -57,6 +58,8 @@ public final class Index {
     this.table = table;
     this.columns = columns;
     this.key = new long[columns.length];
+    this.growth = table.assignGrowth();
+    this.firsts = new HashChains(table.assignGrowth(), table.assignGrowth());
     this.hasher = new AdaptiveHash(table, columns, firsts);
   }
 
@@ -135,7 +138,7 @@ public final class Index {
   }
 
   private void makeRoom(int row) {
-    int size = 2 * Integer.highestOneBit(row);
+    int size = growth.capacityFor(row);
     links = Arrays.copyOf(links, 2 * size);
     present = Arrays.copyOf(present, size);
     if (suspended && size > SUSPENDED_ROWS_MAX) {

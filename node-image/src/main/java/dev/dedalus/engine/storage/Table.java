@@ -26,7 +26,8 @@ public final class Table {
   /** All row numbers in use are less than this. */
   public int top;
 
-  private final HashChains chains = new HashChains();
+  private int growthsAssigned;
+  private final HashChains chains = new HashChains(assignGrowth(), assignGrowth());
   private final AdaptiveHash hasher;
   private final IntList free = new IntList();
 
@@ -41,6 +42,11 @@ public final class Table {
     this.key = new long[width];
     this.cells = new long[width * ROWS_FIRST];
     this.hasher = new AdaptiveHash(this, IntStream.range(0, width).toArray(), chains);
+  }
+
+  /** Returns the growth for another array that has an entry for each row of this table. */
+  public Growth assignGrowth() {
+    return Growth.ofTableArray(growthsAssigned++);
   }
 
   /** The number of the row that {@link #key} holds, or {@link #NONE}. */

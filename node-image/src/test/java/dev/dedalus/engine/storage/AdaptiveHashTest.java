@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class AdaptiveHashTest {
   private final Table table = new Table(3);
-  private final HashChains chains = new HashChains();
+  private final HashChains chains = new HashChains(new Growth(0), new Growth(0));
   private final AdaptiveHash hasher = new AdaptiveHash(table, new int[] {0, 1, 2}, chains);
 
   @Test
