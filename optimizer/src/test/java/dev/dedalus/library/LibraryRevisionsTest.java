@@ -74,6 +74,55 @@ class LibraryRevisionsTest {
     assertEquals(hash, Sha256.hex(ProgramText.of(program(name, second, second)), 8));
   }
 
+  /** The hashes are those of the texts that commit abb0351 writes into plans. */
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          benchmark/hash-set, 5d1733e5c27ba18d
+          benchmark/paxos, 60d72a4a5fd503c3
+          benchmark/pbft, 3436d5670d6c577a
+          benchmark/set-co-hash, 4ddfa142888c96b1
+          benchmark/set-dependencies, 189e2872896b61a8
+          benchmark/set-functional, 252c736f7f833584
+          benchmark/set-independent, f9da4a2d6c023563
+          benchmark/set-monotone, 71ededeac650e504
+          benchmark/set-partial, 9924060ac383d38b
+          benchmark/twopc, 07f7c86f6b88afeb
+          benchmark/voting, 956452e1019999dc
+          chain, 0c1a514e1ad54fc5
+          kv, b962678e1854a9c9
+          lock, 5dd8c426d5a152ff
+          log, 9fd13fe5bff251b6
+          quorum-write, d7489c0023874716
+          raft, 176f0095401dbb0f
+          sharded-lock, e1fe913d8d70b86d
+          twopc, 54d81b233b5bf0ec
+          """)
+  void theThirdRevisionIsAsReleased(String name, String hash) {
+    LibraryRevision third = new LibraryRevision(3);
+    assertEquals(hash, Sha256.hex(ProgramText.of(program(name, third, third)), 8));
+  }
+
+  /** Users' programs also include files that no library program does. */
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          lib/paxos/acceptor.ded, 599d68f6ef76203e
+          lib/paxos/machine.ded, db8e7bbadc5a0de9
+          lib/paxos/proposer.ded, fc409ef80e708a12
+          lib/paxos/reads/acceptor.ded, fbaa5d443bfe0403
+          lib/paxos/reads/proposer.ded, bf585b3c1f6441e4
+          lib/paxos/reads/replica.ded, 3b5d14a6f45e234a
+          lib/paxos/replica.ded, 50caa0307edac60b
+          lib/quorum.ded, 21bf6889ad7c936d
+          """)
+  void theFilesOfTheThirdRevisionAreAsReleased(String name, String hash) {
+    String text = ProgramLibrary.file(name, new LibraryRevision(3)).orElseThrow();
+    assertEquals(hash, Sha256.hex(text, 8));
+  }
+
   /** A released program with the latest files is what a user's own program on lib/paxos is. */
   @ParameterizedTest
   @MethodSource("dev.dedalus.library.ProgramLibrary#names")
