@@ -2,6 +2,7 @@ package dev.dedalus.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.cli.running.AlignedCopy;
 import dev.dedalus.cli.running.DataDirectory;
 import dev.dedalus.cli.running.NextPlan;
 import dev.dedalus.cli.running.RunningProtocol;
@@ -14,6 +15,7 @@ import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
+import dev.dedalus.replication.RuleChange;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -99,6 +101,7 @@ final class ApplyCommand implements Callable<Integer> {
         throw CommandException.input(
             "cannot migrate " + name + " to the new plan: " + refusal.get());
       }
+      AlignedCopy.warn(new RuleChange(now.program(), next.program()), terminal);
       if (output == OutputFormat.text) {
         terminal.print(PlanTable.of(name, next) + "\n");
       }

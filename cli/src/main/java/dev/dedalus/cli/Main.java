@@ -47,6 +47,7 @@ public final class Main {
     Map<String, Object> commands = new TreeMap<>();
     commands.put("apply", new ApplyCommand(terminal, running));
     commands.put("bench", new BenchCommand(terminal, signal));
+    commands.put("compare", new CompareCommand(terminal, running));
     commands.put("backup", new BackupCommand(terminal, running));
     commands.put("calibrate", new CalibrateCommand(terminal, running));
     commands.put("call", new CallCommand(terminal, running));

@@ -1,16 +1,24 @@
 package dev.dedalus.inputs;
 
+import dev.dedalus.crds.resource.PlanSpec;
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
+import dev.dedalus.crds.resource.PlannedReplication;
 import dev.dedalus.crds.resource.PlannedSharding;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.plan.ShardScheme;
+import dev.dedalus.replication.RuleChange;
+import dev.dedalus.semantics.ReleasedRoles;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /** The durable schema of a plan, as a DedalusPlan records it. */
@@ -22,10 +30,8 @@ public final class RecordedState {
    * programs differ, and an earlier version recorded one of the plans without its schema.
    */
   public static Optional<SchemaChange> change(PlanContent running, PlanContent wanted) {
-    if (running.program() != null
-        && Objects.equals(running.program(), wanted.program())
-        && running.sharding() == null) {
-      return Optional.of(new SchemaChange(List.of(), new TreeMap<>(), Optional.empty()));
+    if (haveSameProgram(running, wanted) && running.sharding() == null) {
+      return Optional.of(new SchemaChange(List.of(), new TreeMap<>(), Set.of(), Optional.empty()));
     }
     return schema(running)
         .flatMap(before -> schema(wanted).map(after -> SchemaChange.between(before, after)));
@@ -40,7 +46,54 @@ public final class RecordedState {
     plan.components().forEach(part -> instances.put(part.component(), part.instances()));
     SortedMap<String, String> relations = new TreeMap<>();
     plan.kept().forEach(kept -> relations.put(kept.name(), kept.declaration()));
-    return Optional.of(new DurableSchema(instances, relations, scheme(plan)));
+    return Optional.of(new DurableSchema(instances, relations, scheme(plan), consensus(plan)));
+  }
+
+  private static SortedSet<String> consensus(PlanContent plan) {
+    if (plan.replication() != null) {
+      return new TreeSet<>(plan.replication().consensus());
+    }
+    Map<String, List<String>> tables = new TreeMap<>();
+    plan.components()
+        .forEach(part ->
+            tables.computeIfAbsent(part.component(), _ -> new ArrayList<>()).addAll(part.keeps()));
+    SortedSet<String> consensus = new TreeSet<>();
+    tables.forEach((component, kept) ->
+        ReleasedRoles.of(kept)
+            .consensusState()
+            .forEach(table -> consensus.add(DurableSchema.name(component, table))));
+    return consensus;
+  }
+
+  /** Returns the record of a placement's replicas. */
+  public static PlannedReplication replication(Placement placement) {
+    return new PlannedReplication(
+        List.copyOf(DurableSchema.of(placement).consensus()),
+        RuleChange.unpositioned(placement.program()));
+  }
+
+  /** Whether two plans are known to have the same program and parameters. */
+  public static boolean haveSameProgram(PlanContent running, PlanContent wanted) {
+    return running.program() != null && running.program().equals(wanted.program());
+  }
+
+  /**
+   * Returns a warning if rules change in replicas whose positions are unknown. If the running plan
+   * has no hashes of its rules, any change of the program counts.
+   */
+  public static Optional<String> ruleWarning(PlanContent running, PlanContent wanted) {
+    if (haveSameProgram(running, wanted) || wanted.replication() == null) {
+      return Optional.empty();
+    }
+    Map<String, String> before = new TreeMap<>();
+    if (running.replication() == null) {
+      running.components().stream()
+          .filter(PlanSpec.PlannedPart::hasLogs)
+          .forEach(part -> before.put(part.component(), ""));
+    } else {
+      before.putAll(running.replication().unpositioned());
+    }
+    return RuleChange.warning(before, wanted.replication().unpositioned());
   }
 
   /** Returns the plan's number of shards, which is a lower bound for later plans of its data. */

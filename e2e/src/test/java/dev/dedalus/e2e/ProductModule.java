@@ -20,7 +20,7 @@ enum ProductModule {
       "evaluate analysis certificate",
       "evaluate.sim rewrite",
       "trace",
-      "cost testing testing.sharding",
+      "cost replication testing testing.sharding",
       "plan",
       "plan.search",
       "plan.explain",
@@ -28,8 +28,8 @@ enum ProductModule {
       "drawing"),
   ADMIN(
       List.of(VALUES, OPTIMIZER),
-      "admin.access admin.health admin.transfer",
-      "admin.backup admin.plan",
+      "admin.access admin.health admin.plan admin.transfer",
+      "admin.backup",
       "admin.s3 admin.watch"),
   NODE_IMAGE(
       List.of(VALUES, CLIENT, OPTIMIZER, ADMIN),
@@ -47,7 +47,7 @@ enum ProductModule {
       "transfer router.request router.access",
       "router.http router.binary",
       "node router",
-      "training"),
+      "replicas training"),
   CRDS(
       List.of(VALUES, OPTIMIZER, ADMIN),
       "crds crds.status",

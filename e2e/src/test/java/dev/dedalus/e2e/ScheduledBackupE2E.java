@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.dedalus.admin.backup.BackupArchive;
+import dev.dedalus.admin.s3.BackupName;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.S3Server;
 import dev.dedalus.testcluster.TestCluster;
@@ -20,6 +22,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -117,6 +120,34 @@ class ScheduledBackupE2E {
     // The replica that the backup omits has been rebuilt, and can serve alone.
     takeDown(after, "replica", 0, "");
     assertEquals(List.of(), missingKeys(keys));
+  }
+
+  /** The backup is of the third library revision, has four shards, and omits a replica. */
+  @Test
+  void aRestoreUnderAnotherProgramAlignsTheReplicasFirst() throws Exception {
+    Path file =
+        Repository.ROOT.resolve(
+            "cli/src/test/resources/dev/dedalus/cli/process/released/3/kv-4.backup");
+    try (BackupArchive backup = BackupArchive.open(file, "the backup")) {
+      server.put(
+          "kv/"
+              + new BackupName(backup.contents().taken(), backup.contents().id(), Optional.empty()),
+          Files.readAllBytes(file));
+    }
+    apply(after, secret(secretKey()), protocol(8, restore("latest", "kv/")));
+    awaitField(after, "{.status.restore.completed}", "Z");
+    after.awaitReady(NAME);
+    assertTrue(after.field(PROTOCOL, "{.status.restore.alignment}").contains("omitted replica[1]"));
+    assertEquals("", warnings(after, "RestoreFailed").strip());
+    assertEquals(List.of(), missingKeys(100));
+
+    String restored = after.activePlan(NAME);
+    apply(after, protocol(8, "parameters: {retention: 16}\n  " + restore("latest", "kv/")));
+    await(() -> !after.activePlan(NAME).equals(restored), () -> after.field(PROTOCOL, "{.status}"));
+    after.awaitReady(NAME);
+    assertEquals(List.of(), missingKeys(100));
+    assertTrue(
+        new Plugin(cluster, NEW).run("compare", NAME).contains("replica.data: 100 rows compared"));
   }
 
   /** Returns the number of keys that were acknowledged before the first backup was scheduled. */

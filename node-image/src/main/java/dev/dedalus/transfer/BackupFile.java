@@ -42,6 +42,11 @@ public final class BackupFile implements SnapshotSource, StoredState, Closeable 
     return new BackupFile(BackupArchive.open(file, name));
   }
 
+  /** Returns the underlying archive, which has the backup's plan. */
+  public BackupArchive archive() {
+    return archive;
+  }
+
   /** Returns the backup's manifest. */
   public BackupManifest contents() {
     return archive.contents();

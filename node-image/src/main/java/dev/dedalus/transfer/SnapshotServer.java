@@ -56,8 +56,12 @@ public final class SnapshotServer implements AutoCloseable {
     if (node.isEmpty()) {
       return new SnapshotServer(Optional.empty());
     }
-    Listener socket = Listener.onLoopback(port, TransferSecret.of(System.getenv()));
-    Thread.ofPlatform().daemon().name("copies").start(() -> listen(socket, node.get()));
+    return start(Listener.onLoopback(port, TransferSecret.of(System.getenv())), node.get());
+  }
+
+  /** Starts serving a listener, which is closed with the server. */
+  public static SnapshotServer start(Listener socket, PausableNode node) {
+    Thread.ofPlatform().daemon().name("copies").start(() -> listen(socket, node));
     return new SnapshotServer(Optional.of(socket));
   }
 

@@ -1,10 +1,12 @@
 package dev.dedalus.transfer;
 
 import dev.dedalus.admin.transfer.ShardHost;
+import dev.dedalus.admin.transfer.SnapshotSource;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.storage.StorageFile;
+import dev.dedalus.value.Value.NodeValue;
 import dev.dedalus.wal.DirectoryDisk;
 import dev.dedalus.wal.Disk;
 import dev.dedalus.wal.SnapshotFile;
@@ -14,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -21,7 +24,7 @@ import java.util.TreeMap;
  * The durable state in the WALs of stopped nodes. A node without a WAL counts as one that has never
  * started, and has its {@code init} rows. The caller must first rule out that it has lost its WAL.
  */
-public final class StoppedNodeState implements StoredState {
+public final class StoppedNodeState implements SnapshotSource, StoredState {
   private final Plan plan;
   private final Path folder;
   private final SortedMap<String, ShardHost> nodes = new TreeMap<>();
@@ -49,20 +52,42 @@ public final class StoppedNodeState implements StoredState {
   }
 
   @Override
-  public void read(String node, Reader reader) throws IOException {
+  public Set<NodeValue> omitted() {
+    return Set.of();
+  }
+
+  @Override
+  public long size(String node) throws IOException {
+    return copy(node, OutputStream.nullOutputStream());
+  }
+
+  @Override
+  public void write(String node, OutputStream to) throws IOException {
+    var _ = copy(node, to);
+  }
+
+  /** Writes a snapshot of a node's WAL, and returns its size in bytes. */
+  private long copy(String node, OutputStream to) throws IOException {
     PhysicalNode physical =
         plan.placement().nodes().stream()
             .filter(one -> one.name().equals(node))
             .findFirst()
             .orElseThrow();
     WalSchema kept = WalSchema.of(plan.placement(), physical, plan.nodesHash());
+    try (Disk disk = DirectoryDisk.take(folder.resolve(node));
+        InitialWal log = new InitialWal(disk, kept, StorageFile.floor(disk));
+        Disk.DiskFile copy = log.copy()) {
+      copy.copyTo(to);
+      return copy.size();
+    }
+  }
+
+  @Override
+  public void read(String node, Reader reader) throws IOException {
     Path copied = Files.createTempFile(folder, node, ".copy");
     try {
-      try (Disk disk = DirectoryDisk.take(folder.resolve(node));
-          InitialWal log = new InitialWal(disk, kept, StorageFile.floor(disk));
-          Disk.DiskFile copy = log.copy();
-          OutputStream file = Files.newOutputStream(copied)) {
-        copy.copyTo(file);
+      try (OutputStream file = Files.newOutputStream(copied)) {
+        write(node, file);
       }
       try (SnapshotFile rows = SnapshotFile.open(copied)) {
         reader.read(rows);

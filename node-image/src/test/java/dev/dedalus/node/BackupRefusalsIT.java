@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.backup.BackupWriter;
-import dev.dedalus.admin.backup.PaxosLogCoverage;
+import dev.dedalus.admin.backup.LogCoverage;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
@@ -210,7 +210,7 @@ class BackupRefusalsIT {
         refusal);
 
     // `kubectl dedalus replace` makes the same check.
-    PaxosLogCoverage coverage = PaxosLogCoverage.of(plan.placement()).orElseThrow();
+    LogCoverage coverage = LogCoverage.of(plan.placement()).orElseThrow();
     Map<String, Endpoint> running = new TreeMap<>(sources.writer().endpoints());
     running.remove("replica-1-0");
     String gap =

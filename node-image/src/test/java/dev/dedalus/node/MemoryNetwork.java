@@ -5,6 +5,7 @@ import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.transport.WireRelations;
+import dev.dedalus.value.Value.NodeValue;
 import dev.dedalus.wal.SimulatedDisk;
 import dev.dedalus.wal.SimulatedDisk.PowerFailure;
 import io.netty.buffer.ByteBuf;
@@ -12,9 +13,11 @@ import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -33,6 +36,7 @@ final class MemoryNetwork {
   private final List<MemoryNode> members = new ArrayList<>();
   private final List<String> names = new ArrayList<>();
   private final List<ByteBuf> boxes = new ArrayList<>();
+  private final Set<String> frozen = new HashSet<>();
   private final boolean compiled;
   private long now;
   private int crashes;
@@ -149,6 +153,15 @@ final class MemoryNetwork {
     }
   }
 
+  /** Restarts all nodes of a logical node on blank disks. */
+  void loseDisks(NodeValue logical, long seed) throws IOException {
+    for (MemoryNode member : members) {
+      if (member.node().logical().equals(logical) && member.log().isPresent()) {
+        member.replaceDisk(new MemoryWal(placement, member.node(), new SimulatedDisk(512, seed)));
+      }
+    }
+  }
+
   /** Whether all nodes count among the living. */
   boolean isReady() {
     return members.stream().allMatch(MemoryNode::isReady);
@@ -189,9 +202,14 @@ final class MemoryNetwork {
     return now;
   }
 
+  /** Leaves a node out of every later {@link #round()}. */
+  void freeze(String node) {
+    frozen.add(node);
+  }
+
   /** Every node takes what has arrived. */
   void round() throws MalformedFrameException {
-    round(node -> true);
+    round(node -> !frozen.contains(node.name()));
   }
 
   /** Some nodes take what has arrived; it waits for the others. */

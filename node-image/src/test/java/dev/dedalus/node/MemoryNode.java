@@ -26,7 +26,7 @@ final class MemoryNode implements MemoryTransport {
   private final MemoryNetwork network;
   private final WireRelations relations;
   private final PhysicalNode node;
-  private final Optional<MemoryWal> log;
+  private Optional<MemoryWal> log;
   private final ByteBuf box;
   private final NodeCounters counters = new NodeCounters(new SimpleMeterRegistry());
   private final NodeReadiness readiness;
@@ -117,6 +117,12 @@ final class MemoryNode implements MemoryTransport {
       }
     }
     stepLoop = begin(hasFailed ? stored() : before::handOut);
+  }
+
+  /** Restarts with a blank WAL. */
+  void replaceDisk(MemoryWal blank) {
+    log = Optional.of(blank);
+    restart(true);
   }
 
   private void arrived(Fact fact, int shard) {

@@ -24,6 +24,13 @@ final class MigrationEvents {
 
   /** The situations that the simulation must reach to be of any use. */
   enum Event {
+    /** The rules are about to change, and the replicas are at different positions. */
+    REPLICA_LAGS,
+    DISK_LOST,
+    REPLICAS_AGREE,
+    REPLICAS_DIFFER,
+    /** Two replicas have different tombstones, or different rows of other shards. */
+    IGNORED_ROWS_DIFFER,
     COORDINATOR_DIES,
     COORDINATOR_STALLS,
     OLD_NODE_FAILS,

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,7 @@ class MigrationHistoriesTest {
 
   private static final TestSeeds SPLIT_SEEDS = TestSeeds.of("moves", 3, 10);
 
+  private static final TestSeeds RULE_SEEDS = TestSeeds.of("moves", 12, 10);
   private static final int WRONG_SEEDS = 100;
   private static final int COVERAGE_SEEDS_MAX = 300;
 
@@ -90,12 +92,55 @@ class MigrationHistoriesTest {
     SPLIT_SEEDS.slow().forEach(seeds -> check(service, placements, seeds, reporter));
   }
 
+  static Stream<ChangingStore> changingStores() {
+    return Stream.of(ShardedService.KV, ShardedService.RAFT)
+        .flatMap(
+            store -> Stream.of(new ChangingStore(store, false), new ChangingStore(store, true)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("changingStores")
+  @Tag("slow-simulation")
+  void changesOfRulesNeverSplitReplicas(ChangingStore store, TestReporter reporter) {
+    PlacementPool placements = new PlacementPool(store.program());
+    List<MigrationEvents> runs =
+        RULE_SEEDS.slow().stream().map(seeds -> check(store, placements, seeds, reporter)).toList();
+    for (var event :
+        List.of(
+            MigrationEvents.Event.REPLICA_LAGS,
+            MigrationEvents.Event.DISK_LOST,
+            MigrationEvents.Event.REPLICAS_AGREE)) {
+      assertTrue(runs.stream().anyMatch(events -> events.count(event) > 0), "no run had " + event);
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("changingStores")
+  @Tag("slow-simulation")
+  void clientsAndTheComparisonNoticeAChangeOfRulesWithoutTheGuard(
+      ChangingStore store, TestReporter reporter) {
+    PlacementPool placements = new PlacementPool(store.program());
+    MigrationEvents events = new MigrationEvents();
+    boolean clientsNotice = false;
+    int seed = 0;
+    for (;
+        seed < WRONG_SEEDS
+            && !(clientsNotice && events.count(MigrationEvents.Event.REPLICAS_DIFFER) > 0);
+        seed++) {
+      clientsNotice |=
+          isDetected(store, placements, SimulatedMigration.Mistake.NO_POSITION_GUARD, events, seed);
+    }
+    reporter.publishEntry(store + ": " + seed + " runs, " + events);
+    assertTrue(clientsNotice, "every history was linearizable");
+    assertTrue(events.count(MigrationEvents.Event.REPLICAS_DIFFER) > 0, "no comparison has failed");
+  }
+
   private static void answersAsIfItHadNotMoved(
       Service service, Seeds seeds, TestReporter reporter) {
     check(service, new PlacementPool(service.program()), seeds, reporter);
   }
 
-  private static void check(
+  private static MigrationEvents check(
       Service service, PlacementPool placements, Seeds seeds, TestReporter reporter) {
     MigrationEvents events = new MigrationEvents();
     for (long seed : seeds) {
@@ -103,6 +148,7 @@ class MigrationHistoriesTest {
     }
     reporter.publishEntry(service.program() + ": " + seeds.count() + " runs, " + events);
     assertTrue(events.count(MigrationEvents.Event.COMMIT) > 0, "no migration has committed");
+    return events;
   }
 
   private static List<Operation> checkedHistory(
@@ -114,6 +160,7 @@ class MigrationHistoriesTest {
       assertTrue(
           service.canAnswerSo(history),
           () -> "the unoptimized program never answers so: " + history);
+      assertEquals(0, events.count(MigrationEvents.Event.REPLICAS_DIFFER), "the replicas differ");
       return history;
     } catch (IOException | RuntimeException | AssertionError wrong) {
       throw new AssertionError(service.program() + ", -Dmoves.first=" + seed, wrong);
@@ -154,19 +201,27 @@ class MigrationHistoriesTest {
   void everyIncorrectMigrationIsDetected() {
     Service service = new Bank();
     PlacementPool placements = new PlacementPool(service.program());
-    for (var mistake : EnumSet.complementOf(EnumSet.of(SimulatedMigration.Mistake.NONE))) {
+    for (var mistake :
+        EnumSet.complementOf(
+            EnumSet.of(
+                SimulatedMigration.Mistake.NONE, SimulatedMigration.Mistake.NO_POSITION_GUARD))) {
       assertTrue(
           LongStream.range(0, WRONG_SEEDS)
-              .anyMatch(seed -> isDetected(service, placements, mistake, seed)),
+              .anyMatch(
+                  seed -> isDetected(service, placements, mistake, new MigrationEvents(), seed)),
           mistake + " was not detected in " + WRONG_SEEDS + " runs");
     }
   }
 
   private static boolean isDetected(
-      Service service, PlacementPool placements, SimulatedMigration.Mistake mistake, long seed) {
+      Service service,
+      PlacementPool placements,
+      SimulatedMigration.Mistake mistake,
+      MigrationEvents events,
+      long seed) {
     try {
       return !service.canAnswerSo(
-          MigrationScenario.history(service, placements, mistake, new MigrationEvents(), seed));
+          MigrationScenario.history(service, placements, mistake, events, seed));
     } catch (WrongAnswerException wrong) {
       return true;
     } catch (IOException wrong) {

@@ -6,6 +6,7 @@ import dev.dedalus.history.Operation;
 import dev.dedalus.history.Service;
 import dev.dedalus.history.WrongAnswerException;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.wal.SimulatedDisk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ final class MigrationScenario {
   private final SimulatedMigration.Mistake mistake;
   private final MigrationEvents events;
   private final boolean compiled;
+  private final boolean losesDisks;
   private final int clientOneIn;
   private final int troubleOneIn;
   private final int stepOneIn;
@@ -54,6 +56,7 @@ final class MigrationScenario {
     this.random = new SplittableRandom(seed);
     this.placements = placements.sequence(service, random);
     this.mistake = mistake;
+    this.losesDisks = service instanceof ChangingStore;
     this.compiled = random.nextInt(4) == 0;
     this.clientOneIn = 8 << random.nextInt(4);
     this.troubleOneIn = 64 << random.nextInt(4);
@@ -122,12 +125,41 @@ final class MigrationScenario {
     calmly(clients::areAnswered, this::askOn);
     clients.look();
     calmly(clients::areAnswered, this::askOn);
+    compareReplicas();
+  }
+
+  /** Compares the replicas while the clients continue. */
+  private void compareReplicas() throws IOException, MalformedFrameException {
+    if (!ReplicatedLog.of(plans.getLast().placement().program()).isEmpty()) {
+      calmly(plans.getLast()::isReady, () -> {});
+      try (SimulatedComparison comparison =
+          new SimulatedComparison(plans.getLast(), events, random)) {
+        calmly(
+            comparison::isOver,
+            () -> {
+              comparison.advance();
+              if (random.nextInt(clientOneIn) == 0) {
+                clients.actOne();
+              }
+            });
+      }
+    }
+  }
+
+  private void afterCommit(SimulatedPlan plan) throws IOException, MalformedFrameException {
+    List<ReplicatedLog> logs = ReplicatedLog.of(plan.placement().program());
+    if (losesDisks && random.nextInt(3) == 0) {
+      plan.loseDisk(logs.getFirst());
+      events.add(MigrationEvents.Event.DISK_LOST, MigrationEvents.Phase.RELEASED);
+    } else if (!logs.isEmpty() && random.nextBoolean()) {
+      compareReplicas();
+    }
   }
 
   /** Something that is done in each round. */
   @FunctionalInterface
   private interface Doing {
-    void once() throws IOException;
+    void once() throws IOException, MalformedFrameException;
   }
 
   /** Runs without faults until a condition holds, which it must. */
@@ -159,7 +191,7 @@ final class MigrationScenario {
     return plans.size() <= MOVES && begun < TRIES;
   }
 
-  private void step(boolean calm) throws IOException {
+  private void step(boolean calm) throws IOException, MalformedFrameException {
     if (move.isEmpty()) {
       if (isToMove()) {
         begun++;
@@ -173,8 +205,12 @@ final class MigrationScenario {
     move.get().advance(calm);
     move.get().after().filter(plan -> plan != plans.getLast()).ifPresent(plans::add);
     if (move.get().isOver()) {
+      Optional<SimulatedPlan> committed = move.get().after();
       move.get().close();
       move = Optional.empty();
+      if (committed.isPresent()) {
+        afterCommit(committed.get());
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package dev.dedalus.node;
 
 import dev.dedalus.history.Service;
 import dev.dedalus.history.ShardedService;
+import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.RandomPlacements;
 import dev.dedalus.semantics.CheckedProgram;
@@ -54,6 +55,9 @@ final class PlacementPool {
 
   /** Returns the placements of one run, in the order of its migrations. */
   List<Placement> sequence(Service service, SplittableRandom choice) {
+    if (service instanceof ChangingStore store) {
+      return changingRules(store, choice);
+    }
     List<Placement> own =
         service instanceof ShardedService ? splitting(choice) : alternating(choice);
     if (larger.isEmpty()) {
@@ -69,6 +73,22 @@ final class PlacementPool {
               : larger.get().any(choice));
     }
     return mixed;
+  }
+
+  /**
+   * Returns four versions of a program. Up to two are on the last revision without declarations.
+   */
+  private List<Placement> changingRules(ChangingStore store, SplittableRandom choice) {
+    int released = choice.nextInt(3);
+    List<Placement> versions = new ArrayList<>();
+    for (int version = 0; version < 4; version++) {
+      CheckedProgram program =
+          store.version(
+              version, version < released ? new LibraryRevision(3) : LibraryRevision.LATEST);
+      int shards = store.splits() ? Math.min(4, 1 << version) : 1;
+      versions.add(new PlacementPool(name, program, Optional.empty()).sharded(shards, choice));
+    }
+    return versions;
   }
 
   /** Returns two placements to alternate between. Making one costs more than migrating to it. */

@@ -77,11 +77,13 @@ class PreCopyTransferIT {
     try (PreCopyTransfer gone =
             new PreCopyTransfer(
                 new RestoreCoordinator(ID, names(to), Endpoint.at(waiting), Set.of()),
-                Optional.empty());
+                Optional.empty(),
+                List.of());
         PreCopyTransfer early =
             new PreCopyTransfer(
                 new RestoreCoordinator(ID, names(to), Endpoint.at(waiting), Set.of()),
-                Optional.empty())) {
+                Optional.empty(),
+                List.of())) {
       gone.begin(names(from), Endpoint.at(copies));
       clients.await(REQUESTS);
       early.begin(names(from), Endpoint.at(copies));

@@ -17,6 +17,8 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.PaxosResize;
 import dev.dedalus.plan.SchemaChange;
+import dev.dedalus.replication.ReplicatedLog;
+import dev.dedalus.replication.RuleChange;
 import dev.dedalus.transfer.SimulatedPort;
 import dev.dedalus.transfer.SimulatedScheduler;
 import dev.dedalus.transfer.SimulatedScheduler.SimulatedProcess;
@@ -34,6 +36,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * A live migration by the product's {@link PreCopyTransfer}, in the order of docs/moves.md, with
@@ -44,6 +47,7 @@ final class SimulatedMigration implements AutoCloseable {
   private static final int SLICES_MAX = 128;
   private static final int CALLS_MAX = 40;
   private static final int WAITS_MAX = 6;
+  private static final int LAG_TURNS = 10;
   private static final long WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
   /** Longer than a node stays paused for a coordinator. */
@@ -68,7 +72,9 @@ final class SimulatedMigration implements AutoCloseable {
     /** A node is not copied. */
     ONE_LEFT_OUT,
     /** The old routers keep running after the commit. */
-    TWO_PLANS
+    TWO_PLANS,
+    /** The rules change whatever the positions of the replicas are. */
+    NO_POSITION_GUARD
   }
 
   private enum State {
@@ -216,7 +222,7 @@ final class SimulatedMigration implements AutoCloseable {
         coordinate();
         state = State.FINISHED;
       } catch (IOException failed) {
-        // A resize also fails if its nodes stay slow or down.
+        // A change of the program also fails if its nodes stay slow or down.
         boolean isPostponed = String.valueOf(failed.getMessage()).contains("cannot change yet");
         if (!disturbed && !isPostponed && from.crashes() == crashesBefore) {
           throw new AssertionError("the migration failed without a fault", failed);
@@ -240,14 +246,22 @@ final class SimulatedMigration implements AutoCloseable {
       names.put(source.node().name(), ShardHost.of(from.placement(), source.node()));
       ports.put(source.node().name(), source.port());
     }
-    try (PreCopyTransfer transfer = new PreCopyTransfer(restore, resize)) {
+    List<ReplicatedLog> logs = new RuleChange(from.placement().program(), next.program()).logs();
+    try (PreCopyTransfer transfer =
+        new PreCopyTransfer(
+            restore, resize, mistake == Mistake.NO_POSITION_GUARD ? List.of() : logs)) {
       transfer.begin(names, ports);
       enter(Phase.DELTAS);
       serveClients();
       transfer.catchUp();
+      for (ReplicatedLog log : logs) {
+        from.lag(log);
+        IntStream.range(0, LAG_TURNS).forEach(_ -> serveClients());
+      }
       hasRouters = true;
       serveClients();
       enter(Phase.LAST_DELTA);
+      logs.stream().filter(from::hasLag).forEach(_ -> note(Event.REPLICA_LAGS));
       from.routers().set(mistake == Mistake.LATE_CUTOVER);
       if (mistake != Mistake.NO_LAST_DELTA) {
         transfer.follow();
@@ -353,7 +367,10 @@ final class SimulatedMigration implements AutoCloseable {
         new SimulatedSource(scheduler, target.port(), plan, node, any -> disturbed = true, random));
     if (waiting.isEmpty()) {
       enter(Phase.RELEASED);
-      if (mistake != Mistake.ONE_LEFT_OUT && resize.isEmpty()) {
+      // A relation that the next program adds starts with its init rows.
+      boolean hasSameRelations =
+          DurableSchema.of(from.placement()).relations().equals(DurableSchema.of(next).relations());
+      if (mistake != Mistake.ONE_LEFT_OUT && resize.isEmpty() && hasSameRelations) {
         assertEquals(oldRows, newRows, "the new nodes must have the old nodes' last rows");
       }
     } else if (phase == Phase.AFTER_COMMIT) {

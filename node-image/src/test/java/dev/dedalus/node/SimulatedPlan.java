@@ -3,9 +3,13 @@ package dev.dedalus.node;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.replication.ReplicatedLog;
+import dev.dedalus.value.Value.NodeValue;
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -16,6 +20,7 @@ import java.util.TreeMap;
 final class SimulatedPlan {
   private static final int SLOWNESS_CHANGES_ONE_IN = 8;
   private static final int CALLS_MAX = 20;
+  private static final int LAG_ROUNDS_MAX = 600;
 
   private final Placement placement;
   private final MemoryNetwork network;
@@ -23,6 +28,8 @@ final class SimulatedPlan {
   private final SplittableRandom random;
   private final Set<PhysicalNode> slow = new LinkedHashSet<>();
   private final Set<PhysicalNode> away = new LinkedHashSet<>();
+  private Optional<NodeValue> lagging = Optional.empty();
+  private int lagRounds;
 
   /** Adds routers to the nodes of a network. */
   SimulatedPlan(Placement placement, MemoryNetwork network, SplittableRandom random) {
@@ -55,11 +62,43 @@ final class SimulatedPlan {
         slow.add(any(placement.nodes()));
       }
     }
+    if (--lagRounds < 0) {
+      lagging = Optional.empty();
+    }
     SortedMap<String, MemoryWal> logs = network.logs();
     network.round(node -> {
       MemoryWal log = logs.get(node.name());
-      return !slow.contains(node) && !away.contains(node) && (log == null || !log.isPaused());
+      return !slow.contains(node)
+          && lagging.filter(node.logical()::equals).isEmpty()
+          && !away.contains(node)
+          && (log == null || !log.isPaused());
     });
+  }
+
+  /** Lets a replica run no step for a while. It can still be copied. */
+  void lag(ReplicatedLog log) {
+    lagging = Optional.of(anyReplica(log));
+    lagRounds = random.nextInt(LAG_ROUNDS_MAX);
+  }
+
+  /** Whether the replicas of some shard are at different positions, according to the model. */
+  boolean hasLag(ReplicatedLog log) {
+    return logged().stream()
+            .filter(node -> node.component().equals(log.component()))
+            .flatMap(node -> log(node).shardRows().stream())
+            .filter(row -> row.fact().relation().equals(log.position()))
+            .distinct()
+            .count()
+        > placement.shards();
+  }
+
+  /** Restarts a replica on blank disks. */
+  void loseDisk(ReplicatedLog log) throws IOException {
+    network.loseDisks(anyReplica(log), random.nextLong());
+  }
+
+  private NodeValue anyReplica(ReplicatedLog log) {
+    return any(placement.program().component(log.component()).nodes());
   }
 
   /** Cuts the power of a running node, between two steps or during a write, or restores it. */
@@ -90,6 +129,7 @@ final class SimulatedPlan {
   void calm() {
     List.copyOf(away).forEach(this::restart);
     slow.clear();
+    lagRounds = 0;
   }
 
   /** Whether all nodes are up and ready. */

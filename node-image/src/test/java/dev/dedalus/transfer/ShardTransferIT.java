@@ -79,7 +79,8 @@ class ShardTransferIT {
     Placement to = placement(TEXT, newShards, newPartitions);
     SourceNodes sources = new SourceNodes(from, scratch).change(CHANGES, KEYS);
 
-    try (PreCopyTransfer transfer = new PreCopyTransfer(coordinator(to), Optional.empty())) {
+    try (PreCopyTransfer transfer =
+        new PreCopyTransfer(coordinator(to), Optional.empty(), List.of())) {
       transfer.begin(sources.nodes(), serve(sources));
       for (int pass = 0; pass < 2; pass++) {
         var _ = sources.change(CHANGES, KEYS);

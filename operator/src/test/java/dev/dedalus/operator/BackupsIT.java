@@ -1,6 +1,7 @@
 package dev.dedalus.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,7 @@ import dev.dedalus.operator.job.JobResult;
 import dev.dedalus.operator.job.JobTask;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.authorization.v1.SubjectAccessReview;
@@ -160,7 +162,14 @@ class BackupsIT {
                 .anyMatch(pod ->
                     pod.getSpec().getContainers().getFirst().getArgs().contains("latestbackup")));
 
-    finish(sender, 0, stored(4, List.of()));
+    assertEquals(List.of(), sender.getSpec().getInitContainers());
+    finish(sender, 1, new JobResult(null, null, "replica[1] lags"));
+    Pod aligning = awaitPod(JobTask.RESTORE, ID);
+    assertEquals(
+        List.of("download", "align"),
+        aligning.getSpec().getInitContainers().stream().map(Container::getName).toList());
+    assertFalse(operator.warnings(NAME, "RestoreFailed").contains("lags"));
+    finish(aligning, 0, stored(4, List.of()));
     operator.awaitEvent("Restored", ID);
     volumes.await(CronJob.class, all -> !all.getFirst().getSpec().getSuspend());
     volumes.await(Job.class, List::isEmpty);

@@ -5,11 +5,14 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.TableRoles;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -21,17 +24,20 @@ import java.util.stream.Collectors;
  * @param relations the declaration of each durable relation, by {@code component.relation};
  *     relations with equal declarations can hold the same rows
  * @param sharding how the rows are divided into shards
+ * @param consensus the tables without whose rows the protocol is unsafe
  */
 public record DurableSchema(
     SortedMap<String, Integer> instances,
     SortedMap<String, String> relations,
-    ShardScheme sharding) {
+    ShardScheme sharding,
+    SortedSet<String> consensus) {
   /** A column with the address of a node: its type, not its name. */
   private static final Pattern ADDRESS = Pattern.compile(":[^:]*\\bnode\\b(?!:)");
 
   public DurableSchema {
     instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
     relations = Collections.unmodifiableSortedMap(new TreeMap<>(relations));
+    consensus = Collections.unmodifiableSortedSet(new TreeSet<>(consensus));
   }
 
   /** The schema of a plan's nodes. A program without write-ahead logs has no durable relations. */
@@ -39,7 +45,11 @@ public record DurableSchema(
     CheckedProgram program = placement.program();
     SortedMap<String, Integer> instances = new TreeMap<>();
     SortedMap<String, String> relations = new TreeMap<>();
+    SortedSet<String> consensus = new TreeSet<>();
     for (Component component : program.components()) {
+      TableRoles.of(program, component.name())
+          .consensusState()
+          .forEach(table -> consensus.add(name(component.name(), table)));
       instances.put(component.name(), component.instances());
       if (program.durable()) {
         KeptRelations.carried(component.rules())
@@ -50,7 +60,7 @@ public record DurableSchema(
                     declaration(Objects.requireNonNull(component.relations().get(relation)))));
       }
     }
-    return new DurableSchema(instances, relations, ShardScheme.of(placement));
+    return new DurableSchema(instances, relations, ShardScheme.of(placement), consensus);
   }
 
   /** Whether a relation has a column whose values can contain the address of a node. */

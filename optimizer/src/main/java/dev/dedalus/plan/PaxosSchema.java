@@ -4,7 +4,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The durable relations of a state machine on {@code lib/paxos}, recognized by their names.
+ * The durable relations of {@code lib/paxos} that a {@link PaxosResize} needs. Its safety argument
+ * covers only these files, so a program with other names is refused.
  *
  * @param prefix the prefix with which the program includes the library's files, such as {@code
  *     paxos::}
@@ -24,7 +25,7 @@ public record PaxosSchema(String prefix) {
         .filter(name -> name.startsWith(acceptor) && name.endsWith("::" + VOTES))
         .map(name -> name.substring(acceptor.length(), name.length() - VOTES.length()))
         .map(PaxosSchema::new)
-        .filter(paxos -> durable.contains(DurableSchema.name(ACCEPTOR, paxos.acceptorTrimPoint())))
+        .filter(paxos -> durable.contains(DurableSchema.name(ACCEPTOR, paxos.prefix() + "base")))
         .filter(paxos -> durable.contains(DurableSchema.name(REPLICA, paxos.position())))
         .findFirst();
   }
@@ -37,15 +38,5 @@ public record PaxosSchema(String prefix) {
   /** The relation with the decided commands that a replica holds. Its first column is the slot. */
   public String log() {
     return prefix + "log";
-  }
-
-  /** The relation with the slot below which an acceptor has deleted its votes. */
-  public String acceptorTrimPoint() {
-    return prefix + "base";
-  }
-
-  /** The relation with the slot below which a replica has deleted its log. */
-  public String replicaTrimPoint() {
-    return prefix + "trimmed";
   }
 }

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.rewrite.AppliedStep;
+import dev.dedalus.semantics.CheckedProgram;
 
 /**
  * Plans as JSON, what {@code dedalus plan} prints and nodes read. Keys have a fixed order, equal
@@ -46,6 +47,14 @@ public final class PlanJson {
    */
   public static Plan read(String text) throws PlanFormatException {
     return PlanReader.read(text);
+  }
+
+  /**
+   * Reads only the program of a plan, with its parameters. This also works for a plan whose steps
+   * are no longer admissible.
+   */
+  public static CheckedProgram readProgram(String text) throws PlanFormatException {
+    return PlanReader.program(JsonCursor.parse(text));
   }
 
   private static ObjectNode tree(Plan plan) {

@@ -58,9 +58,7 @@ public final class PlanReader {
           "this plan has format " + format + "; this version reads format " + PlanTree.FORMAT);
     }
     json.object(FIELDS);
-    CheckedProgram program =
-        PlanTree.durability(
-            json, ProgramText.read(json.field("program"), parameters(json.field("parameters"))));
+    CheckedProgram program = program(json);
     Replay replay = replay(program, json.field("steps"));
     Placement placement = replay.placement();
     compareSharding(json, placement);
@@ -87,6 +85,11 @@ public final class PlanReader {
         placement,
         routers,
         predicted(json));
+  }
+
+  static CheckedProgram program(JsonCursor json) throws PlanFormatException {
+    return PlanTree.durability(
+        json, ProgramText.read(json.field("program"), parameters(json.field("parameters"))));
   }
 
   private static void requireCertificate(JsonCursor json, String text) throws PlanFormatException {

@@ -5,8 +5,10 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * The effect on the durable state of nodes when they switch to another version of their program. A
@@ -15,12 +17,17 @@ import java.util.TreeMap;
  *
  * @param obstacles one sentence for each reason that makes the switch impossible
  * @param losses a description of each relation whose rows would be lost, by name
+ * @param consensus the tables of either version without whose rows the protocol is unsafe
  * @param resize a change of the numbers of logical nodes, which only a live migration can make
  */
 public record SchemaChange(
-    List<String> obstacles, SortedMap<String, String> losses, Optional<PaxosResize> resize) {
+    List<String> obstacles,
+    SortedMap<String, String> losses,
+    Set<String> consensus,
+    Optional<PaxosResize> resize) {
   public SchemaChange {
     obstacles = List.copyOf(obstacles);
+    consensus = Set.copyOf(consensus);
     losses = Collections.unmodifiableSortedMap(new TreeMap<>(losses));
   }
 
@@ -38,19 +45,21 @@ public record SchemaChange(
           }
         });
     List<String> obstacles = obstacles(before, after, losses);
+    Set<String> consensus = new TreeSet<>(before.consensus());
+    consensus.addAll(after.consensus());
     List<String> changedCounts = changedCounts(before, after);
     if (changedCounts.isEmpty()) {
-      return new SchemaChange(obstacles, losses, Optional.empty());
+      return new SchemaChange(obstacles, losses, consensus, Optional.empty());
     }
     // In general, a quorum of the new nodes could miss a value that a quorum of the old has chosen.
     Optional<PaxosResize> resize =
         PaxosSchema.of(before).map(paxos -> PaxosResize.between(paxos, before, after));
     Optional<String> cause = resize.flatMap(change -> change.obstacle(before, after));
     if (resize.isPresent() && cause.isEmpty()) {
-      return new SchemaChange(obstacles, losses, resize);
+      return new SchemaChange(obstacles, losses, consensus, resize);
     }
     obstacles.addFirst(String.join("; ", changedCounts) + cause.map(why -> ": " + why).orElse(""));
-    return new SchemaChange(obstacles, losses, Optional.empty());
+    return new SchemaChange(obstacles, losses, consensus, Optional.empty());
   }
 
   private static List<String> changedCounts(DurableSchema before, DurableSchema after) {
@@ -102,6 +111,14 @@ public record SchemaChange(
     }
     SortedMap<String, String> lost = new TreeMap<>(losses);
     lost.keySet().removeAll(discard);
+    if (!Collections.disjoint(lost.keySet(), consensus)) {
+      lost.keySet().retainAll(consensus);
+      return Optional.of(
+          "the rows of "
+              + String.join("; ", lost.values())
+              + " would be lost, and the protocol needs them to protect acknowledged writes; keep these"
+              + " tables durable with their current column types, or copy the data to a new protocol");
+    }
     return lost.isEmpty()
         ? Optional.empty()
         : Optional.of(

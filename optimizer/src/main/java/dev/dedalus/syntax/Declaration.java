@@ -165,6 +165,38 @@ public sealed interface Declaration {
   record PeerRecovery(Optional<String> relation, Optional<Merge> merge, Span span)
       implements Declaration {}
 
+  /** {@code durable promised, accepted;} or {@code log position at;}. It changes no rule. */
+  record TableRole(Role role, List<String> tables, Span span) implements Declaration {
+    public TableRole {
+      tables = List.copyOf(tables);
+    }
+  }
+
+  /** What some tables mean for replication. A table with any role must be durable. */
+  enum Role {
+    /** The protocol is unsafe if a crash loses the table's rows. */
+    DURABLE("durable"),
+    /** How far the replica has applied the log. */
+    POSITION("log position"),
+    /** The lowest position from which a replica can continue with this node's log. */
+    START("log start"),
+    /** The table has a row while the replica's state does not match its position. */
+    TRANSFER("log transfer"),
+    /** The table is equal on all replicas that are at the same position. */
+    STATE("log state");
+
+    private final String keywords;
+
+    Role(String keywords) {
+      this.keywords = keywords;
+    }
+
+    /** The words with which the declaration begins. */
+    public String keywords() {
+      return keywords;
+    }
+  }
+
   /** {@code by merging entries from f + 1 after clearing coordinator}. */
   record Merge(String table, Term peers, Optional<String> cleared, Span span) {}
 

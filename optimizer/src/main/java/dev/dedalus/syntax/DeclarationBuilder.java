@@ -4,6 +4,7 @@ import dev.dedalus.syntax.grammar.DedalusParser;
 import dev.dedalus.value.StringLiteral;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import org.antlr.v4.runtime.RuleContext;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,11 @@ final class DeclarationBuilder {
               StringLiteral.unquote(include.STRING().getText()),
               include.name().getText(),
               spans.of(include));
+      case DedalusParser.TableRoleContext tables ->
+          new Declaration.TableRole(
+              Declaration.Role.valueOf(tables.role.getText().toUpperCase(Locale.ROOT)),
+              tables.relations().relation().stream().map(RuleContext::getText).toList(),
+              spans.of(tables));
       case DedalusParser.PeerRecoveryContext recovery ->
           new Declaration.PeerRecovery(
               Optional.ofNullable(recovery.relation()).map(RuleContext::getText),

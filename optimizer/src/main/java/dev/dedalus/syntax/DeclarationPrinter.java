@@ -40,6 +40,8 @@ final class DeclarationPrinter {
       }
       case Declaration.Forget forget -> forget(forget);
       case Declaration.Include include -> include(include);
+      case Declaration.TableRole(var role, var tables, _) ->
+          out.append(role.keywords()).append(' ').append(String.join(", ", tables)).append(';');
       case Declaration.PeerRecovery recovery -> peerRecovery(recovery, out);
       case Declaration.Test test -> ScriptPrinter.print(test, indentation, out);
       case Declaration.Component component -> component(component, indentation);

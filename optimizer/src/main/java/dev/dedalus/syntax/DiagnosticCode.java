@@ -61,6 +61,7 @@ public enum DiagnosticCode {
   TABLE_MERGE("DED-0620", Severity.ERROR, "table cannot be merged from peers"),
 
   SHARDING("DED-0621", Severity.ERROR, "invalid sharding declaration"),
+  TABLE_ROLE("DED-0622", Severity.ERROR, "invalid log or durable declaration"),
   TEST_OUTCOME("DED-1101", Severity.ERROR, "test cannot fail"),
   FAULT_ORDER("DED-1102", Severity.ERROR, "fault events out of order"),
   TEST_STATEMENT("DED-1103", Severity.ERROR, "invalid property, model or client of a test"),
@@ -72,7 +73,8 @@ public enum DiagnosticCode {
   COUNT_EQUALITY("DED-0905", Severity.WARNING, "count compared with =="),
   CONSTANT_AS_VARIABLE("DED-0906", Severity.WARNING, "parameter or constant used as a variable"),
   KEYS_INTERACT("DED-0907", Severity.WARNING, "keys of a sharded program interact"),
-  INVALID_ALLOW("DED-0908", Severity.WARNING, "code cannot be silenced");
+  INVALID_ALLOW("DED-0908", Severity.WARNING, "code cannot be silenced"),
+  NOT_KEPT("DED-0909", Severity.WARNING, "keeps list omits consensus state");
 
   private final String code;
   private final Severity severity;

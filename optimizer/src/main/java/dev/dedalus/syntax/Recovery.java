@@ -26,6 +26,8 @@ final class Recovery {
           DedalusLexer.FORGET,
           DedalusLexer.INCLUDE,
           DedalusLexer.RECOVERS,
+          DedalusLexer.DURABLE,
+          DedalusLexer.LOG,
           DedalusLexer.TEST,
           DedalusLexer.COMPONENT);
 

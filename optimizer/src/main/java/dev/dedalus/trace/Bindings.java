@@ -2,6 +2,7 @@ package dev.dedalus.trace;
 
 import dev.dedalus.evaluate.ir.Variables;
 import dev.dedalus.function.FunctionRegistry;
+import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.IntValue;
@@ -16,16 +17,16 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The values of some variables of a rule. The map is never changed. */
-record Bindings(Map<String, Value> variables) {
-  static final Bindings NONE = new Bindings(Map.of());
+public record Bindings(Map<String, Value> variables) {
+  public static final Bindings NONE = new Bindings(Map.of());
 
   /** Whether the term has no wildcard and no unbound variable. */
-  boolean determines(Term term) {
+  public boolean determines(Term term) {
     return Variables.isValue(term) && variables.keySet().containsAll(Variables.of(term));
   }
 
   /** Returns the value of a term, or null if it has none, such as after a division by 0. */
-  @Nullable Value value(Term term) {
+  public @Nullable Value value(Term term) {
     return switch (term) {
       case Term.Variable variable -> variables.get(variable.name());
       case Term.Named named -> named.value();
@@ -43,6 +44,23 @@ record Bindings(Map<String, Value> variables) {
       case Term.Call call ->
           call(call.function(), call.arguments()).map(List::getFirst).orElse(null);
       case Term.Wildcard _, Term.Aggregate _ -> null;
+    };
+  }
+
+  /** Whether both sides have a value, and the comparison is true. */
+  public boolean holds(BodyItem.Comparison comparison) {
+    Value left = value(comparison.left());
+    Value right = value(comparison.right());
+    if (left == null || right == null) {
+      return false;
+    }
+    return switch (comparison.comparator()) {
+      case EQUAL -> left.equals(right);
+      case NOT_EQUAL -> !left.equals(right);
+      case LESS -> left.compareTo(right) < 0;
+      case LESS_OR_EQUAL -> left.compareTo(right) <= 0;
+      case GREATER -> left.compareTo(right) > 0;
+      case GREATER_OR_EQUAL -> left.compareTo(right) >= 0;
     };
   }
 
@@ -71,7 +89,7 @@ record Bindings(Map<String, Value> variables) {
    * @param computed receives each computed term and aggregate with the value that it must have,
    *     because the term's variables may not be bound yet
    */
-  @Nullable Bindings match(
+  public @Nullable Bindings match(
       List<Term> patterns, List<Value> values, BiConsumer<Term, Value> computed) {
     Map<String, Value> extended = new HashMap<>(variables);
     return matchAll(patterns, values, extended, computed) ? new Bindings(extended) : null;

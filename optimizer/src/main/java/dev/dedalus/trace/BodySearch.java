@@ -71,7 +71,7 @@ final class BodySearch {
           call(literal, rest, known);
       case Literal literal when literal.negated() -> isAbsent(literal, known) && solve(rest, known);
       case Literal literal -> join(literal, rest, known);
-      case BodyItem.Comparison comparison -> holds(comparison, known) && solve(rest, known);
+      case BodyItem.Comparison comparison -> known.holds(comparison) && solve(rest, known);
       case BodyItem.Binding binding ->
           bind(binding.pattern(), known.value(binding.expression()), rest, known);
       case BodyItem.Range range -> range(range, rest, known);
@@ -151,7 +151,7 @@ final class BodySearch {
     visit.run();
     List<BodyItem.Comparison> computed = new ArrayList<>();
     Bindings all = known.match(patterns, values, (term, value) -> computed.add(equal(term, value)));
-    return all != null && computed.stream().allMatch(comparison -> holds(comparison, all));
+    return all != null && computed.stream().allMatch(comparison -> all.holds(comparison));
   }
 
   private List<Term> arguments(Literal call) {
@@ -216,21 +216,5 @@ final class BodySearch {
   private static BodyItem.Comparison equal(Term term, Value value) {
     return new BodyItem.Comparison(
         BodyItem.Comparator.EQUAL, term, new Term.Constant(value, Span.NONE), Span.NONE);
-  }
-
-  private static boolean holds(BodyItem.Comparison comparison, Bindings known) {
-    Value left = known.value(comparison.left());
-    Value right = known.value(comparison.right());
-    if (left == null || right == null) {
-      return false;
-    }
-    return switch (comparison.comparator()) {
-      case EQUAL -> left.equals(right);
-      case NOT_EQUAL -> !left.equals(right);
-      case LESS -> left.compareTo(right) < 0;
-      case LESS_OR_EQUAL -> left.compareTo(right) <= 0;
-      case GREATER -> left.compareTo(right) > 0;
-      case GREATER_OR_EQUAL -> left.compareTo(right) >= 0;
-    };
   }
 }

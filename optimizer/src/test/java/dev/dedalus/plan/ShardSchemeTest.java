@@ -96,7 +96,7 @@ class ShardSchemeTest {
     ShardScheme other = new ShardScheme(2, "other", now.sharding().keys());
 
     assertTrue(
-        refusal(new DurableSchema(now.instances(), now.relations(), other), now)
+        refusal(new DurableSchema(now.instances(), now.relations(), other, now.consensus()), now)
             .contains("the hash function other"));
   }
 }

@@ -43,6 +43,7 @@ public final class KubectlCommand implements Callable<Integer> {
     Map<String, Object> commands = new TreeMap<>();
     commands.put("approve", new ApproveCommand(terminal));
     commands.put("backup", new BackupPodsCommand(terminal));
+    commands.put("compare", new ComparePodsCommand(terminal));
     commands.put("diff", new DiffCommand(terminal));
     commands.put("explain", new ExplainPlanCommand(terminal));
     commands.put("replace", new ReplaceCommand(terminal));

@@ -1,6 +1,6 @@
 package dev.dedalus.cli.kubectl;
 
-import dev.dedalus.admin.backup.PaxosLogCoverage;
+import dev.dedalus.admin.backup.LogCoverage;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.crds.status.Condition;
@@ -94,13 +94,13 @@ final class Replacement {
   }
 
   /**
-   * Refuses if the node is a replica of {@code lib/paxos} and its peers are behind the trimmed log.
+   * Refuses if the node is a replica with a log position, and its peers are behind the trimmed log.
    *
    * @param running the state transfer ports of the nodes that are up
    */
   static void requireNoLogGap(Placement placement, PhysicalNode node, Map<String, Endpoint> running)
       throws CommandException {
-    Optional<PaxosLogCoverage> coverage = PaxosLogCoverage.of(placement);
+    Optional<LogCoverage> coverage = LogCoverage.of(placement);
     try {
       Optional<String> gap =
           coverage.isEmpty() ? Optional.empty() : coverage.get().objectionToLosing(node, running);

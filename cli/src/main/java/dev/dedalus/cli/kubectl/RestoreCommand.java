@@ -3,8 +3,10 @@ package dev.dedalus.cli.kubectl;
 import dev.dedalus.admin.backup.FaultTolerance;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.admin.transfer.ShardHost;
+import dev.dedalus.cli.running.AlignedCopy;
 import dev.dedalus.cli.running.BackupSource;
 import dev.dedalus.cli.running.BackupTarget;
+import dev.dedalus.cli.running.TemporaryDirectory;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.crds.Restore;
@@ -64,6 +66,7 @@ final class RestoreCommand implements Callable<Integer> {
   public Integer call() throws CommandException {
     try (BackupSource source = BackupSource.of(file, terminal);
         BackupFile backup = source.open();
+        AlignedCopy aligned = new AlignedCopy(TemporaryDirectory.create(), terminal);
         Cluster connected = cluster.connect()) {
       ProtocolResource protocol = connected.protocol(name);
       String id = backup.contents().id();
@@ -76,9 +79,10 @@ final class RestoreCommand implements Callable<Integer> {
       BackupTarget.warnOfOmissions(backup.contents(), terminal);
       SortedMap<String, ShardHost> nodes = Backup.hosts(plan.placement());
       var endpoints = connected.transferPorts(active, List.copyOf(nodes.keySet()));
+      RestoreRecord record = new RestoreRecord(connected, protocol, id, plan.placement().shards());
       int started =
           new RestoreCoordinator(id, nodes, endpoints, Set.of())
-              .run(backup, new RestoreRecord(connected, protocol, id, plan.placement().shards()));
+              .run(record.isComplete() ? backup : aligned.of(backup, plan.program()), record);
       terminal.print(
           started == 0
               ? name + ": the restore was already complete"

@@ -13,7 +13,6 @@ import dev.dedalus.storage.StoredNode;
 import dev.dedalus.transfer.Backup;
 import dev.dedalus.transfer.BackupFile;
 import dev.dedalus.transfer.OfflineRestore;
-import dev.dedalus.transfer.StoppedNodeState;
 import dev.dedalus.value.Sha256;
 import dev.dedalus.wal.DirectoryDisk;
 import dev.dedalus.wal.Disk;
@@ -160,7 +159,7 @@ public final class DataDirectory {
             "cannot migrate the data in " + folder + " to the new plan: " + refusal.get());
       }
       requireNoLoss(stored);
-      migrate(stored, wanted, change.losses().keySet());
+      migrate(stored, wanted, change.losses().keySet(), terminal);
       new StartRecords(nodes()).add(started(wanted));
       String cause =
           stored.programText().equals(wanted.programText())
@@ -209,16 +208,25 @@ public final class DataDirectory {
   }
 
   /** Migrates the WALs offline. Replacing the plan file switches from the old WALs to the new. */
-  private void migrate(Plan from, Plan to, Set<String> discard) throws IOException {
+  private void migrate(Plan from, Plan to, Set<String> discard, Terminal terminal)
+      throws IOException {
     Path before = nodes();
-    try (Disk disk = DirectoryDisk.take(folder)) {
+    try (Disk disk = DirectoryDisk.take(folder);
+        AlignedCopy aligned = alignedCopy(terminal)) {
       Generation next = next(to);
       new OfflineRestore(
-              new StoppedNodeState(from, before), to.placement(), to.nodesHash(), discard)
+              aligned.of(from, before, to.program()), to.placement(), to.nodesHash(), discard)
           .write(next.nodes());
       write(next.planText(), disk);
     }
     delete(before);
+  }
+
+  /** Deletes what an interrupted attempt has left. The caller must have locked this directory. */
+  private AlignedCopy alignedCopy(Terminal terminal) throws IOException {
+    TemporaryDirectory scratch = new TemporaryDirectory(folder.resolve("aligning"));
+    scratch.close();
+    return new AlignedCopy(scratch, terminal);
   }
 
   /**
@@ -283,8 +291,10 @@ public final class DataDirectory {
     try (BackupFile backup = source.open();
         Disk disk = DirectoryDisk.take(folder)) {
       requireEmpty(disk);
-      try {
-        new OfflineRestore(backup, plan.placement(), plan.nodesHash(), Set.of()).write(nodes());
+      try (AlignedCopy aligned = alignedCopy(terminal)) {
+        new OfflineRestore(
+                aligned.of(backup, plan.program()), plan.placement(), plan.nodesHash(), Set.of())
+            .write(nodes());
       } catch (IOException e) {
         new TemporaryDirectory(nodes()).close();
         throw e;

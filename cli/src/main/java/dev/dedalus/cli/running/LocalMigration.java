@@ -7,6 +7,7 @@ import dev.dedalus.cli.local.MigrationSource;
 import dev.dedalus.cli.local.TransferPorts;
 import dev.dedalus.plan.PaxosResize;
 import dev.dedalus.plan.Plan;
+import dev.dedalus.replication.RuleChange;
 import dev.dedalus.transfer.Backup;
 import dev.dedalus.value.Sha256;
 import java.io.IOException;
@@ -75,7 +76,9 @@ final class LocalMigration implements MigrationSource, AutoCloseable {
   public void prepare(Map<String, Endpoint> waiting) throws IOException {
     PreCopyTransfer early =
         new PreCopyTransfer(
-            new RestoreCoordinator(id(), Backup.hosts(to.placement()), waiting, discard), resize);
+            new RestoreCoordinator(id(), Backup.hosts(to.placement()), waiting, discard),
+            resize,
+            new RuleChange(from.plan().program(), to.program()).logs());
     handover = Optional.of(early);
     early.begin(
         Backup.hosts(from.plan().placement()),

@@ -43,6 +43,9 @@ public final class PlanDiffTable {
                 .losses()
                 .values()
                 .forEach(lost -> text.append("  rows are lost: ").append(lost).append('\n')));
+    active
+        .flatMap(now -> RecordedState.ruleWarning(now, proposed))
+        .ifPresent(warning -> text.append("  warning: ").append(warning).append('\n'));
     objects(text, "create", "+", proposed.objects().create());
     objects(text, "change", "~", proposed.objects().change());
     objects(text, "delete", "-", proposed.objects().delete());

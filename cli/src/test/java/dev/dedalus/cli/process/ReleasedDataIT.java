@@ -25,12 +25,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Data directories and backups that commit c7210f8 wrote open with every key. Each was written by
  * running the sample of its name, sending one request for each key, taking the backup and killing
  * all processes. The files must never be regenerated.
+ *
+ * <p>Commit abb0351 wrote the files in the directory {@code 3} in the same way, with 100 keys and
+ * the number of shards in their names. If the program survives a failure, one replica was frozen
+ * after 50 keys. It lags in the data directory, and the backup omits it.
  */
 @Timeout(900)
 @Tag("slow-storage")
@@ -46,7 +51,8 @@ class ReleasedDataIT {
     KV(5_000, "get", "{\"key\":\"k%d\"}"),
     LOCK(300, "acquire", "{\"lock\":\"k%d\",\"seconds\":1}"),
     LOG(300, "read", "{\"offset\":%d}"),
-    TWOPC(300, "balance", "{\"account\":\"k%d\"}");
+    TWOPC(300, "balance", "{\"account\":\"k%d\"}"),
+    QUORUM_WRITE(100, "get", "{\"item\":\"k%d\"}");
 
     private final int keys;
     private final String request;
@@ -62,7 +68,7 @@ class ReleasedDataIT {
       return switch (this) {
         case KV -> "\"v" + key + "\"";
         case LOCK -> "\"busy\"";
-        case LOG ->
+        case LOG, QUORUM_WRITE ->
             '"'
                 + Base64.getEncoder().encodeToString(("v" + key).getBytes(StandardCharsets.UTF_8))
                 + '"';
@@ -80,7 +86,7 @@ class ReleasedDataIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "QUORUM_WRITE", mode = EnumSource.Mode.EXCLUDE)
   void aDataDirectoryMigratesToTheLatestRevision(Store store) throws Exception {
     String data = unpack(store);
     Outcome verified = InProcess.run(temporary, "log", "verify", data);
@@ -92,7 +98,7 @@ class ReleasedDataIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "QUORUM_WRITE", mode = EnumSource.Mode.EXCLUDE)
   void aDataDirectoryRunsItsOwnPlanAndAdoptsTheLatestRevisionLive(Store store) throws Exception {
     String data = unpack(store);
     String plan = Files.copy(Path.of(data, "plan.json"), work.resolve("plan.json")).toString();
@@ -105,7 +111,7 @@ class ReleasedDataIT {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(names = "QUORUM_WRITE", mode = EnumSource.Mode.EXCLUDE)
   void aBackupRestores(Store store) throws Exception {
     String backup = FILES.resolve(store.program() + ".backup").toString();
     String data = work.resolve("data").toString();
@@ -141,6 +147,46 @@ class ReleasedDataIT {
     assertTrue(verified.contains("replica-1-0 (shards 0 to 3 of 4): intact"), verified);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      textBlock =
+          """
+          kv,           1, KV,           true
+          kv,           4, KV,           true
+          raft,         1, KV,           true
+          raft,         4, KV,           true
+          sharded-lock, 1, LOCK,         true
+          sharded-lock, 4, LOCK,         true
+          lock,         1, LOCK,         true
+          log,          1, LOG,          true
+          chain,        1, KV,           false
+          chain,        4, KV,           false
+          quorum-write, 1, QUORUM_WRITE, false
+          twopc,        1, TWOPC,        false
+          """)
+  void dataOfTheThirdRevisionOpensWithEqualReplicas(
+      String program, int shards, Store reads, boolean hasLog) throws Exception {
+    String name = "3/" + program + "-" + shards;
+    String sample = "crds/samples/" + program + ".yaml";
+    unpack(name, work.resolve("data"));
+    String[] migrating = {"--data", work + "/data", "--base", sample};
+    String[] restoring = {
+      "--data", work + "/copy", "--restore", FILES + "/" + name + ".backup", "--base", sample
+    };
+    for (String[] arguments : List.of(migrating, restoring)) {
+      try (Running running = Running.start(temporary, arguments)) {
+        requireKeys(running, reads, 100);
+        assertEquals(
+            hasLog,
+            running.command().errors().contains("until the replicas agree"),
+            running.command().errors());
+        Outcome compared = InProcess.run(temporary, "compare", program);
+        assertEquals(hasLog ? 0 : 3, compared.status(), compared.toString());
+        assertEquals(hasLog, compared.out().contains(": 100 rows compared"), compared.toString());
+      }
+    }
+  }
+
   private String unpack(Store store) throws IOException {
     Path data = work.resolve("data");
     unpack(store.program(), data);
@@ -158,10 +204,14 @@ class ReleasedDataIT {
   }
 
   private static void requireEveryKey(Running running, Store store) throws Exception {
+    requireKeys(running, store, store.keys);
+  }
+
+  private static void requireKeys(Running running, Store store, int keys) throws Exception {
     URI uri = URI.create(running.url() + "/v1/requests/" + store.request + "?timeout=60s");
     try (HttpClient client = HttpClient.newHttpClient()) {
       List<String> replies =
-          IntStream.range(0, store.keys)
+          IntStream.range(0, keys)
               .mapToObj(key ->
                   HttpRequest.newBuilder(uri)
                       .header("Content-Type", "application/json")
@@ -176,7 +226,7 @@ class ReleasedDataIT {
                               .join()
                               .body()))
               .toList();
-      for (int key = 0; key < store.keys; key++) {
+      for (int key = 0; key < keys; key++) {
         assertTrue(replies.get(key).contains(store.expected(key)), key + ": " + replies.get(key));
       }
     }

@@ -163,6 +163,10 @@ class ShardGrowthIT {
         try (AskingClients _ = new AskingClients(history, pods)) {
           clients.begin(OUTSTANDING);
           String waits = migrate(running, clients, pods);
+          clients.begin(OUTSTANDING);
+          Outcome compared = InProcess.run(temporary, "compare", "kv");
+          clients.end();
+          assertEquals(0, compared.status(), compared.toString());
           System.out.printf("%,d keys, %s to %s: %s%n", KEYS, before, describe(plan(data)), waits);
         }
         assertTrue(plan(data).placement().shards() >= shards);

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.crds.resource.PlanSpec.PlannedObjects;
 import dev.dedalus.crds.resource.PlanSpec.PlannedPart;
@@ -48,6 +50,7 @@ class PlanDiffTableTest {
         List.of(),
         objects,
         "holds",
+        null,
         null);
   }
 
@@ -62,6 +65,23 @@ class PlanDiffTableTest {
 
     assertTrue(split.matches("(?s).*\\n  shards +1 +8\\n.*never falls.*at least 8\\n.*"), split);
     assertFalse(PlanDiffTable.of("p", Optional.of(sharded), sharded).contains("never falls"));
+  }
+
+  /** The running plan is from an operator that recorded no hashes of the rules. */
+  @Test
+  void warnsAboutChangedRulesWithoutALogPosition() throws Exception {
+    ObjectMapper mapper = new ObjectMapper();
+    PlannedObjects none = new PlannedObjects(List.of(), List.of(), List.of());
+    ObjectNode json = mapper.valueToTree(plan(1000, none, part("store", 3, 1)));
+    json.withObject("/components/0").put("logs", true).put("component", "store");
+    Optional<PlanContent> running = Optional.of(mapper.treeToValue(json, PlanContent.class));
+    json.withObject("/replication/unpositioned").put("store", "hash");
+    PlanContent scaled = mapper.treeToValue(json, PlanContent.class);
+    PlanContent changed = mapper.treeToValue(json.put("program", "other"), PlanContent.class);
+
+    assertFalse(PlanDiffTable.of("p", running, scaled).contains("warning"));
+    assertTrue(
+        PlanDiffTable.of("p", running, changed).contains("  warning: the rules change in store,"));
   }
 
   @Test

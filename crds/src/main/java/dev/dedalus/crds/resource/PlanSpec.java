@@ -158,7 +158,12 @@ public record PlanSpec(
                   + " the part's name. The field is absent in plans with library revision 1 or 2,"
                   + " whose pods and volumes keep their names.")
           @JsonInclude(JsonInclude.Include.NON_NULL)
-          @Nullable Boolean keepsPartNames) {
+          @Nullable Boolean keepsPartNames,
+      @JsonPropertyDescription(
+              "What a change of the program must know about the replicas. The field is absent in"
+                  + " plans from earlier versions of the operator.")
+          @JsonInclude(JsonInclude.Include.NON_NULL)
+          @Nullable PlannedReplication replication) {
     @SuppressWarnings("NullAway") // what a document leaves out is null
     public PlanContent {
       fragileAnswers = fragileAnswers == null ? List.of() : List.copyOf(fragileAnswers);
@@ -183,7 +188,8 @@ public record PlanSpec(
           fragileAnswers,
           others,
           certificate,
-          keepsPartNames);
+          keepsPartNames,
+          replication);
     }
 
     /** Returns the same plan with {@link #keepsPartNames} set. */
@@ -205,7 +211,8 @@ public record PlanSpec(
           fragileAnswers,
           objects,
           certificate,
-          true);
+          true,
+          replication);
     }
   }
 
@@ -291,7 +298,8 @@ public record PlanSpec(
           plan.fragileAnswers(),
           plan.objects(),
           plan.certificate(),
-          plan.keepsPartNames());
+          plan.keepsPartNames(),
+          plan.replication());
     }
   }
 

@@ -22,13 +22,17 @@ public record RestoreStatus(
         @Nullable JobFailure lastFailure,
     @JsonPropertyDescription(
             "Why the Job cannot start, as a message for people. The field is absent otherwise.")
-        @Nullable String waitingFor) {
+        @Nullable String waitingFor,
+    @JsonPropertyDescription(
+            "Why the Job first runs the backup's own program: the program has changed, and the"
+                + " backup's replicas are not at one log position. The field is absent otherwise.")
+        @Nullable String alignment) {
 
   /** The status before the first attempt. */
-  public static final RestoreStatus NONE = new RestoreStatus(null, null, null, null, null);
+  public static final RestoreStatus NONE = new RestoreStatus(null, null, null, null, null, null);
 
   /** Returns a copy with another obstacle, or with none. */
   public RestoreStatus withWaitingFor(@Nullable String obstacle) {
-    return new RestoreStatus(id, shards, completed, lastFailure, obstacle);
+    return new RestoreStatus(id, shards, completed, lastFailure, obstacle, alignment);
   }
 }

@@ -14,6 +14,7 @@ import dev.dedalus.operator.build.ObjectNames;
 import dev.dedalus.operator.job.JobResult;
 import dev.dedalus.operator.job.JobTask;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
+import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -112,8 +113,10 @@ final class JobApi {
   /** Returns what the last container with the Job's outcome has reported. */
   JobResult result(JobEnd end) {
     return pods(end.job()).stream()
-        .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-        .filter(container -> container.getName().equals("backup"))
+        .flatMap(JobApi::containers)
+        .filter(container ->
+            container.getName().equals("backup")
+                || (!end.succeeded() && BackupJobs.INIT_CONTAINERS.contains(container.getName())))
         .flatMap(container -> Stream.ofNullable(container.getState().getTerminated()))
         .filter(exit -> (exit.getExitCode() == 0) == end.succeeded())
         .max(Comparator.comparing(exit -> Objects.toString(exit.getFinishedAt(), "")))
@@ -121,6 +124,12 @@ final class JobApi {
             JobResult.parse(Objects.toString(exit.getMessage(), ""))
                 .orElseGet(() -> new JobResult(null, end.succeeded() ? null : describe(exit, end))))
         .orElseGet(() -> new JobResult(null, null));
+  }
+
+  private static Stream<ContainerStatus> containers(Pod pod) {
+    return Stream.concat(
+        pod.getStatus().getInitContainerStatuses().stream(),
+        pod.getStatus().getContainerStatuses().stream());
   }
 
   private static String describe(ContainerStateTerminated exit, JobEnd end) {
@@ -148,7 +157,7 @@ final class JobApi {
                   one -> one.getType().equals("PodScheduled") && one.getStatus().equals("False"))
               .map(PodCondition::getMessage);
       Stream<String> waiting =
-          pod.getStatus().getContainerStatuses().stream()
+          containers(pod)
               .flatMap(container -> Stream.ofNullable(container.getState().getWaiting()))
               .map(state -> state.getMessage());
       Optional<String> cause =

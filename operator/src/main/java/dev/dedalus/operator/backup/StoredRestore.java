@@ -23,7 +23,8 @@ import java.util.function.Consumer;
 /**
  * Restores {@code spec.restore.source} with two Jobs in turn. The first finds the backup, and the
  * status records its ID and its number of shards. The second sends that backup to the nodes, once
- * the active plan has enough shards.
+ * the active plan has enough shards. If it finds that the replicas must be aligned, the status
+ * records that, and a Job that can do so replaces it.
  *
  * <p>The second Job is built only from a status that the API server has stored. Its backup is
  * therefore the same in every attempt, also after a failover of the operator.
@@ -57,7 +58,7 @@ record StoredRestore(JobApi api, Consumer<ProtocolEvent> events, Instant now) {
     JobResult.Backup found = before.id() == null ? api.result(end.get()).backup() : null;
     return found == null
         ? before.withWaitingFor(null)
-        : new RestoreStatus(found.id(), found.shards(), null, null, null);
+        : new RestoreStatus(found.id(), found.shards(), null, null, null, null);
   }
 
   private RestoreStatus completed(RestoreStatus before) {
@@ -67,7 +68,7 @@ record StoredRestore(JobApi api, Consumer<ProtocolEvent> events, Instant now) {
               false, "Restored", "all nodes have started from backup " + before.id()));
     }
     String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
-    return new RestoreStatus(before.id(), before.shards(), time, null, null);
+    return new RestoreStatus(before.id(), before.shards(), time, null, null, before.alignment());
   }
 
   private RestoreStatus failed(RestoreStatus before, JobEnd end) {
@@ -75,11 +76,15 @@ record StoredRestore(JobApi api, Consumer<ProtocolEvent> events, Instant now) {
     if (!end.follows(last)) {
       return before.withWaitingFor(null);
     }
+    String misalignment = api.result(end).misalignment();
+    if (misalignment != null) {
+      return new RestoreStatus(before.id(), before.shards(), null, last, null, misalignment);
+    }
     JobFailure failure = api.failure(end);
     if (last == null || !last.message().equals(failure.message())) {
       events.accept(new ProtocolEvent(true, "RestoreFailed", failure.message()));
     }
-    return new RestoreStatus(before.id(), before.shards(), null, failure, null);
+    return new RestoreStatus(before.id(), before.shards(), null, failure, null, before.alignment());
   }
 
   /**
@@ -97,11 +102,12 @@ record StoredRestore(JobApi api, Consumer<ProtocolEvent> events, Instant now) {
         api.stamp(
             stored.id() == null && !isRecorded
                 ? jobs.restore(
-                    JobTask.RESOLVE, restore, new JobSettings.Wanted(awaited, backup, null))
+                    JobTask.RESOLVE, restore, new JobSettings.Wanted(awaited, backup, null), false)
                 : jobs.restore(
                     JobTask.RESTORE,
                     restore,
-                    new JobSettings.Wanted(awaited, backup, blueprint.planName())));
+                    new JobSettings.Wanted(awaited, backup, blueprint.planName()),
+                    stored.alignment() != null));
     Optional<Job> actual = api.restoreJob();
     if (actual.isPresent()) {
       if (!Fingerprint.isSame(actual.get(), desired) || isDue(actual.get())) {

@@ -5,6 +5,7 @@ import dev.dedalus.crds.PodSettings;
 import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.ScheduledBackup;
 import dev.dedalus.crds.Tls;
+import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.operator.job.BackupMain;
 import dev.dedalus.operator.job.JobSettings;
 import dev.dedalus.operator.job.JobTask;
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 public record BackupJobs(Blueprint blueprint, String image) {
   /** An annotation of Jobs with their {@link JobTask}. */
   public static final String TASK = "dedalus.dev/task";
+
+  /** The containers that precede a restore whose replicas must be aligned, in order. */
+  public static final List<String> INIT_CONTAINERS = List.of("download", "align");
 
   /** A second attempt can omit a node that failed during the first. */
   private static final int BACKUP_RETRIES = 2;
@@ -68,9 +72,15 @@ public record BackupJobs(Blueprint blueprint, String image) {
         .build();
   }
 
-  /** Builds a Job with one attempt. The operator replaces it after a failure. */
-  public Job restore(JobTask task, Restore restore, JobSettings.Wanted wanted) {
+  /**
+   * Builds a Job with one attempt. The operator replaces it after a failure.
+   *
+   * @param aligns whether the backup's replicas must first be brought to one log position
+   */
+  public Job restore(JobTask task, Restore restore, JobSettings.Wanted wanted, boolean aligns) {
     JobSettings settings = settings(Objects.requireNonNull(restore.source()), null, wanted);
+    List<PodSettings.Resources> resources = Stream.ofNullable(restore.resources()).toList();
+    PodTemplateSpec pod = pod(task, settings, resources);
     return new JobBuilder()
         .withMetadata(
             new ObjectMetaBuilder(CommonMetadata.of(blueprint, blueprint.names().restore()))
@@ -79,7 +89,51 @@ public record BackupJobs(Blueprint blueprint, String image) {
                 .build())
         .withNewSpec()
         .withBackoffLimit(0)
-        .withTemplate(pod(task, settings, Stream.ofNullable(restore.resources()).toList()))
+        .withTemplate(aligns ? aligning(pod, settings, resources) : pod)
+        .endSpec()
+        .build();
+  }
+
+  /** Adds the init containers. Only the node image can run the backup's plan. */
+  private PodTemplateSpec aligning(
+      PodTemplateSpec pod, JobSettings settings, List<PodSettings.Resources> resources) {
+    Container download =
+        new ContainerBuilder(container(JobTask.DOWNLOAD, settings, resources))
+            .withName(INIT_CONTAINERS.getFirst())
+            .build();
+    Container align =
+        new ContainerBuilder()
+            .withName(INIT_CONTAINERS.getLast())
+            .withImage(blueprint.plan().nodeImage())
+            .withArgs(
+                "dev.dedalus.replicas.AlignMain",
+                BackupMain.DOWNLOADED,
+                "/plan/" + PlanResource.WHOLE_PLAN,
+                BackupMain.ALIGNED)
+            .withResources(
+                Resources.with(
+                    Resources.ofAlignment(NodePod.ofLogged(blueprint).size()), resources))
+            .withTerminationMessagePolicy("FallbackToLogsOnError")
+            .withSecurityContext(ProcessPod.containerSecurity())
+            .addNewVolumeMount()
+            .withName("plan")
+            .withMountPath("/plan")
+            .withReadOnly(true)
+            .endVolumeMount()
+            .addNewVolumeMount()
+            .withName("tmp")
+            .withMountPath("/tmp")
+            .endVolumeMount()
+            .build();
+    return new PodTemplateSpecBuilder(pod)
+        .editSpec()
+        .addToInitContainers(download, align)
+        .addNewVolume()
+        .withName("plan")
+        .withNewConfigMap()
+        .withName(blueprint.planName())
+        .endConfigMap()
+        .endVolume()
         .endSpec()
         .build();
   }

@@ -41,6 +41,13 @@ final class Resources {
         .build();
   }
 
+  /** Returns the defaults for a container that holds the data of this many nodes. */
+  static ResourceRequirements ofAlignment(int nodes) {
+    return new ResourceRequirementsBuilder(ofJob())
+        .withLimits(Map.of("memory", MEMORY_MAX.multiply(nodes)))
+        .build();
+  }
+
   /**
    * With what people wrote. Where that and what we would ask for contradict each other, theirs
    * counts: a request raises a limit that nobody wrote, and a limit lowers such a request.

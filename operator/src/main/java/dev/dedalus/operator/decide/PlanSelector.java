@@ -200,11 +200,15 @@ public final class PlanSelector {
     }
     if (spec.plan().approval() == PlanPolicy.Approval.Manual && !wanted.getSpec().hasApproval()) {
       String message =
-          "approval of plan %s%s: run kubectl dedalus approve %s"
+          "approval of plan %s%s: run kubectl dedalus approve %s%s"
               .formatted(
                   name(wanted),
                   migrates ? split(now.orElseThrow(), next) : "",
-                  wanted.getSpec().protocol());
+                  wanted.getSpec().protocol(),
+                  now.filter(_ -> migrates)
+                      .flatMap(plan -> RecordedState.ruleWarning(plan, next))
+                      .map(warning -> "; warning: " + warning)
+                      .orElse(""));
       return keep(new Verdict.AwaitingApproval(name(wanted), message), running, spec);
     }
     if (migrates) {

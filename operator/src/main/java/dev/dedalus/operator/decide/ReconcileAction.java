@@ -2,6 +2,7 @@ package dev.dedalus.operator.decide;
 
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.inputs.RecordedState;
 import java.util.Optional;
 
 /** What one reconcile does with a protocol's workload: its StatefulSets, Services and policies. */
@@ -69,9 +70,14 @@ public sealed interface ReconcileAction {
    */
   record Migrate(PlanResource from, PlanResource to, ProtocolSpec spec, Optional<String> loss)
       implements ReconcileAction {
+    /** Returns a warning if rules change in replicas whose positions are unknown. */
+    public Optional<String> ruleWarning() {
+      return RecordedState.ruleWarning(from.getSpec().plan(), to.getSpec().plan());
+    }
+
     @Override
     public Verdict verdict() {
-      return new Verdict.Running("");
+      return new Verdict.Running(ruleWarning().map(warning -> "warning: " + warning).orElse(""));
     }
 
     @Override

@@ -16,12 +16,18 @@ public final class BackupMain {
   /** The default path of a container's termination message. */
   private static final Path RESULT = Path.of("/dev/termination-log");
 
+  /** The backup that {@link JobTask#DOWNLOAD} leaves in the pod's temporary directory. */
+  public static final String DOWNLOADED = "/tmp/downloaded.backup";
+
+  /** That backup with aligned replicas. {@link JobTask#RESTORE} sends it if it exists. */
+  public static final String ALIGNED = "/tmp/aligned.backup";
+
   private BackupMain() {}
 
   /** Runs the task, and exits with status 1 if it fails. */
   public static void main(String[] arguments) throws IOException {
     JobResult result;
-    int status = 0;
+    int status;
     // The default factory in this image is that of Quarkus, which is not running.
     try (KubernetesClient client =
         new KubernetesClientBuilder().withHttpClientFactory(new VertxHttpClientFactory()).build()) {
@@ -31,6 +37,7 @@ public final class BackupMain {
               client,
               JobSettings.parse(System.getenv().getOrDefault(JobSettings.VARIABLE, "")),
               Path.of(JobSettings.SECRET_DIRECTORY));
+      status = result.misalignment() == null ? 0 : 1;
     } catch (IOException | KubernetesClientException failed) {
       result = new JobResult(null, String.valueOf(failed.getMessage()));
       status = 1;
@@ -57,9 +64,13 @@ public final class BackupMain {
     try {
       RestoreRun run =
           new RestoreRun(cluster, Objects.requireNonNull(settings.restore()), secret, download);
-      return task == JobTask.RESOLVE ? run.resolve() : run.restore();
+      JobResult result = task == JobTask.RESTORE ? run.restore(Path.of(ALIGNED)) : run.resolve();
+      if (task == JobTask.DOWNLOAD) {
+        Files.move(download, Path.of(DOWNLOADED));
+      }
+      return result;
     } finally {
-      Files.delete(download);
+      Files.deleteIfExists(download);
     }
   }
 }

@@ -16,10 +16,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param backup the backup that the Job stored, found or restored
  * @param problem why the Job failed, or what went wrong after a backup was stored
+ * @param misalignment why the plan's program must not start from the backup as it is
  */
 @JsonIgnoreProperties(ignoreUnknown = true)
 @JsonInclude(JsonInclude.Include.NON_NULL)
-public record JobResult(@Nullable Backup backup, @Nullable String problem) {
+public record JobResult(
+    @Nullable Backup backup, @Nullable String problem, @Nullable String misalignment) {
   private static final JsonMapper JSON = new JsonMapper();
   private static final int BYTES_MAX = 4_096;
   private static final int OMITTED_MAX = 20;
@@ -48,6 +50,11 @@ public record JobResult(@Nullable Backup backup, @Nullable String problem) {
     }
   }
 
+  /** Creates a result that asks for no alignment. */
+  public JobResult(@Nullable Backup backup, @Nullable String problem) {
+    this(backup, problem, null);
+  }
+
   /** Returns the termination message, with as much of the problem as fits. */
   public String toJson() {
     String json = JSON.valueToTree(this).toString();
@@ -55,7 +62,7 @@ public record JobResult(@Nullable Backup backup, @Nullable String problem) {
             || problem.isEmpty()
             || json.getBytes(StandardCharsets.UTF_8).length <= BYTES_MAX
         ? json
-        : new JobResult(backup, problem.substring(0, problem.length() / 2)).toJson();
+        : new JobResult(backup, problem.substring(0, problem.length() / 2), misalignment).toJson();
   }
 
   /** Parses a termination message. Returns empty if the process ended without writing one. */

@@ -6,6 +6,8 @@ public enum JobTask {
   BACKUP,
   /** Finds the backup to restore, and reports its ID and its number of shards. */
   RESOLVE,
+  /** Downloads a backup for the container that aligns its replicas. */
+  DOWNLOAD,
   /** Sends a backup to the nodes, and starts them. */
   RESTORE
 }

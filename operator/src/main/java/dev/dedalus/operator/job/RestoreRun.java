@@ -5,6 +5,7 @@ import dev.dedalus.admin.backup.DurableNodes;
 import dev.dedalus.admin.backup.FaultTolerance;
 import dev.dedalus.admin.s3.BackupStore;
 import dev.dedalus.admin.s3.S3Url;
+import dev.dedalus.admin.transfer.ReplicaPositions;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.ProtocolResource;
@@ -14,6 +15,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -35,7 +37,12 @@ record RestoreRun(JobCluster cluster, JobSettings.Wanted wanted, Path secret, Pa
     }
   }
 
-  JobResult restore() throws IOException {
+  /**
+   * Sends the backup, unless the result reports a misalignment.
+   *
+   * @param aligned the file that replaces the backup, if an earlier container has written it
+   */
+  JobResult restore(Path aligned) throws IOException {
     String planName = Objects.requireNonNull(wanted.plan());
     JobCluster.Nodes nodes = cluster.nodes(planName);
     Placement placement = nodes.plan().placement();
@@ -46,11 +53,19 @@ record RestoreRun(JobCluster cluster, JobSettings.Wanted wanted, Path secret, Pa
       var _ = coordinator.release();
       return new JobResult(null, null);
     }
-    S3Url object = fetch();
-    try (BackupArchive backup = open(object)) {
+    Optional<S3Url> object = Files.exists(aligned) ? Optional.empty() : Optional.of(fetch());
+    try (BackupArchive backup =
+        object.isPresent()
+            ? open(object.get())
+            : BackupArchive.open(aligned, "the aligned backup")) {
       new FaultTolerance(placement).requireRecoverable(backup.omitted());
+      Optional<String> obstacle =
+          ReplicaPositions.obstacleIn(backup, backup.program().logsBefore(placement.program()));
+      if (obstacle.isPresent()) {
+        return new JobResult(null, null, obstacle.get());
+      }
       var _ = coordinator.run(backup, new Completion(this, planName, placement.shards()));
-      return describe(backup, object);
+      return object.isPresent() ? describe(backup, object.get()) : new JobResult(null, null);
     }
   }
 

@@ -1,24 +1,34 @@
 package dev.dedalus.operator.migrate;
 
+import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.admin.plan.RecordedProgram;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.TransferProtocol;
+import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.PodEndpoint;
 import dev.dedalus.inputs.RecordedState;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.NodePod;
 import dev.dedalus.placement.ShardRange;
+import dev.dedalus.plan.PlanFormatException;
+import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.SchemaChange;
+import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.value.Value.NodeValue;
+import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -81,7 +91,10 @@ public final class PortForwardStateTransfer implements StateTransfer {
     Optional<SchemaChange> change = RecordedState.change(from.plan(), to.plan());
     Set<String> discard = change.map(known -> known.losses().keySet()).orElse(Set.of());
     PreCopyTransfer transfer =
-        new PreCopyTransfer(handover(client, to, discard), change.flatMap(SchemaChange::resize));
+        new PreCopyTransfer(
+            handover(client, to, discard),
+            change.flatMap(SchemaChange::resize),
+            logs(client, from, to));
     Preparation preparation = new Preparation(move(to), processes, transfer, clock.instant());
     try {
       transfer.begin(nodes(from), ports(client, from));
@@ -160,6 +173,32 @@ public final class PortForwardStateTransfer implements StateTransfer {
   private Optional<Preparation> preparation(Blueprint to) {
     return Optional.ofNullable(prepared.get(protocol(to)))
         .filter(preparation -> preparation.move().equals(move(to)));
+  }
+
+  /** Returns the logs whose replicas must be at one position, because the program changes. */
+  private static List<ReplicatedLog> logs(KubernetesClient client, Blueprint from, Blueprint to)
+      throws IOException {
+    if (RecordedState.haveSameProgram(from.plan(), to.plan())) {
+      return List.of();
+    }
+    try {
+      return new RecordedProgram(planText(client, from))
+          .logsBefore(PlanJson.readProgram(planText(client, to)));
+    } catch (PlanFormatException e) {
+      throw new IOException(
+          "ConfigMap " + to.planName() + " has no valid plan: " + e.getMessage(), e);
+    }
+  }
+
+  private static String planText(KubernetesClient client, Blueprint blueprint) throws IOException {
+    String name = blueprint.planName();
+    ConfigMap map = client.configMaps().inNamespace(blueprint.namespace()).withName(name).get();
+    String packed = map == null ? null : map.getBinaryData().get(PlanResource.WHOLE_PLAN);
+    if (packed == null) {
+      throw new IOException("there is no ConfigMap " + name + " with a plan");
+    }
+    return PlanFile.text(
+        new ByteArrayInputStream(Base64.getDecoder().decode(packed)), "in ConfigMap " + name);
   }
 
   private static String move(Blueprint blueprint) {

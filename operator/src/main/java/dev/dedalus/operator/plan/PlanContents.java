@@ -77,7 +77,8 @@ public final class PlanContents {
         fragileAnswers(plan),
         new PlannedObjects(List.of(), List.of(), List.of()),
         "holds: " + plan.steps().size() + " steps, each derived again",
-        null);
+        null,
+        RecordedState.replication(plan.placement()));
   }
 
   /** The durability is there only where nodes log. */

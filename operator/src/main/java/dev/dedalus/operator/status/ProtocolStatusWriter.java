@@ -9,6 +9,7 @@ import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.apply.ApiErrors;
 import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.apply.EventWriter;
+import dev.dedalus.operator.apply.ProtocolEvent;
 import dev.dedalus.operator.apply.Truncation;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.decide.Verdict;
@@ -68,6 +69,13 @@ public final class ProtocolStatusWriter {
       status = build.apply(TerminatingPods.exclude(context.getClient(), protocol, sets()));
     }
     scaled.event().ifPresent(event -> events.write(protocol, event));
+    if (action instanceof ReconcileAction.Migrate migrate
+        && StatusEvents.startsMigration(protocol.getStatus(), status)) {
+      migrate
+          .ruleWarning()
+          .ifPresent(warning ->
+              events.write(protocol, new ProtocolEvent(true, "ReplicasMayDiverge", warning)));
+    }
     writeEvents(status, applied);
     if (hasChanged(status)) {
       // Not left to the SDK, which would log an error and retry if the protocol is gone by now.

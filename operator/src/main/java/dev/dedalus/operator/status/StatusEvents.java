@@ -69,6 +69,12 @@ final class StatusEvents {
     return effective == null ? null : effective.availableLibraryRevision();
   }
 
+  static boolean startsMigration(ProtocolStatus before, ProtocolStatus after) {
+    MigrationStatus last = before.migration();
+    MigrationStatus now = after.migration();
+    return now != null && (last == null || !now.targetPlan().equals(last.targetPlan()));
+  }
+
   private static List<ProtocolEvent> ofMigration(ProtocolStatus before, ProtocolStatus after) {
     List<ProtocolEvent> events = new ArrayList<>();
     MigrationStatus last = before.migration();

@@ -53,6 +53,7 @@ class PlanChangeTest {
             two.fragileAnswers(),
             two.objects(),
             two.certificate(),
+            null,
             null);
     assertEquals(PlanChange.SWITCH, PlanChange.of(old, routers(3)));
   }

@@ -41,6 +41,7 @@ declaration
   | forget
   | include
   | peerRecovery
+  | tableRole
   ;
 
 typeAlias
@@ -123,6 +124,10 @@ include
 
 peerRecovery
   : RECOVERS FROM PEERS ( AS relation )? merge?
+  ;
+
+tableRole
+  : ( role=DURABLE | LOG role=( POSITION | START | TRANSFER | STATE ) ) relations
   ;
 
 merge
@@ -287,7 +292,7 @@ name
 word
   : IDENTIFIER
   | PROGRAM | TYPE | CONST | FACT | FUNCTION | CHANNEL | REQUEST | REPLY | TABLE | TIMER | FORGET
-  | INCLUDE | TEST | COMPONENT
+  | INCLUDE | TEST | COMPONENT | DURABLE | LOG | POSITION | TRANSFER | STATE
   | PURE | TO | ANY | ALL | UNTIL | INIT | KEY | KEEP | MAX | MIN | EVERY | JITTER | AFTER | AS
   | RECOVERS | FROM | PEERS | BY | MERGING | CLEARING
   | SURVIVES | KEEPS | READY | CRASH | START | LOSE | HEAL
@@ -309,6 +314,8 @@ INCLUDE : 'include' ;
 TEST : 'test' ;
 COMPONENT : 'component' ;
 RECOVERS : 'recovers' ;
+DURABLE : 'durable' ;
+LOG : 'log' ;
 
 PURE : 'pure' ;
 TO : 'to' ;
@@ -329,6 +336,9 @@ PEERS : 'peers' ;
 BY : 'by' ;
 MERGING : 'merging' ;
 CLEARING : 'clearing' ;
+POSITION : 'position' ;
+TRANSFER : 'transfer' ;
+STATE : 'state' ;
 SURVIVES : 'survives' ;
 KEEPS : 'keeps' ;
 READY : 'ready' ;

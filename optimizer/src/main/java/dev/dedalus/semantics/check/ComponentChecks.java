@@ -37,8 +37,8 @@ final class ComponentChecks {
         TermPositionCheck.check(rule, report);
         SafetyCheck.check(rule, functionArity, program.constants().broken(), report);
       }
-      KeepsCheck.check(scope, report);
-      ReadyClauseCheck.check(scope, report);
+      ComponentClauses.check(scope, report);
+      TableRoleCheck.check(scope, report);
       MergeClauseCheck.check(program, scope, report);
       PersistenceCheck.check(program, component, report);
     }

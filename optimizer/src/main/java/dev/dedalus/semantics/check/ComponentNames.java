@@ -100,6 +100,7 @@ final class ComponentNames {
       case Declaration.PeerRecovery recovery ->
           recovery.relation().ifPresent(name -> recovering(name, recovery.span()));
       case Declaration.RuleStatement ignored -> {}
+      case Declaration.TableRole ignored -> {}
       case Declaration.Forget ignored -> {}
       case Declaration.Include ignored -> {}
       case Declaration.Channel channel -> misplaced(channel.span(), "a channel");

@@ -72,6 +72,8 @@ final class GlobalNames {
           misplaced(forget.span(), "`forget`", "move it into the component of its relation");
       case Declaration.Include include ->
           misplaced(include.span(), "`include`", "move it into the component that needs the rules");
+      case Declaration.TableRole(var role, _, var span) ->
+          misplaced(span, "`" + role.keywords() + "`", "move it into the component of its tables");
       case Declaration.PeerRecovery recovery ->
           misplaced(
               recovery.span(), "`recovers from peers`", "move it into the component that recovers");

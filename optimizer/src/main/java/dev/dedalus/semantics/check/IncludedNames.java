@@ -139,6 +139,9 @@ final class IncludedNames {
       case Declaration.Forget(var relation, var arguments, var body, var span) ->
           new Declaration.Forget(read(e, relation), terms(e, arguments), body(e, body), span);
       case Declaration.RuleStatement(Rule rule) -> new Declaration.RuleStatement(rule(e, rule));
+      case Declaration.TableRole(var role, var tables, var span) ->
+          new Declaration.TableRole(
+              role, tables.stream().map(name -> read(e, name)).toList(), span);
       case Declaration.PeerRecovery(var relation, var merge, var span) ->
           new Declaration.PeerRecovery(
               relation.map(name -> own(e, name)), merge.map(clause -> merge(e, clause)), span);

@@ -259,6 +259,7 @@ final class Inclusion {
       case Declaration.Fact fact -> whole.body().add(new Owned(place.prefix(), fact));
       case Declaration.Forget forget -> whole.body().add(new Owned(place.prefix(), forget));
       case Declaration.RuleStatement rule -> whole.body().add(new Owned(place.prefix(), rule));
+      case Declaration.TableRole role -> whole.body().add(new Owned(place.prefix(), role));
       case Declaration.PeerRecovery recovery ->
           whole.body().add(new Owned(place.prefix(), recovery));
       case Declaration.Request request -> misplaced(request.span(), "a request");

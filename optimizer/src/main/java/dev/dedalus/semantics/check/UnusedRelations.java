@@ -5,6 +5,7 @@ import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.ObservedRelations;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.TableRoles;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.DiagnosticCode;
@@ -70,6 +71,7 @@ final class UnusedRelations {
   private void check(Component component, Map<String, Span> places) {
     Set<String> read = testedOf(component);
     component.ready().ifPresent(read::add);
+    read.addAll(TableRoles.of(program, component.name()).with(Declaration.Role.POSITION));
     Set<String> derived = new HashSet<>();
     for (CheckedRule rule : component.rules()) {
       if (rule.written().isPresent()) {

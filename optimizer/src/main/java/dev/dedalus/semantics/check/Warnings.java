@@ -20,6 +20,7 @@ final class Warnings {
     }
     ConstantAsVariableWarning.check(
         program, tests.stream().map(ScriptedTest::observer).toList(), report);
+    ComponentClauses.warnOfOmissions(program, report);
     MessageCycles.check(program, report);
   }
 }

@@ -1,8 +1,12 @@
 package dev.dedalus.admin.backup;
 
+import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.admin.plan.RecordedProgram;
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.SnapshotSource;
+import dev.dedalus.plan.Plan;
 import dev.dedalus.value.Value.NodeValue;
+import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
@@ -87,6 +91,24 @@ public final class BackupArchive implements SnapshotSource, Closeable {
       throw new IOException("the entry " + entryName + " is missing");
     }
     return entry;
+  }
+
+  /** Returns the plan that was running when the backup was taken. */
+  public Plan plan() throws IOException {
+    try (InputStream in = openPlan()) {
+      return PlanFile.read(in, name + ", " + PLAN);
+    }
+  }
+
+  /** Returns the program of that plan. */
+  public RecordedProgram program() throws IOException {
+    try (InputStream in = openPlan()) {
+      return new RecordedProgram(PlanFile.text(in, name + ", " + PLAN));
+    }
+  }
+
+  private InputStream openPlan() throws IOException {
+    return new BufferedInputStream(zip.getInputStream(entry(PLAN)));
   }
 
   /** Returns the backup's manifest. */

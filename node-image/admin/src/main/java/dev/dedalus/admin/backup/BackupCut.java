@@ -118,15 +118,15 @@ final class BackupCut {
   }
 
   private ConsistentSnapshot ofRemainingNodes() throws IOException {
-    Optional<PaxosLogCoverage> paxos = PaxosLogCoverage.of(placement);
+    Optional<LogCoverage> coverage = LogCoverage.of(placement);
     ConsistentSnapshot copies =
         ConsistentSnapshot.copyAndReport(
-            included, endpoints, paxos.map(PaxosLogCoverage::relations).orElse(List.of()));
+            included, endpoints, coverage.map(LogCoverage::relations).orElse(List.of()));
     try {
       SortedMap<String, CopyReport> reports = copies.reports();
       Map<NodeValue, String> unready = tolerance.unready(reports);
       requireNone(tolerance.objection(Omission.logicalNodes(omitted.values()), unready));
-      requireNone(paxos.flatMap(log -> log.objection(reports, unready.keySet())));
+      requireNone(coverage.flatMap(log -> log.objection(reports, unready.keySet())));
       return copies;
     } catch (IOException refused) {
       copies.close();

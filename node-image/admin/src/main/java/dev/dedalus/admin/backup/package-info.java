@@ -3,8 +3,8 @@
  * Jobs share this code.
  *
  * <p>{@link BackupCut} pauses and copies the nodes that are available. {@link FaultTolerance} and
- * {@link PaxosLogCoverage} decide whether the others may be omitted. {@link BackupWriter} streams
- * the copies to a {@link BackupDestination}, and {@link BackupArchive} reads them back. See
+ * {@link LogCoverage} decide whether the others may be omitted. {@link BackupWriter} streams the
+ * copies to a {@link BackupDestination}, and {@link BackupArchive} reads them back. See
  * docs/backups.md.
  */
 @NullMarked

@@ -11,6 +11,7 @@ import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /**
  * A consistent cut of the durable state of running nodes. All nodes pause at the same time and are
@@ -91,29 +92,52 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
     pauseAll(TransferProtocol.COPY_CHANGES);
   }
 
+  /**
+   * Like {@link #copyChanges()}, but some nodes pause first.
+   *
+   * @param meanwhile runs while only those nodes are paused, and must take well under a second
+   */
+  public void copyChanges(Predicate<String> first, Runnable meanwhile) throws IOException {
+    long from = System.nanoTime();
+    pause(first, TransferProtocol.COPY_CHANGES);
+    meanwhile.run();
+    pause(first.negate(), TransferProtocol.COPY_CHANGES);
+    resumeAll(from);
+  }
+
   private void pauseAll(String what) throws IOException {
     long from = System.nanoTime();
-    for (SnapshotClient node : copies.values()) {
+    pause(_ -> true, what);
+    resumeAll(from);
+  }
+
+  private void pause(Predicate<String> names, String what) throws IOException {
+    List<SnapshotClient> chosen =
+        copies.values().stream().filter(node -> names.test(node.name())).toList();
+    for (SnapshotClient node : chosen) {
       try {
         node.ask(what);
       } catch (IOException gone) {
         throw new NodeUnavailableException(node.name(), gone);
       }
     }
-    for (SnapshotClient node : copies.values()) {
+    for (SnapshotClient node : chosen) {
       try {
         node.awaitPaused();
       } catch (IOException refused) {
         throw new NodeUnavailableException(node.name(), refused);
       }
     }
+  }
+
+  private void resumeAll(long pausedNanos) throws IOException {
     for (SnapshotClient node : copies.values()) {
       node.release();
     }
     for (SnapshotClient node : copies.values()) {
       node.requireStayedPaused();
     }
-    pauseMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - from);
+    pauseMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - pausedNanos);
   }
 
   /** Returns how long the nodes were paused for the latest cut. */

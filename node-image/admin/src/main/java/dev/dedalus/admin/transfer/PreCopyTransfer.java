@@ -1,6 +1,8 @@
 package dev.dedalus.admin.transfer;
 
 import dev.dedalus.plan.PaxosResize;
+import dev.dedalus.replication.ReplicatedLog;
+import dev.dedalus.value.Value.NodeValue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -11,7 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Transfers state from running nodes to waiting nodes with a bulk copy followed by deltas, so that
@@ -21,19 +23,21 @@ public final class PreCopyTransfer implements Closeable {
   private static final int PASSES_MAX = 5;
   private static final long SHORT_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
 
-  /** How long a resize waits for lagging nodes while clients are served. */
+  /** How long a change of the program waits for lagging nodes while clients are served. */
   private static final Patience BEFORE_CUTOVER =
       new Patience(Duration.ofMinutes(2), Duration.ofSeconds(1));
 
-  /** How long a resize waits for the replicas to agree while clients wait. */
+  /** How long a change of the program waits for the replicas to agree while clients wait. */
   private static final Patience IN_CUTOVER =
       new Patience(Duration.ofSeconds(10), Duration.ofMillis(100));
 
   private final RestoreCoordinator coordinator;
   private final Optional<PaxosResize> resize;
+  private final List<ReplicatedLog> logs;
   private final List<RestoreTargets> parts = new ArrayList<>();
   private Optional<ConsistentSnapshot> copies = Optional.empty();
   private Optional<ResizeGuard> guard = Optional.empty();
+  private ReplicaPositions positions = new ReplicaPositions(List.of(), List.of());
 
   private record Patience(Duration limit, Duration pause) {}
 
@@ -41,8 +45,11 @@ public final class PreCopyTransfer implements Closeable {
    * Prepares a transfer to the target nodes of a coordinator that has not started yet.
    *
    * @param resize the change of the numbers of logical nodes, if any
+   * @param logs the logs whose replicas must be at one position, because the rules change
    */
-  public PreCopyTransfer(RestoreCoordinator coordinator, Optional<PaxosResize> resize) {
+  public PreCopyTransfer(
+      RestoreCoordinator coordinator, Optional<PaxosResize> resize, List<ReplicatedLog> logs) {
+    this.logs = List.copyOf(logs);
     this.coordinator = coordinator;
     this.resize = resize;
   }
@@ -70,10 +77,18 @@ public final class PreCopyTransfer implements Closeable {
         guard.isEmpty()
             ? coordinator.routes(snapshot)
             : coordinator.resizedRoutes(guard.get().remainingSources());
+    List<NodeValue> remaining = coordinator.logicalNodes();
+    positions =
+        new ReplicaPositions(
+            logs,
+            snapshot.nodes().values().stream()
+                .filter(node -> remaining.contains(node.logical()))
+                .toList());
+    SnapshotSource scanned = positions.scanning(snapshot);
     for (TransferRoute route : routes) {
       RestoreTargets targets = coordinator.targets(route, resize.isPresent());
       parts.add(targets);
-      targets.begin(snapshot, coordinator.discard(), RestoreClient::load);
+      targets.begin(scanned, coordinator.discard(), RestoreClient::load);
     }
     for (RestoreTargets targets : parts) {
       targets.each(RestoreClient::awaitKept);
@@ -96,8 +111,8 @@ public final class PreCopyTransfer implements Closeable {
   }
 
   /**
-   * Transfers deltas until a round is short enough for the cutover, up to five rounds. A resize
-   * then waits until the remaining nodes keep up with the others.
+   * Transfers deltas until a round is short enough for the cutover, up to five rounds. A change of
+   * the program then waits until the remaining nodes keep up with the others.
    *
    * @throws IOException if a node is unavailable or stays behind
    */
@@ -108,31 +123,31 @@ public final class PreCopyTransfer implements Closeable {
       transferDelta();
       tookNanos = coordinator.scheduler().nanos() - from;
     }
-    repeatWhile(ResizeGuard::lag, BEFORE_CUTOVER);
+    repeatWhile(() -> guard.flatMap(ResizeGuard::lag).or(positions::lag), BEFORE_CUTOVER);
   }
 
   /**
    * Transfers the changes since the previous round, and waits until they are durable. If no client
    * could reach the source nodes during this call, the target nodes may be released afterwards.
    *
-   * @throws IOException if a node is unavailable, or the state does not allow the resize
+   * @throws IOException if a node is unavailable, or the state does not allow the change
    */
   public void follow() throws IOException {
     transferDelta();
-    repeatWhile(ResizeGuard::obstacle, IN_CUTOVER);
+    repeatWhile(() -> guard.flatMap(ResizeGuard::obstacle).or(positions::obstacle), IN_CUTOVER);
   }
 
-  private void repeatWhile(Function<ResizeGuard, Optional<String>> check, Patience patience)
-      throws IOException {
+  private void repeatWhile(Supplier<Optional<String>> check, Patience patience) throws IOException {
     Scheduler scheduler = coordinator.scheduler();
     long from = scheduler.nanos();
-    for (Optional<String> obstacle = guard.flatMap(check);
-        obstacle.isPresent();
-        obstacle = guard.flatMap(check)) {
+    for (Optional<String> obstacle = check.get(); obstacle.isPresent(); obstacle = check.get()) {
       if (scheduler.nanos() - from > patience.limit().toNanos()) {
         throw new IOException(
-            "the number of nodes cannot change yet, because after %d s %s"
-                .formatted(patience.limit().toSeconds(), obstacle.get()));
+            "the %s cannot change yet, because after %d s %s; see docs/replicas.md"
+                .formatted(
+                    resize.isPresent() ? "number of nodes" : "program",
+                    patience.limit().toSeconds(),
+                    obstacle.get()));
       }
       scheduler.sleep(patience.pause().toNanos());
       transferDelta();
@@ -143,8 +158,9 @@ public final class PreCopyTransfer implements Closeable {
     ConsistentSnapshot snapshot = copies.orElseThrow();
     snapshot.copyChanges();
     readReports(snapshot);
+    SnapshotSource scanned = positions.scanning(snapshot);
     for (RestoreTargets targets : parts) {
-      targets.follow(snapshot);
+      targets.follow(scanned);
     }
     for (RestoreTargets targets : parts) {
       targets.each(RestoreClient::awaitKept);

@@ -1,8 +1,5 @@
 package dev.dedalus.admin.backup;
 
-import static dev.dedalus.plan.PaxosSchema.ACCEPTOR;
-import static dev.dedalus.plan.PaxosSchema.REPLICA;
-
 import dev.dedalus.admin.transfer.ConsistentSnapshot;
 import dev.dedalus.admin.transfer.CopyReport;
 import dev.dedalus.admin.transfer.Endpoint;
@@ -10,8 +7,7 @@ import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.ShardRange;
-import dev.dedalus.plan.DurableSchema;
-import dev.dedalus.plan.PaxosSchema;
+import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.value.Value.NodeValue;
 import java.io.IOException;
 import java.util.Arrays;
@@ -21,25 +17,38 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Checks that some nodes of a state machine on {@code lib/paxos} have no gap between a replica's
- * state and the log.
+ * Checks that some nodes of a replicated state machine have no gap between a replica's state and
+ * the log.
  *
  * <p>Readiness alone does not show this. The other nodes abandon a replica that is cut off, and
  * trim the log past it, but that replica stays ready until it hears from them again. With only that
  * replica, acknowledged writes would be lost.
  */
-public record PaxosLogCoverage(Placement placement, PaxosSchema paxos) {
-  /** Returns the check for a program, or empty if the program does not use the library. */
-  public static Optional<PaxosLogCoverage> of(Placement placement) {
-    return PaxosSchema.of(DurableSchema.of(placement))
-        .map(paxos -> new PaxosLogCoverage(placement, paxos));
+public record LogCoverage(Placement placement, List<ReplicatedLog> logs) {
+  public LogCoverage {
+    logs = List.copyOf(logs);
+  }
+
+  /** Returns the check for a program, or empty if the program declares no log. */
+  public static Optional<LogCoverage> of(Placement placement) {
+    return Optional.of(new LogCoverage(placement, ReplicatedLog.of(placement.program())))
+        .filter(coverage -> !coverage.logs().isEmpty());
   }
 
   /** Returns the relations that the nodes must report. */
   List<String> relations() {
-    return List.of(paxos.position(), paxos.acceptorTrimPoint(), paxos.replicaTrimPoint());
+    return logs.stream()
+        .flatMap(log ->
+            Stream.concat(
+                Stream.of(log.position()),
+                log.starts().stream()
+                    .filter(ReplicatedLog.Start::isTrimPoint)
+                    .map(ReplicatedLog.Start::table)))
+        .distinct()
+        .toList();
   }
 
   /**
@@ -50,7 +59,7 @@ public record PaxosLogCoverage(Placement placement, PaxosSchema paxos) {
    */
   public Optional<String> objectionToLosing(PhysicalNode lost, Map<String, Endpoint> running)
       throws IOException {
-    if (!lost.component().equals(REPLICA)) {
+    if (logs.stream().noneMatch(log -> log.component().equals(lost.component()))) {
       return Optional.empty();
     }
     ShardRange shards = placement.shardsOf(lost);
@@ -84,12 +93,23 @@ public record PaxosLogCoverage(Placement placement, PaxosSchema paxos) {
 
   private Optional<String> objection(
       Map<String, CopyReport> reports, Set<NodeValue> unready, ShardRange shards) {
+    return logs.stream()
+        .flatMap(log -> objection(log, reports, unready, shards).stream())
+        .findFirst();
+  }
+
+  private Optional<String> objection(
+      ReplicatedLog log,
+      Map<String, CopyReport> reports,
+      Set<NodeValue> unready,
+      ShardRange shards) {
     long[] position = new long[placement.shards()];
     long[] trimmed = new long[placement.shards()];
-    Arrays.fill(trimmed, 1);
+    Arrays.fill(position, log.initial() - 1);
+    Arrays.fill(trimmed, log.initial());
     for (PhysicalNode node : placement.nodes()) {
       CopyReport report = reports.get(node.name());
-      if (report == null || !List.of(ACCEPTOR, REPLICA).contains(node.component())) {
+      if (report == null) {
         continue;
       }
       for (CopyReport.Maximum maximum : report.maxima()) {
@@ -97,9 +117,14 @@ public record PaxosLogCoverage(Placement placement, PaxosSchema paxos) {
         if (!placement.shardsOf(node).contains(shard)) {
           return Optional.of(node.name() + " has reported shard " + shard + " of another plan");
         }
-        if (!maximum.relation().equals(paxos.position())) {
+        if (log.start(node.component(), maximum.relation())
+            .filter(ReplicatedLog.Start::isTrimPoint)
+            .isPresent()) {
           trimmed[shard] = Math.max(trimmed[shard], maximum.value());
-        } else if (node.component().equals(REPLICA) && !unready.contains(node.logical())) {
+        }
+        if (node.component().equals(log.component())
+            && maximum.relation().equals(log.position())
+            && !unready.contains(node.logical())) {
           position[shard] = Math.max(position[shard], maximum.value());
         }
       }

@@ -1,0 +1,118 @@
+package dev.dedalus.replication;
+
+import dev.dedalus.placement.KeptRelations;
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.Component;
+import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.TermTree;
+import dev.dedalus.syntax.Declaration;
+import dev.dedalus.syntax.Printer;
+import dev.dedalus.syntax.Term;
+import dev.dedalus.value.Sha256;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/** The replacement of a program by another one that continues with its data. */
+public record RuleChange(CheckedProgram before, CheckedProgram after) {
+  private static final int HASH_BYTES = 8;
+
+  /**
+   * Returns the logs whose replicas must be at one position when the programs change over. There
+   * are none if the programs and their parameters are equal. A declaration that only the new
+   * program has counts if the old program stores its position.
+   */
+  public List<ReplicatedLog> logs() {
+    if (before.parameters().equals(after.parameters())
+        && statements(before).equals(statements(after))) {
+      return List.of();
+    }
+    return Stream.concat(
+            ReplicatedLog.of(before).stream(),
+            ReplicatedLog.of(after).stream().filter(this::isNewlyDeclared))
+        .toList();
+  }
+
+  private static List<String> statements(CheckedProgram program) {
+    return program.source().declarations().stream()
+        .filter(declaration -> !(declaration instanceof Declaration.Test))
+        .map(Printer::print)
+        .toList();
+  }
+
+  private boolean isNewlyDeclared(ReplicatedLog log) {
+    Relation position = after.component(log.component()).relations().get(log.position());
+    return ReplicatedLog.of(before).stream()
+            .noneMatch(old -> old.component().equals(log.component()))
+        && before.components().stream()
+            .filter(old -> old.name().equals(log.component()) && old.keeps(log.position()))
+            .anyMatch(old -> Objects.equals(old.relations().get(log.position()), position));
+  }
+
+  /** Returns a warning if rules change in replicas whose positions are unknown. */
+  public Optional<String> warning() {
+    return warning(unpositioned(before), unpositioned(after));
+  }
+
+  /** Returns the same warning, given the {@link #unpositioned} components of both programs. */
+  public static Optional<String> warning(Map<String, String> before, Map<String, String> after) {
+    List<String> changed =
+        after.keySet().stream()
+            .filter(name -> before.containsKey(name) && !before.get(name).equals(after.get(name)))
+            .sorted()
+            .toList();
+    return changed.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            ("the rules change in %s, with several durable instances and no `log position`. If the"
+                    + " instances are replicas, one that lags will apply earlier commands under the"
+                    + " new rules; see docs/replicas.md")
+                .formatted(String.join(" and ", changed)));
+  }
+
+  /**
+   * Returns a hash of the rules of each component that has several durable instances and no part in
+   * a declared log.
+   */
+  public static SortedMap<String, String> unpositioned(CheckedProgram program) {
+    SortedMap<String, String> hashes = new TreeMap<>();
+    for (Component component : program.components()) {
+      if (program.durable()
+          && component.instances() > 1
+          && KeptRelations.carried(component.rules()).anyMatch(component::keeps)) {
+        hashes.put(component.name(), hash(component));
+      }
+    }
+    for (ReplicatedLog log : ReplicatedLog.of(program)) {
+      hashes.remove(log.component());
+      log.starts().forEach(start -> hashes.remove(start.component()));
+    }
+    return hashes;
+  }
+
+  private static String hash(Component component) {
+    SortedSet<String> lines = new TreeSet<>();
+    for (CheckedRule rule : component.rules()) {
+      rule.written()
+          .ifPresent(
+              written -> lines.add(Printer.print(TermTree.map(written, RuleChange::withoutName))));
+    }
+    component.facts().forEach((name, rows) -> lines.add("fact " + name + rows));
+    component
+        .relations()
+        .forEach((name, relation) ->
+            relation.table().ifPresent(table -> lines.add("table " + name + table)));
+    return Sha256.hex(String.join("\n", lines), HASH_BYTES);
+  }
+
+  private static Term withoutName(Term leaf) {
+    return leaf instanceof Term.Named named ? new Term.Constant(named.value(), named.span()) : leaf;
+  }
+}

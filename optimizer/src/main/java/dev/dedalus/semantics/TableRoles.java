@@ -1,0 +1,61 @@
+package dev.dedalus.semantics;
+
+import dev.dedalus.syntax.Declaration;
+import dev.dedalus.syntax.Declaration.Role;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The {@code log} and {@code durable} declarations of one component. */
+public record TableRoles(List<Declaration.TableRole> declarations) {
+  public TableRoles {
+    declarations = List.copyOf(declarations);
+  }
+
+  /** Returns the roles that a component declares, and those that its library revision implies. */
+  public static TableRoles of(CheckedProgram program, String component) {
+    List<Declaration.TableRole> roles = new ArrayList<>();
+    for (Declaration declaration : program.source().declarations()) {
+      if (declaration instanceof Declaration.Component source && source.name().equals(component)) {
+        roles.addAll(declaredIn(source));
+      }
+    }
+    if (roles.stream().noneMatch(one -> one.role() == Role.POSITION || one.role() == Role.START)) {
+      List<String> tables =
+          program.component(component).relations().values().stream()
+              .filter(relation -> relation.table().isPresent())
+              .map(Relation::name)
+              .toList();
+      roles.addAll(ReleasedRoles.of(tables).declarations());
+    }
+    return new TableRoles(roles);
+  }
+
+  /** Returns the declarations in the text of a component. */
+  public static List<Declaration.TableRole> declaredIn(Declaration.Component component) {
+    return component.body().stream()
+        .filter(Declaration.TableRole.class::isInstance)
+        .map(Declaration.TableRole.class::cast)
+        .toList();
+  }
+
+  /** Returns the tables with a role. */
+  public List<String> with(Role role) {
+    return new TableRoles(declarations.stream().filter(one -> one.role() == role).toList()).all();
+  }
+
+  /** Returns the tables with any role, all of which must be durable. */
+  public List<String> all() {
+    return declarations.stream().flatMap(one -> one.tables().stream()).distinct().toList();
+  }
+
+  /** Returns the tables of the protocol itself, without the data that it replicates. */
+  public List<String> consensusState() {
+    return new TableRoles(declarations.stream().filter(one -> one.role() != Role.STATE).toList())
+        .all();
+  }
+
+  /** Returns the prefix of an included table, such as {@code paxos::}, or else the empty string. */
+  public static String prefix(String table) {
+    return table.substring(0, table.lastIndexOf(':') + 1);
+  }
+}

@@ -1,0 +1,228 @@
+package dev.dedalus.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.library.ProgramLibrary;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.plan.DurableSchema;
+import dev.dedalus.plan.ProgramText;
+import dev.dedalus.plan.SchemaChange;
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.LibraryFiles;
+import dev.dedalus.semantics.check.CheckResult;
+import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.syntax.Diagnostic;
+import dev.dedalus.syntax.DiagnosticCode;
+import dev.dedalus.syntax.Parser;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LogDeclarationsTest {
+  /** A user's own protocol. Its rules do not matter here. */
+  private static final String OWN =
+      """
+      program own(step: int = 1, fee: int = 0);
+      request add(id: int) to all copy;
+      component copy[3] {
+        table done(index: int) init (0) keep max(index);
+        table oldest(index: int) init (0) keep max(index);
+        table loading();
+        table total(n: int) init (0) keep max(n);
+        done(i + 1) :+ add(_, _), done(i), oldest(_), !loading().
+        total(n + step) :+ add(_, _), total(n).
+        ROLES
+      }
+      """;
+
+  private static final String ROLES =
+      "log position done; log start oldest; log transfer loading; log state total;";
+
+  private static CheckResult check(String text, Map<String, Value> parameters, int revision) {
+    return Checker.check(
+        Parser.parse("test.ded", text).program().orElseThrow(),
+        parameters,
+        new LibraryFiles(new LibraryRevision(revision)));
+  }
+
+  private static CheckedProgram program(String text, Map<String, Value> parameters) {
+    CheckResult result = check(text, parameters, LibraryRevision.LATEST.number());
+    return result.program().orElseThrow(() -> new AssertionError(result.diagnostics()));
+  }
+
+  private static CheckedProgram own(String roles, String parameter, long value) {
+    return program(OWN.replace("ROLES", roles), Map.of(parameter, Value.of(value)));
+  }
+
+  private static String text(String name, int revision) {
+    return ProgramLibrary.text(name, new LibraryRevision(revision)).orElseThrow();
+  }
+
+  private static CheckedProgram library(String name, int revision) {
+    return check(text(name, revision), Map.of(), revision).program().orElseThrow();
+  }
+
+  @Test
+  void theDeclarationsSurviveThePlansText() {
+    ReplicatedLog expected =
+        new ReplicatedLog(
+            "copy",
+            "done",
+            0,
+            List.of("loading"),
+            List.of(new ReplicatedLog.Start("copy", "oldest", true)),
+            List.of("total"));
+    CheckedProgram program = program(ProgramText.of(own(ROLES, "step", 1)), Map.of());
+    assertEquals(List.of(expected), ReplicatedLog.of(program));
+    assertEquals(List.of(), ReplicatedLog.of(program.ephemeral()));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"kv, 2", "kv, 3", "lock, 3", "log, 3", "sharded-lock, 3", "raft, 3"})
+  void aReleasedRevisionHasTheLogThatTheLatestDeclares(String name, int revision) {
+    List<ReplicatedLog> declared = ReplicatedLog.of(library(name, 4));
+    assertEquals(1, declared.size());
+    assertEquals(declared, ReplicatedLog.of(library(name, revision)));
+  }
+
+  @Test
+  void theReplicasOfTheFirstRevisionHaveNoTrimPoint() {
+    assertEquals(
+        List.of(
+            new ReplicatedLog.Start("acceptor", "paxos::base", true),
+            new ReplicatedLog.Start("replica", "paxos::log", false)),
+        ReplicatedLog.of(library("kv", 1)).getFirst().starts());
+  }
+
+  @Test
+  void aRenamedCopyOfTheLibraryKeepsItsLog() {
+    String renamed =
+        ProgramText.of(library("kv", 4))
+            .replace("paxos::", "mine::my_")
+            .replaceAll("\\bacceptor\\b", "voter");
+    ReplicatedLog log = ReplicatedLog.of(program(renamed, Map.of())).getFirst();
+    assertEquals("mine::my_at", log.position());
+    assertTrue(log.start("voter", "mine::my_base").isPresent());
+    assertEquals(List.of("data"), log.state());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          log position dome;                     | `dome` is not a table of `copy`
+          durable add;                           | `add` is not a table of `copy`
+          log position loading;                  | `loading` cannot be the log position
+          log start loading;                     | `loading` cannot be the log start
+          log position done; log transfer total; | `total` cannot be the log transfer
+          log position done, total;              | `copy` already has a log position
+          log state total;                       | `copy` has `log state`, but no log position
+          """)
+  void anInvalidDeclarationIsAnError(String roles, String message) {
+    assertEquals(
+        List.of(message), messages(OWN.replace("ROLES", roles), 4, DiagnosticCode.TABLE_ROLE));
+  }
+
+  private static List<String> messages(String text, int revision, DiagnosticCode code) {
+    return check(text, Map.of(), revision).diagnostics().stream()
+        .filter(found -> found.code() == code)
+        .map(Diagnostic::message)
+        .toList();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"promised, 3", "accepted, 3", "promised, 4", "accepted, 4", "base, 4"})
+  void aKeepsListWithoutConsensusStateIsAWarningAndNoMessageSuggestsDiscard(
+      String table, int revision) {
+    String complete = text("kv", 3);
+    String partial = complete.replace("paxos::" + table + ",", "");
+    assertEquals(List.of(), messages(complete, revision, DiagnosticCode.NOT_KEPT));
+    String warning = messages(partial, revision, DiagnosticCode.NOT_KEPT).getFirst();
+    assertTrue(warning.startsWith("`acceptor` does not keep `paxos::" + table + "`, "), warning);
+
+    SchemaChange change =
+        SchemaChange.between(schema(complete, revision), schema(partial, revision));
+    String refusal = change.refusal(List.of()).orElseThrow();
+    assertTrue(
+        refusal.contains("acceptor.paxos::" + table) && !refusal.contains("discard"), refusal);
+    // Released manifests that list the table continue to work.
+    assertEquals(Optional.empty(), change.refusal(List.of("acceptor.paxos::" + table)));
+  }
+
+  private static DurableSchema schema(String text, int revision) {
+    return DurableSchema.of(
+        Placement.asWritten(check(text, Map.of(), revision).program().orElseThrow()));
+  }
+
+  @Test
+  void replicasMustAgreeWheneverTheProgramChanges() {
+    CheckedProgram before = own(ROLES, "step", 1);
+    List<ReplicatedLog> logs = ReplicatedLog.of(before);
+    assertEquals(
+        List.of(), new RuleChange(program(ProgramText.of(before), Map.of()), before).logs());
+    for (RuleChange change :
+        List.of(
+            new RuleChange(before, own(ROLES, "step", 2)),
+            new RuleChange(before, own("", "step", 2)),
+            new RuleChange(own("", "step", 2), before))) {
+      assertEquals(logs, change.logs());
+      assertEquals(Optional.empty(), change.warning());
+    }
+    CheckedProgram kv = library("kv", 4);
+    assertEquals(List.of(), new RuleChange(program(ProgramText.of(kv), Map.of()), kv).logs());
+    assertEquals(Optional.empty(), new RuleChange(library("kv", 1), kv).warning());
+  }
+
+  @Test
+  void changedRulesWithoutAPositionAreAWarning() {
+    CheckedProgram before = own("", "step", 1);
+    assertTrue(
+        new RuleChange(before, own("", "step", 2))
+            .warning()
+            .orElseThrow()
+            .startsWith("the rules change in copy,"));
+    assertEquals(Optional.empty(), new RuleChange(before, own("", "fee", 2)).warning());
+    assertEquals(Map.of(), RuleChange.unpositioned(before.ephemeral()));
+    assertEquals(
+        Map.of(),
+        RuleChange.unpositioned(program(ProgramText.of(before).replace("[3]", "[1]"), Map.of())));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4})
+  void onlyTombstonesAndExpiredLocksMayDiffer(int revision) {
+    CollectableRows kv = collectable(library("kv", revision));
+    for (boolean present : List.of(true, false)) {
+      assertEquals(
+          !present,
+          kv.contains(
+              "data",
+              Row.of(Value.of("k"), Value.of(1), Value.of(""), Value.of(present)),
+              Map.of()));
+    }
+    CollectableRows lock = collectable(library("lock", revision));
+    Map<String, Row> time = Map.of("time", Row.of(Value.of(10)));
+    assertTrue(lock.isRegister("time"));
+    assertTrue(lock.contains("locks", lock(0, 11), time));
+    assertTrue(lock.contains("locks", lock(7, 10), time));
+    assertFalse(lock.contains("locks", lock(7, 11), time));
+  }
+
+  private static CollectableRows collectable(CheckedProgram program) {
+    return new CollectableRows(program, ReplicatedLog.of(program).getFirst());
+  }
+
+  private static Row lock(long token, long end) {
+    return Row.of(Value.of("k"), Value.of(1), Value.of(token), Value.of(end));
+  }
+}
