@@ -229,6 +229,21 @@ spec:
                       description: "The hash of the program, its parameters and its durability mode. Two plans with the same value have compatible durable state. The field is absent in plans from earlier versions of the operator."
                       maxLength: 64
                       type: string
+                    replication:
+                      description: What a change of the program must know about the replicas. The field is absent in plans from earlier versions of the operator.
+                      properties:
+                        consensus:
+                          description: "The tables that the program needs for consensus, as `component.relation`."
+                          items:
+                            type: string
+                          maxItems: 2000
+                          type: array
+                        unpositioned:
+                          additionalProperties:
+                            type: string
+                          description: A hash of the rules of each component that has several durable instances and declares no log position. The operator warns if these rules change.
+                          type: object
+                      type: object
                     routerLoadMicrosPerRequest:
                       description: "The predicted CPU time of each router, in microseconds per request to the protocol."
                       type: number

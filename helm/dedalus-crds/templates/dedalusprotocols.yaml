@@ -1282,6 +1282,9 @@ spec:
                 restore:
                   description: The progress of a restore from object storage. The field is absent without `spec.restore.source`.
                   properties:
+                    alignment:
+                      description: "Why the Job first runs the backup's own program: the program has changed, and the backup's replicas are not at one log position. The field is absent otherwise."
+                      type: string
                     completed:
                       description: "The time at which all nodes had their data, in RFC 3339 format. The field is absent until then."
                       type: string
