@@ -8,8 +8,12 @@ import dev.dedalus.rewrite.ShardPartitioning;
 import dev.dedalus.rewrite.ShardingRewrite;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -18,11 +22,13 @@ import java.util.stream.Stream;
  * Chooses the numbers of shards, partitions and routers for given goals.
  *
  * <p>For each number of shards, it starts with one partition per component, and repeatedly gives
- * the group with the busiest node the next number of nodes that lowers its work. Because shards
- * never merge, it then takes the fewest shards that are almost as good as the best candidate.
+ * the group with the busiest node the next number of nodes that lowers its work. The search for the
+ * fastest sizing also grows the other groups, because any group that is almost as busy may be the
+ * real bottleneck. Because shards never merge, it then takes the fewest shards that are almost as
+ * good as the best candidate.
  */
 final class ShardAllocator {
-  /** The load of the busiest node, relative to the best, that a plan with fewer pods may have. */
+  /** The load, relative to the best, that a plan with fewer shards or pods may have. */
   private static final double HARDLY_MORE = 1.02;
 
   /** Sums of equal loads in another order differ by less than this factor. */
@@ -53,17 +59,56 @@ final class ShardAllocator {
             .filter(shards -> bounds.hasThroughput())
             .flatMap(shards -> growth(shards).filter(sizing -> sizing.meets(bounds)).limit(1))
             .toList();
-    return firstNearLeast(candidates, ShardSizing::pods, PODS_TOLERANCE);
+    return nearLeast(candidates, ShardSizing::pods, PODS_TOLERANCE).findFirst();
   }
 
   private Optional<ShardSizing> fastest() {
-    ToDoubleFunction<ShardSizing> micros = sizing -> sizing.micros(bounds);
-    List<ShardSizing> candidates =
+    return fastestOf(
         shardCounts()
-            .flatMap(
-                shards -> firstNearLeast(growth(shards).toList(), micros, HARDLY_MORE).stream())
-            .toList();
-    return firstNearLeast(candidates, micros, LOAD_TOLERANCE);
+            .flatMap(shards ->
+                Stream.concat(balanced(shards).stream(), growth(shards))
+                    .sorted(Comparator.comparingInt(ShardSizing::pods)))
+            .toList());
+  }
+
+  /**
+   * Of the sizings that the model cannot tell from the fastest, takes the one with the least
+   * combined load. The choice is repeated without the sizings that have fewer shards, so that it
+   * stays the same once its shards are stored.
+   */
+  private Optional<ShardSizing> fastestOf(List<ShardSizing> candidates) {
+    ToDoubleFunction<ShardSizing> micros = sizing -> sizing.micros(bounds);
+    List<ShardSizing> fast = nearLeast(candidates, micros, LOAD_TOLERANCE).toList();
+    List<ShardSizing> best =
+        nearLeast(fast, sizing -> sizing.combinedMicros(bounds), HARDLY_MORE).toList();
+    return nearLeast(best, micros, HARDLY_MORE)
+        .findFirst()
+        .flatMap(chosen -> {
+          List<ShardSizing> later =
+              candidates.stream().filter(sizing -> sizing.shards() >= chosen.shards()).toList();
+          return later.size() == candidates.size() ? Optional.of(chosen) : fastestOf(later);
+        });
+  }
+
+  /**
+   * For each number of pods within the budget, the sizing with the least combined load among those
+   * that grow one group of a smaller such sizing.
+   */
+  private List<ShardSizing> balanced(int shards) {
+    BinaryOperator<ShardSizing> better =
+        BinaryOperator.minBy(Comparator.comparingDouble(sizing -> sizing.combinedMicros(bounds)));
+    List<ShardSizing> found = new ArrayList<>();
+    NavigableMap<Integer, ShardSizing> byPods = new TreeMap<>();
+    ShardSizing smallest = smallest(shards);
+    byPods.put(smallest.pods(), smallest);
+    while (!byPods.isEmpty() && byPods.firstKey() <= bounds.pods()) {
+      ShardSizing sizing = byPods.pollFirstEntry().getValue();
+      found.add(sizing);
+      for (int group = 0; group < sizing.counts().size(); group++) {
+        grown(sizing, group).ifPresent(next -> byPods.merge(next.pods(), next, better));
+      }
+    }
+    return found;
   }
 
   /** If sharding is disabled, the plan keeps the number of shards of the stored data. */
@@ -73,27 +118,28 @@ final class ShardAllocator {
         .filter(shards -> mayGrow || shards == goals.shards().min());
   }
 
-  private static Optional<ShardSizing> firstNearLeast(
+  private static Stream<ShardSizing> nearLeast(
       List<ShardSizing> candidates, ToDoubleFunction<ShardSizing> cost, double tolerance) {
     double least = candidates.stream().mapToDouble(cost).min().orElse(0);
-    return candidates.stream()
-        .filter(sizing -> cost.applyAsDouble(sizing) <= tolerance * least)
-        .findFirst();
+    return candidates.stream().filter(sizing -> cost.applyAsDouble(sizing) <= tolerance * least);
   }
 
-  /** The sizings within the pod budget, with more pods in each. */
-  private Stream<ShardSizing> growth(int shards) {
+  private ShardSizing smallest(int shards) {
     List<Integer> least = new ArrayList<>(List.of(goals.routersMin()));
     least.addAll(Collections.nCopies(model.parts().size(), 1));
+    return model.size(shards, least);
+  }
+
+  /** The sizings within the pod budget in which only the busiest group grows. */
+  private Stream<ShardSizing> growth(int shards) {
     return Stream.iterate(
-            Optional.of(model.size(shards, least)),
+            Optional.of(smallest(shards)),
             sizing -> sizing.isPresent() && sizing.get().pods() <= bounds.pods(),
-            sizing -> sizing.flatMap(this::grown))
+            sizing -> sizing.flatMap(last -> grown(last, last.busiestGroup())))
         .flatMap(Optional::stream);
   }
 
-  private Optional<ShardSizing> grown(ShardSizing sizing) {
-    int group = sizing.busiestGroup();
+  private Optional<ShardSizing> grown(ShardSizing sizing, int group) {
     int shards = sizing.shards();
     int count = sizing.counts().get(group);
     int partitionsMax = goals.disabled().contains(ShardPartitioning.NAME) ? 1 : shards;

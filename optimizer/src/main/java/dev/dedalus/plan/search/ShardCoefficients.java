@@ -23,11 +23,18 @@ final class ShardCoefficients {
    */
   static final double BATCH_GROWTH = 0.5;
 
+  /**
+   * The exponent of the norm that combines the loads of all groups. If each load has an independent
+   * Fréchet-distributed error factor of this shape, the expected maximum is proportional to that
+   * norm. A shape of 4 is an error of about 30 % (decision 46).
+   */
+  static final double LOAD_NORM = 4;
+
   /** The factor by which shards must raise the throughput or lower the number of pods. */
   static final double GAIN_MIN = 1.25;
 
-  /** The load of the busiest node, relative to the best plan, that fewer shards may cost. */
-  static final double LOAD_TOLERANCE = 1.05;
+  /** Predicted throughputs that differ by less than this factor do not rank two plans. */
+  static final double LOAD_TOLERANCE = 1.1;
 
   /** The number of pods, relative to the best plan, that fewer shards may cost. */
   static final double PODS_TOLERANCE = 1.1;

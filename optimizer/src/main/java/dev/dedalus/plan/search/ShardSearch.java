@@ -58,8 +58,7 @@ final class ShardSearch {
   /** Returns the result without shards, unless shards gain enough. */
   PlanResult orUnsharded(PlanResult unsharded) {
     // Shards on the pods of the unoptimized program only spread leaders, and cannot be undone.
-    Optional<ShardSizing> partitioned =
-        sizing.filter(found -> found.counts().stream().skip(1).anyMatch(count -> count > 1));
+    Optional<ShardSizing> partitioned = sizing.filter(ShardSizing::isPartitioned);
     Optional<Plan> meeting = partitioned.filter(found -> found.meets(bounds)).map(this::plan);
     return switch (unsharded) {
       case PlanResult.Planned(Plan other) ->

@@ -1,5 +1,7 @@
 package dev.dedalus.plan.search;
 
+import static dev.dedalus.plan.search.ShardCoefficients.LOAD_NORM;
+
 import java.util.Collections;
 import java.util.List;
 
@@ -22,6 +24,11 @@ record ShardSizing(
     return counts.getFirst();
   }
 
+  /** Whether some component has several partitions. */
+  boolean isPartitioned() {
+    return counts.stream().skip(1).anyMatch(count -> count > 1);
+  }
+
   double busiestMicros() {
     return Collections.max(nodeMicros);
   }
@@ -34,6 +41,19 @@ record ShardSizing(
   /** Returns the inverse of the throughput, which the busiest node or the core budget limits. */
   double micros(GoalBounds bounds) {
     return Math.max(busiestMicros(), bounds.enough(totalMicros));
+  }
+
+  /**
+   * Returns the load by which sizings within a budget are ranked. Every group that is almost as
+   * busy as the busiest raises it, because that group may be the real bottleneck. Lowering a load
+   * beyond the throughput that the core budget allows gains nothing.
+   */
+  double combinedMicros(GoalBounds bounds) {
+    double sum = 0;
+    for (double micros : nodeMicros) {
+      sum += StrictMath.pow(Math.max(micros, bounds.enough(totalMicros)), LOAD_NORM);
+    }
+    return StrictMath.pow(sum, 1 / LOAD_NORM);
   }
 
   boolean meets(GoalBounds bounds) {

@@ -3,6 +3,7 @@ package dev.dedalus.plan.search;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.plan.Aims;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Programs;
@@ -18,16 +19,7 @@ class ShardAllocatorTest {
   private static final int PROPOSERS = 1;
   private static final int REPLICAS = 3;
 
-  private static final ShardCostModel KV =
-      ShardCostModel.measure(
-          new PlanningProblem(
-              Programs.library("kv"),
-              new Workload(
-                  List.of(
-                      new Workload.RequestLoad("put", 1, 16),
-                      new Workload.RequestLoad("get", 1, 16))),
-              Goals.NONE,
-              CancellationToken.NONE));
+  private static final ShardCostModel KV = kv(MachineProfile.SHIPPED);
 
   @ParameterizedTest
   @ValueSource(ints = {10, 12, 16, 20, 24, 32, 48})
@@ -39,6 +31,53 @@ class ShardAllocatorTest {
     ShardSizing chosen = new ShardAllocator(KV, Aims.pods(pods)).best().orElseThrow();
     assertTrue(chosen.pods() <= pods, chosen::toString);
     assertTrue(chosen.busiestMicros() <= 1.08 * best, chosen + " against " + best);
+  }
+
+  /** If one of these plans changes, its speed-up must be measured again. */
+  @Test
+  void choosesThePlansWhoseSpeedUpsTheReadmeQuotes() {
+    assertEquals(KV.size(8, List.of(2, 4, 2, 4)), best(KV, Aims.pods(24)));
+    assertEquals(KV.size(32, List.of(4, 6, 3, 11)), best(KV, Aims.pods(48)));
+  }
+
+  /** On 16 pods, all groups are about equally busy, and 20 pods cannot relieve the replicas. */
+  @Test
+  void podsThatTheBusiestGroupCannotUseRelieveTheNextBusiest() {
+    assertEquals(List.of(1, 2, 1, 4), best(KV, Aims.pods(16)).counts());
+    assertEquals(List.of(2, 2, 2, 4), best(KV, Aims.pods(20)).counts());
+  }
+
+  /** The cost of a logged row shifts the load between the replicas and the proposers. */
+  @ParameterizedTest
+  @ValueSource(doubles = {0.5, 1.5})
+  void usesTheBudgetWhicheverGroupIsTheBusiest(double factor) {
+    MachineProfile usual = MachineProfile.SHIPPED;
+    MachineProfile shifted =
+        new MachineProfile(
+            usual.batchMicros(),
+            usual.messageMicros(),
+            usual.byteMicros(),
+            usual.rowMicros().passing(),
+            factor * usual.loggedMicros(),
+            usual.forceMicros(),
+            usual.routerMessageMicros(),
+            usual.outstanding(),
+            usual.skew());
+    assertEquals(24, best(kv(shifted), Aims.pods(24)).pods());
+  }
+
+  @Test
+  void addsNoPodsThatTheCoreBudgetCannotKeepBusy() {
+    assertEquals(10, best(KV, Aims.withCpu(Aims.pods(24), 6)).pods());
+  }
+
+  @Test
+  void theChoiceStaysTheSameOnceItsShardsAreStored() {
+    for (int pods = 8; pods <= 64; pods++) {
+      ShardSizing chosen = best(KV, Aims.pods(pods));
+      assertEquals(
+          chosen, best(KV, Aims.pods(pods).withShards(ShardBounds.atLeast(chosen.shards()))));
+    }
   }
 
   @Test
@@ -66,6 +105,20 @@ class ShardAllocatorTest {
     assertTrue(replica(64, 1, 4, 4) > replica(8, 1, 4, 4));
     assertTrue(replica(64, 4, 4, 4) > replica(64, 1, 4, 4));
     assertTrue(replica(64, 1, 16, 4) > replica(64, 1, 4, 4));
+  }
+
+  private static ShardCostModel kv(MachineProfile profile) {
+    Workload halfReads =
+        new Workload(
+            List.of(
+                new Workload.RequestLoad("put", 1, 16), new Workload.RequestLoad("get", 1, 16)));
+    return ShardCostModel.measure(
+        new PlanningProblem(
+            Programs.library("kv"), halfReads, Goals.NONE, profile, CancellationToken.NONE));
+  }
+
+  private static ShardSizing best(ShardCostModel model, Goals goals) {
+    return new ShardAllocator(model, goals).best().orElseThrow();
   }
 
   private static double replica(int shards, int routers, int proposers, int replicas) {
