@@ -1,0 +1,69 @@
+package dev.dedalus.inputs;
+
+import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.dedalus.plan.Plan;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Pins the plans whose speed-ups the README quotes. A figure holds only for the plan that was
+ * measured. The comparison with etcd runs the unoptimized program, so it depends on no search.
+ * In tier 1, {@code ShardAllocatorTest} pins the plans of {@code kv} without a full search.
+ */
+class MeasuredPlansTest {
+  @Test
+  @Tag("slow-rewrites")
+  void kvOn24Pods() throws IOException {
+    assertShape(
+        "kv-sharded", 24, "pods 24, shards 8, routers 2, proposer 4, acceptor 2, replica 4");
+  }
+
+  @Test
+  @Tag("slow-rewrites")
+  void kvOn48Pods() throws IOException {
+    assertShape(
+        "kv-sharded", 48, "pods 47, shards 32, routers 4, proposer 6, acceptor 3, replica 11");
+  }
+
+  @Test
+  void voting() throws IOException {
+    assertShape(
+        "voting",
+        26,
+        "pods 25, shards 1, routers 4, leader 8, leader_committed 3, leader_ask 4, participant 2");
+  }
+
+  @Test
+  void twoPhaseCommit() throws IOException {
+    assertShape(
+        "benchmark-twopc",
+        46,
+        "pods 44, shards 1, routers 4, coordinator 8, coordinator_commit 5, coordinator_prepare 4,"
+            + " coordinator_committed 8, coordinator_committed_2 3, participant 2,"
+            + " participant_vote 2");
+  }
+
+  private static void assertShape(String sample, int maxPods, String shape) throws IOException {
+    String text =
+        Files.readString(Path.of("samples", sample + ".yaml"))
+            .replaceFirst("maxPods: \\d+", "maxPods: " + maxPods);
+    ReadResult reading = ManifestInputs.read(new SourceText(sample + ".yaml", text));
+    Plan plan =
+        PlanningOutcome.search(reading, reading.inputs().orElseThrow()).plan().orElseThrow();
+    String partitions =
+        plan.placement().parts().stream()
+            .map(part -> part.name() + " " + part.partitions())
+            .collect(joining(", "));
+    assertEquals(
+        shape,
+        "pods %d, shards %d, routers %d, %s"
+            .formatted(
+                plan.predicted().pods(), plan.placement().shards(), plan.routers(), partitions),
+        "the plan has changed: measure it again, and update the README and docs/performance.md");
+  }
+}
