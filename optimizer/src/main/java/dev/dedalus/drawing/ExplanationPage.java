@@ -37,10 +37,9 @@ public final class ExplanationPage {
     Markup body = Markup.of("body").add(header(name, plan), pictures(plan), legend);
     List<String> notes = ShardNotes.of(plan.plan().placement());
     if (!notes.isEmpty()) {
-      body.add(
-          Markup.of("section")
-              .add(Markup.of("h2").text("Shards"), Markup.of("p").prose(String.join(" ", notes))));
+      body.add(note("Shards", String.join(" ", notes)));
     }
+    plan.unusedPods().ifPresent(limit -> body.add(note("Unused pods", limit)));
     plan.outlook().ifPresent(found -> body.add(outlook(found)));
     List<Markup> sections = new ArrayList<>();
     for (Part part : plan.shown().placement().parts()) {
@@ -50,6 +49,10 @@ public final class ExplanationPage {
     String layout = sections.size() > COLUMNS ? "many" : "few";
     body.add(Markup.of("main", "class", layout).add(sections));
     return "<!doctype html>\n" + Markup.of("html", "lang", "en").add(head(name), body) + "\n";
+  }
+
+  private static Markup note(String title, String text) {
+    return Markup.of("section").add(Markup.of("h2").text(title), Markup.of("p").prose(text));
   }
 
   private static Markup head(String name) {

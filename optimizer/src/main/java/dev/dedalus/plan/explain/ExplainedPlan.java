@@ -8,6 +8,7 @@ import dev.dedalus.plan.Route;
 import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.plan.search.GoalBounds;
 import dev.dedalus.plan.search.PlanningProblem;
+import dev.dedalus.plan.search.UnusedPodsDiagnosis;
 import java.util.List;
 import java.util.Optional;
 
@@ -75,6 +76,11 @@ public record ExplainedPlan(
   /** What runs. */
   public CostedPlacement shown() {
     return after.orElse(before);
+  }
+
+  /** Explains why the plan has fewer pods than its budget, if it does. This takes a simulation. */
+  public Optional<String> unusedPods() {
+    return UnusedPodsDiagnosis.of(plan, profile);
   }
 
   /**

@@ -35,6 +35,7 @@ public final class ExplanationText {
     section(
         "CPU time per request on one node, in µs, and utilization at peak throughput",
         LoadTable.of(plan));
+    plan.unusedPods().ifPresent(limit -> section("Unused pods", Paragraph.of("  ", limit)));
     plan.outlook()
         .ifPresent(found -> section("Predicted throughput with more pods", outlook(found)));
     section("Rewrites", StepLines.of(plan.steps()));

@@ -3,7 +3,9 @@ package dev.dedalus.plan.search;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.GateDurabilityCheck;
+import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Replay;
+import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.rewrite.Step;
@@ -113,6 +115,15 @@ final class CandidateGenerator {
     return mayMeasure() && Replay.of(task.program(), steps) instanceof Replay.Followed(var replay)
         ? Optional.of(structure(replay))
         : Optional.empty();
+  }
+
+  /** The state of a plan without its partitioning steps; empty as for {@link #follow}. */
+  Optional<SearchState> unpartitioned(Plan plan) {
+    return follow(
+        plan.steps().stream()
+            .map(AppliedStep::step)
+            .filter(step -> step.partitions() == 1)
+            .toList());
   }
 
   /**

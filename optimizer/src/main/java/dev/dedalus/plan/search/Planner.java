@@ -7,7 +7,6 @@ import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Prediction;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.plan.Workload;
-import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.ShardingRewrite;
 import dev.dedalus.rewrite.Step;
@@ -176,12 +175,7 @@ public final class Planner {
         new PlanningProblem(
             plan.program(), plan.workload(), plan.goals(), profile, CancellationToken.NONE);
     CandidateGenerator generator = new CandidateGenerator(task, SearchLimits.STANDARD);
-    List<Step> moves =
-        plan.steps().stream()
-            .map(AppliedStep::step)
-            .filter(step -> step.partitions() == 1)
-            .toList();
-    SearchState structure = generator.follow(moves).orElseThrow();
+    SearchState structure = generator.unpartitioned(plan).orElseThrow();
     return new GreedySearch(task, generator)
         .size(
             structure,

@@ -1,0 +1,195 @@
+package dev.dedalus.plan.search;
+
+import static dev.dedalus.plan.search.ShardCoefficients.GAIN_MIN;
+import static dev.dedalus.plan.search.ShardCoefficients.LOAD_TOLERANCE;
+
+import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.placement.Part;
+import dev.dedalus.plan.Goals;
+import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.Prediction;
+import dev.dedalus.plan.ShardBounds;
+import dev.dedalus.rewrite.ShardPartitioning;
+import dev.dedalus.rewrite.ShardingRewrite;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
+
+/**
+ * Explains why a plan has fewer pods than its budget, by lifting one limit after another. It varies
+ * only the numbers of shards, partitions and routers, and searches for no further rewrites.
+ */
+public final class UnusedPodsDiagnosis {
+  private static final double MICROS_PER_SECOND = 1e6;
+
+  private final Plan plan;
+  private final Goals goals;
+  private final MachineProfile profile;
+  private final int budget;
+  private final Optional<SearchState> structure;
+  private final Optional<ShardCostModel> shardModel;
+
+  /** Another size of the plan, with its throughput relative to the plan's. */
+  private record Resized(long pods, int routers, int shards, double gain) {}
+
+  private UnusedPodsDiagnosis(Plan plan, MachineProfile profile, int budget) {
+    this.plan = plan;
+    this.goals = plan.goals();
+    this.profile = profile;
+    this.budget = budget;
+    PlanningProblem task =
+        new PlanningProblem(
+            plan.program(), plan.workload(), goals, profile, CancellationToken.NONE);
+    this.structure =
+        isSharded()
+            ? Optional.empty()
+            : new CandidateGenerator(task, SearchLimits.STANDARD).unpartitioned(plan);
+    this.shardModel =
+        isSharded() || ShardSearch.isAllowed(task)
+            ? Optional.of(ShardCostModel.measure(task))
+            : Optional.empty();
+  }
+
+  /**
+   * Returns a paragraph that names the limit; empty if the plan has no pod budget or uses all of
+   * it.
+   *
+   * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
+   */
+  public static Optional<String> of(Plan plan, MachineProfile profile) {
+    int pods = plan.predicted().pods();
+    int budget = plan.goals().maxPods().orElse(0);
+    if (pods >= budget) {
+      return Optional.empty();
+    }
+    double promised = GoalBounds.UTILISATION * plan.predicted().throughputPerSecond();
+    String limit =
+        promised >= plan.goals().throughputPerSecond().orElse(Double.POSITIVE_INFINITY)
+            ? "It needs no more to meet its throughput goal."
+            : new UnusedPodsDiagnosis(plan, profile, budget).limit();
+    return Optional.of("The plan uses " + pods + " of " + budget + " pods. " + limit);
+  }
+
+  private String limit() {
+    if (faster(goals, budget).isPresent()) {
+      return "The budget allows a faster plan. Plan again without --base or --steps to get it.";
+    }
+    if (goals.maxCpu().isPresent() && faster(goals.withoutBudget(), budget).isPresent()) {
+      return "More pods would need more cores than maxCpu allows.";
+    }
+    Goals anyRouters = goals.withRoutersAsNeeded();
+    ShardBounds uncapped = ShardBounds.atLeast(goals.shards().min());
+    return "The bottleneck is "
+        + plan.predicted().busiest()
+        + ". "
+        + faster(anyRouters, budget)
+            .or(() -> faster(goals.withShards(uncapped), budget))
+            .or(() -> nextFaster(goals))
+            .or(() -> nextFaster(anyRouters.withShards(uncapped)))
+            .flatMap(this::exceededLimits)
+            .orElseGet(this::beyondAnyBudget);
+  }
+
+  private Optional<String> exceededLimits(Resized next) {
+    List<String> needs = new ArrayList<>();
+    if (next.pods() > budget) {
+      needs.add(next.pods() + " pods");
+    }
+    if (next.routers() > goals.routersMax()) {
+      needs.add(next.routers() + " routers (access.routers.max is " + goals.routersMax() + ")");
+    }
+    if (next.shards() > goals.shards().max()) {
+      needs.add(next.shards() + " shards (maxShards allows " + goals.shards().max() + ")");
+    }
+    return needs.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            String.format(
+                Locale.ROOT,
+                "A plan with %.1f times the throughput needs %s.",
+                next.gain(),
+                String.join(" and ", needs)));
+  }
+
+  private String beyondAnyBudget() {
+    if (isSharded()
+        && (goals.disabled().contains(ShardingRewrite.NAME)
+            || goals.disabled().contains(ShardPartitioning.NAME))) {
+      return "A rewrite that adds or distributes shards is disabled.";
+    }
+    Prediction predicted = plan.predicted();
+    double busiestMicros = predicted.loadMicrosPerRequest().getOrDefault(predicted.busiest(), 0.0);
+    List<String> whole =
+        structure.stream()
+            .flatMap(state ->
+                state.parts().stream().map(Part::name).filter(part -> !isSplittable(state, part)))
+            .filter(part ->
+                LOAD_TOLERANCE * predicted.loadMicrosPerRequest().getOrDefault(part, 0.0)
+                    >= busiestMicros)
+            .toList();
+    return whole.isEmpty()
+        ? "More nodes would cost about as much in socket operations as they gain."
+        : "No allowed rewrite can partition " + String.join(" or ", whole) + ".";
+  }
+
+  /** The faster size with the smallest budget. */
+  private Optional<Resized> nextFaster(Goals relaxed) {
+    return faster(relaxed, GoalBounds.PODS_MAX)
+        .map(fastest ->
+            IntStream.range(budget, Math.toIntExact(fastest.pods()))
+                .boxed()
+                .flatMap(pods -> faster(relaxed, pods).stream())
+                .findFirst()
+                .orElse(fastest));
+  }
+
+  /** The size that the planner chooses for a budget, if it is clearly faster than the plan. */
+  private Optional<Resized> faster(Goals relaxed, int pods) {
+    Goals within = relaxed.within(OptionalDouble.empty(), pods);
+    return structure
+        .flatMap(state -> partitioned(state, within))
+        .filter(next -> next.gain() >= LOAD_TOLERANCE)
+        .or(() ->
+            sharded(within)
+                .filter(next -> next.gain() >= (isSharded() ? LOAD_TOLERANCE : GAIN_MIN)));
+  }
+
+  private Optional<Resized> partitioned(SearchState state, Goals within) {
+    NodeGroups nodes =
+        NodeGroups.of(state.placement(), state.loads(), profile)
+            .within(within, state.parts(), part -> isSplittable(state, part));
+    return Sizing.of(nodes, GoalBounds.of(within), state.loads().totalMicros())
+        .map(size -> new Resized(size.allocation().pods(), size.routers(), 1, gain(size.micros())));
+  }
+
+  private Optional<Resized> sharded(Goals within) {
+    return shardModel
+        .flatMap(model -> new ShardAllocator(model, within).best())
+        .filter(size -> isSharded() || size.isPartitioned())
+        .map(size ->
+            new Resized(
+                size.pods(),
+                size.routers(),
+                size.shards(),
+                gain(size.micros(GoalBounds.of(within)))));
+  }
+
+  /** The search never partitions a relay. */
+  private static boolean isSplittable(SearchState state, String part) {
+    return state.isSplittable(part)
+        && state.replay().plainSteps().stream()
+            .noneMatch(step ->
+                step.rewrite().equals(CandidateGenerator.RELAY) && step.component().equals(part));
+  }
+
+  private boolean isSharded() {
+    return plan.placement().shards() > 1;
+  }
+
+  private double gain(double micros) {
+    return MICROS_PER_SECOND / micros / plan.predicted().throughputPerSecond();
+  }
+}
