@@ -24,6 +24,7 @@ final class RuleGraph {
   private final List<Set<String>> readBy = new ArrayList<>();
   private final List<BitSet> next = new ArrayList<>();
   private final List<BitSet> previous = new ArrayList<>();
+  private final List<BitSet> inseparable = new ArrayList<>();
 
   /** The graph of rules, none of which derives what never changes. */
   RuleGraph(List<CheckedRule> rules, EdbRelations edb) {
@@ -47,6 +48,9 @@ final class RuleGraph {
       sources.stream().forEach(source -> next.get(source).or(targets));
       targets.stream().forEach(target -> previous.get(target).or(sources));
     });
+    for (int i = 0; i < rules.size(); i++) {
+      inseparable.add(inseparableFrom(i));
+    }
   }
 
   private static BitSet at(SequencedMap<String, BitSet> sets, String relation) {
@@ -181,20 +185,20 @@ final class RuleGraph {
 
   /** The rules with all that derive the same relations and all that were generated with them. */
   BitSet whole(BitSet set) {
-    return closed(
-        set,
-        member -> {
-          BitSet together = new BitSet();
-          if (!sends(member)) {
-            together.or(deriving(rule(member).rule().head().relation()));
-          }
-          for (int other = 0; other < size(); other++) {
-            if (rule(member).isGeneratedWith(rule(other))) {
-              together.set(other);
-            }
-          }
-          return together;
-        });
+    return closed(set, inseparable::get);
+  }
+
+  private BitSet inseparableFrom(int member) {
+    BitSet together =
+        sends(member) ? new BitSet() : deriving(rule(member).rule().head().relation());
+    if (rule(member).generatingStep() > 0) {
+      for (int other = 0; other < size(); other++) {
+        if (rule(member).isGeneratedWith(rule(other))) {
+          together.set(other);
+        }
+      }
+    }
+    return together;
   }
 
   private static BitSet closed(BitSet from, Neighbours neighbours) {
