@@ -32,7 +32,7 @@ class UnusedPodsDiagnosisTest {
   void theNamedBudgetGivesAFasterPlan() {
     assertMorePodsHelp(Programs.library("chain"), 6);
     assertMorePodsHelp(Programs.library("chain"), 9);
-    assertMorePodsHelp(Programs.library("benchmark/pbft").ephemeral(), 12);
+    assertMorePodsHelp(Programs.library("quorum-write"), 7);
   }
 
   @Test
