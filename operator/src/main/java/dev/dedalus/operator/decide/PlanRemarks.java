@@ -44,7 +44,7 @@ record PlanRemarks(
     }
     String why =
         goals.throughput() == null
-            ? "no plan with more pods is faster"
+            ? "no larger plan within the limits is faster, and kubectl dedalus explain names the limit"
             : "that is enough for spec.goals.throughput";
     return Optional.of(
         "it uses %s of the %s pods that spec.goals.maxPods allows: %s"
