@@ -74,6 +74,17 @@ public final class LibraryVariant {
                     new IncludedText(
                         path, replace(ProgramLibrary.file(path).orElseThrow(), changes.get(path))))
                 : new LibraryFiles().find(from, path);
+    return check(text, parameters, files);
+  }
+
+  /** Any program, on the unchanged files of a revision. */
+  public static Placement onRevision(
+      String text, Map<String, Integer> parameters, LibraryRevision revision) {
+    return check(text, parameters, new LibraryFiles(revision));
+  }
+
+  private static Placement check(
+      String text, Map<String, Integer> parameters, IncludedTexts files) {
     Map<String, Value> values = new TreeMap<>();
     parameters.forEach((name, value) -> values.put(name, Value.of(value)));
     CheckResult checked =
