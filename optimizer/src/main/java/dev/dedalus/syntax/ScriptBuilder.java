@@ -109,7 +109,9 @@ final class ScriptBuilder {
         head.relations() == null
             ? List.of()
             : head.relations().relation().stream().map(name -> name.getText()).toList();
-    model = Optional.of(new TestProperties.Model(body, ignored, spans.of(head)));
+    model =
+        Optional.of(
+            new TestProperties.Model(body, head.REJECTIONS() != null, ignored, spans.of(head)));
   }
 
   /** Adds a request of a named client. */

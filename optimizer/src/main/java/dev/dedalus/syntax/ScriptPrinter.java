@@ -32,6 +32,9 @@ final class ScriptPrinter {
 
   private static void model(TestProperties.Model model, String indentation, StringBuilder out) {
     out.append(indentation).append("linearizable");
+    if (model.comparesRejections()) {
+      out.append(" with rejections");
+    }
     if (!model.ignored().isEmpty()) {
       out.append(" ignoring ").append(String.join(", ", model.ignored()));
     }

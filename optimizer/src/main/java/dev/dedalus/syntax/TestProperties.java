@@ -45,9 +45,11 @@ public record TestProperties(boolean timed, List<Property> stated, Optional<Mode
   /**
    * A one-node program that defines the correct replies.
    *
+   * @param comparesRejections whether a {@code reject} is correct only if the model sends it too
    * @param ignored the replies that say that a request had no effect
    */
-  public record Model(List<Declaration> body, List<String> ignored, Span span) {
+  public record Model(
+      List<Declaration> body, boolean comparesRejections, List<String> ignored, Span span) {
     public Model {
       body = List.copyOf(body);
       ignored = List.copyOf(ignored);

@@ -28,7 +28,11 @@ final class History {
   private final TestSetup setup;
   private final SimulatedCluster cluster;
   private final ActiveFaults faults;
-  private final SequencedMap<RequestId, Operation> operations = new LinkedHashMap<>();
+  private final SequencedMap<Fact, Operation> operations = new LinkedHashMap<>();
+
+  /** The request that a reply with this id answers. */
+  private final Map<RequestId, Fact> current = new HashMap<>();
+
   private final Map<RequestId, Integer> replyCounts = new HashMap<>();
   private final Set<Fact> requests = new LinkedHashSet<>();
   private final Set<Fact> replies = new LinkedHashSet<>();
@@ -79,13 +83,7 @@ final class History {
    */
   void send(Fact request, Optional<NodeValue> to, int target) {
     requests.add(request);
-    id(request)
-        .filter(id -> !operations.containsKey(id))
-        .ifPresent(id ->
-            operations.put(
-                id,
-                new Operation(
-                    id, request, ++moment, LinearizationSearch.PENDING, Optional.empty())));
+    id(request).ifPresent(id -> begin(id, request));
     ClientValue client = (ClientValue) request.row().get(0);
     List<Value> columns = request.row().slice(1, request.row().arity()).values();
     Optional<NodeValue> receiver = to.or(() -> receiver(request.relation(), target));
@@ -93,6 +91,17 @@ final class History {
       cluster.network().submit(client, request.relation(), columns, receiver.get());
     } else {
       cluster.network().submit(client, request.relation(), columns);
+    }
+  }
+
+  /** A different request with a used id is an operation only if the model may have to reject it. */
+  private void begin(RequestId id, Fact request) {
+    if (!current.containsKey(id) || setup.comparesRejections()) {
+      current.put(id, request);
+      operations.computeIfAbsent(
+          request,
+          first ->
+              new Operation(id, first, ++moment, LinearizationSearch.PENDING, Optional.empty()));
     }
   }
 
@@ -122,13 +131,14 @@ final class History {
   }
 
   private void answer(RequestId id, Fact reply) {
-    Operation open = operations.get(id);
+    Operation open = operations.get(current.get(id));
     if (open != null
         && setup.request(open.request().relation()).replies().contains(reply.relation())) {
       replyCounts.merge(id, 1, Integer::sum);
       if (open.reply().isEmpty()) {
         operations.put(
-            id, new Operation(id, open.request(), open.start(), ++moment, Optional.of(reply)));
+            open.request(),
+            new Operation(id, open.request(), open.start(), ++moment, Optional.of(reply)));
       }
     }
   }
@@ -180,7 +190,7 @@ final class History {
     for (Fact reply : replies) {
       Row columns = reply.row().slice(1, reply.row().arity());
       Optional<Operation> answered =
-          id(reply.relation(), reply.row().get(0), columns).map(operations::get);
+          id(reply.relation(), reply.row().get(0), columns).map(current::get).map(operations::get);
       if (answered.isEmpty() || belongs(answered.get().request(), shard)) {
         facts.add(reply);
       }

@@ -62,7 +62,7 @@ final class TestSetup {
     this.functions = new StepFunctionCache(placement);
     this.observer = new Observer(placement, test);
     this.clients = new ScriptClients(test);
-    this.model = test.model().map(found -> new ReferenceModel(found, test));
+    this.model = test.model().map(found -> new ReferenceModel(found, test, program));
     this.phases = ScriptPhase.of(test.script());
     this.nodes = program.components().stream().flatMap(one -> one.nodes().stream()).toList();
     this.processes = placement.nodes();
@@ -90,6 +90,10 @@ final class TestSetup {
 
   boolean isTimed() {
     return test.properties().timed();
+  }
+
+  boolean comparesRejections() {
+    return test.properties().model().filter(TestProperties.Model::comparesRejections).isPresent();
   }
 
   /** Whether the test has {@code pre} rules, written or implied. */

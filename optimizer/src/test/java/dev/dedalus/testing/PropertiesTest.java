@@ -204,6 +204,7 @@ class PropertiesTest {
         reply timed(id: int);
         component clients {
           never(of, send) :- wait(of, send).
+          with(rejections) :- never(_, rejections).
           timed@once(linearizable) :~ never(once, linearizable).
         }
         """,
@@ -225,7 +226,7 @@ class PropertiesTest {
               never a(v) :- box::value(_, v), v < 0.
               eventually b() :- box(_).
               eventually not c() :- box(n), node::down(n).
-              linearizable ignoring holds, written { written@c(id) :~ write(c, id, _). }
+              linearizable with rejections ignoring holds, written { written@c(id) :~ write(c, id, _). }
             }
             """;
     ParsedProgram parsed = Parser.parse("t", text).program().orElseThrow();

@@ -172,7 +172,7 @@ property
 
 // The statements of the model follow in braces.
 modelHead
-  : LINEARIZABLE ( IGNORING relations )?
+  : LINEARIZABLE ( WITH REJECTIONS )? ( IGNORING relations )?
   ;
 
 moment
@@ -297,6 +297,7 @@ word
   | RECOVERS | FROM | PEERS | BY | MERGING | CLEARING
   | SURVIVES | KEEPS | READY | CRASH | START | LOSE | HEAL
   | WAIT | CLIENTS | SEND_WORD | ONCE | OF | TIMED | NEVER | EVENTUALLY | LINEARIZABLE | IGNORING
+  | WITH | REJECTIONS
   ;
 
 PROGRAM : 'program' ;
@@ -356,6 +357,8 @@ NEVER : 'never' ;
 EVENTUALLY : 'eventually' ;
 LINEARIZABLE : 'linearizable' ;
 IGNORING : 'ignoring' ;
+WITH : 'with' ;
+REJECTIONS : 'rejections' ;
 SET : 'set' ;
 
 IN : 'in' ;

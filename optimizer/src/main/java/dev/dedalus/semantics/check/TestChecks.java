@@ -1,6 +1,7 @@
 package dev.dedalus.semantics.check;
 
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.syntax.BodyItem;
@@ -83,6 +84,7 @@ final class TestChecks {
       DiagnosticCollector report) {
     Set<String> used = usedRelations(model, report);
     checkRequests(program, test, model, used, report);
+    checkIgnored(program, model, report);
     if (report.hasErrors()) {
       return Optional.empty();
     }
@@ -185,8 +187,19 @@ final class TestChecks {
             "add a rule that answers this request");
       }
     }
+  }
+
+  private static void checkIgnored(
+      CheckedProgram program, TestProperties.Model model, DiagnosticCollector report) {
     for (String name : model.ignored()) {
-      if (program.requests().stream().noneMatch(request -> request.replies().contains(name))) {
+      if (model.comparesRejections() && RejectReply.is(program, name)) {
+        report.add(
+            DiagnosticCode.TEST_STATEMENT,
+            model.span(),
+            "the model cannot both compare and ignore `" + name + "`",
+            "remove it after `ignoring`, and let the model send the rejections that are correct");
+      } else if (program.requests().stream()
+          .noneMatch(request -> request.replies().contains(name))) {
         report.add(
             DiagnosticCode.UNKNOWN_RELATION,
             model.span(),
