@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,9 +24,26 @@ class InitCommandTest {
     assertFalse(check.out().contains("is open"), check.out());
     Outcome tests = Outcome.of("test", made + "/our-names.ded");
     assertEquals(0, tests.status(), tests.out());
-    assertEquals(2, tests.out().lines().filter(line -> line.contains("ok")).count(), tests.out());
+    assertEquals(3, tests.out().lines().filter(line -> line.contains("ok")).count(), tests.out());
     Outcome plan = Outcome.of("plan", "--output", "text", made + "/our-names.yaml");
     assertTrue(plan.out().contains("co-hash-partitioning"), plan.out() + plan.errors());
+  }
+
+  @Test
+  void theModelPassesAFaultSearchAndCatchesAWrongRejection() throws IOException {
+    assertEquals(0, Outcome.of("init", folder.resolve("names").toString()).status());
+    Path file = folder.resolve("names/names.ded");
+    Outcome right =
+        Outcome.of("test", "--explore", "--runs", "200", file.toString(), "is_linearizable");
+    assertEquals(0, right.status(), right.out());
+    Files.writeString(
+        file,
+        Files.readString(file)
+            .replace(
+                "  // Clients retry", "reject@c(id, \"failed\", \"\") :~ release(c, id, _). //")
+            .replaceFirst("(free@c.*)\\.", "$1, id < 0."));
+    Outcome wrong = Outcome.of("test", file.toString(), "is_linearizable");
+    assertTrue(wrong.out().contains("not linearizable"), wrong.out() + wrong.errors());
   }
 
   @Test
