@@ -189,6 +189,7 @@ final class CarriedColumn {
         key,
         table.keep(),
         table.shardedBy(),
+        table.storesAnswers(),
         table.span());
   }
 

@@ -97,6 +97,7 @@ final class InitialRowsPerKey {
         table.key(),
         table.keep(),
         table.shardedBy(),
+        table.storesAnswers(),
         table.span());
   }
 }

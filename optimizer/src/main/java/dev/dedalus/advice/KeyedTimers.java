@@ -185,6 +185,7 @@ final class KeyedTimers {
         table.key(),
         table.keep(),
         table.shardedBy(),
+        table.storesAnswers(),
         table.span());
   }
 

@@ -110,6 +110,7 @@ final class ShardKeys {
           table.key(),
           table.keep(),
           clause(table),
+          table.storesAnswers(),
           table.span());
     }
     return statement;

@@ -48,7 +48,11 @@ public final class RejectReply {
     /** The session and the id belong to a different request. This request has no effect. */
     KEY_REUSED("key-reused"),
     /** The program could not complete the request, which may have had an effect. */
-    FAILED("failed");
+    FAILED("failed"),
+    /**
+     * The request is {@linkplain StoredAnswers#RETRY_ONLY retry-only}, and has no stored answer.
+     */
+    ANSWER_BUDGET("answer-budget");
 
     private final String text;
 

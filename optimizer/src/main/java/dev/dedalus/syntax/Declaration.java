@@ -95,6 +95,7 @@ public sealed interface Declaration {
    * {@code table n(s: int) init (0);}.
    *
    * @param key absent without a {@code key} clause; an empty list for {@code key ()}
+   * @param storesAnswers whether the table has the clause {@code stores answers}
    */
   record Table(
       String name,
@@ -104,12 +105,26 @@ public sealed interface Declaration {
       Optional<List<String>> key,
       Optional<Keep> keep,
       Optional<ColumnName> shardedBy,
+      boolean storesAnswers,
       Span span)
       implements Declaration {
     public Table {
       columns = List.copyOf(columns);
       init = List.copyOf(init);
       key = key.map(List::copyOf);
+    }
+
+    /** Creates a table that stores no answers. */
+    public Table(
+        String name,
+        List<Column> columns,
+        Optional<BodyItem.Literal> until,
+        List<List<Term>> init,
+        Optional<List<String>> key,
+        Optional<Keep> keep,
+        Optional<ColumnName> shardedBy,
+        Span span) {
+      this(name, columns, until, init, key, keep, shardedBy, false, span);
     }
   }
 

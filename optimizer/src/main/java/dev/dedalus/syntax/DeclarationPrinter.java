@@ -185,7 +185,7 @@ final class DeclarationPrinter {
         .ifPresent(keep ->
             out.append(keep.max() ? " keep max(" : " keep min(").append(keep.column()).append(')'));
     table.shardedBy().ifPresent(this::shardKey);
-    out.append(';');
+    out.append(table.storesAnswers() ? " stores answers;" : ";");
   }
 
   private void timer(Declaration.Timer timer) {

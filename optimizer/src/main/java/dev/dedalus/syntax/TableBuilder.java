@@ -28,6 +28,7 @@ final class TableBuilder {
     Optional<List<String>> key = Optional.empty();
     Optional<Declaration.Keep> keep = Optional.empty();
     Optional<Declaration.ColumnName> shardedBy = Optional.empty();
+    boolean storesAnswers = false;
     Set<String> seen = new HashSet<>();
     for (DedalusParser.TableClauseContext clause : table.tableClause()) {
       once(clause, seen);
@@ -38,6 +39,8 @@ final class TableBuilder {
         init = clause.row().stream().map(row -> terms.terms(row.terms())).toList();
       } else if (clause.keep() != null) {
         keep = Optional.of(keep(clause.keep()));
+      } else if (clause.STORES_ANSWERS() != null) {
+        storesAnswers = true;
       } else if (clause.shardKey() != null) {
         DedalusParser.NameContext column = clause.shardKey().name();
         shardedBy = Optional.of(new Declaration.ColumnName(column.getText(), spans.of(column)));
@@ -46,7 +49,8 @@ final class TableBuilder {
       }
     }
     String name = table.relation().getText();
-    return new Declaration.Table(name, columns, until, init, key, keep, shardedBy, spans.of(table));
+    return new Declaration.Table(
+        name, columns, until, init, key, keep, shardedBy, storesAnswers, spans.of(table));
   }
 
   private void once(DedalusParser.TableClauseContext clause, Set<String> seen) {

@@ -141,6 +141,7 @@ final class TokenText {
     return switch (type) {
       case DedalusLexer.EXEMPT_FROM_QUOTA -> "`exempt from quota`";
       case DedalusLexer.SHARDED_BY -> "`sharded by`";
+      case DedalusLexer.STORES_ANSWERS -> "`stores answers`";
       case DedalusLexer.PER_SHARD -> "`per shard`";
       default ->
           Optional.ofNullable(DedalusLexer.VOCABULARY.getLiteralName(type))

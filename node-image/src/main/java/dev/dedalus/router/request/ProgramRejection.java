@@ -23,6 +23,7 @@ public record ProgramRejection(long id, Answer.Refused refusal) {
             .orElse(RejectReply.Kind.FAILED)) {
           case INVALID -> RefusalReason.INVALID;
           case KEY_REUSED -> RefusalReason.KEY_REUSED;
+          case ANSWER_BUDGET -> RefusalReason.QUOTA;
           case FAILED -> RefusalReason.FAILED;
         };
     String detail = WireText.truncate(text(row, RejectReply.DETAIL_COLUMN), DETAIL_BYTES_MAX);

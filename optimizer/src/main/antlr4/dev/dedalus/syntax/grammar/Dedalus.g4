@@ -93,6 +93,7 @@ tableClause
   | KEY LEFT_PARENTHESIS ( name ( COMMA name )* )? RIGHT_PARENTHESIS
   | keep
   | shardKey
+  | STORES_ANSWERS
   ;
 
 row
@@ -375,6 +376,7 @@ ANYTHING : '_' ;
 EXEMPT_FROM_QUOTA : 'exempt' [ \t\r\n]+ 'from' [ \t\r\n]+ 'quota' ;
 SHARDED_BY : 'sharded' [ \t\r\n]+ 'by' [ \t\r\n] ;
 PER_SHARD : 'per' [ \t\r\n]+ 'shard' ;
+STORES_ANSWERS : 'stores' [ \t]+ 'answers' ;
 
 NOW : ':-' ;
 NEXT : ':+' ;

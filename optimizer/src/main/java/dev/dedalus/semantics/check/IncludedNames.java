@@ -165,6 +165,7 @@ final class IncludedNames {
         table.key(),
         table.keep(),
         table.shardedBy(),
+        table.storesAnswers(),
         table.span());
   }
 

@@ -1,0 +1,36 @@
+package dev.dedalus.semantics;
+
+import dev.dedalus.syntax.Declaration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The {@code stores answers} clauses of a program (docs/language.md). */
+public final class StoredAnswers {
+  /**
+   * A request with this {@code low}, or a lesser one, may get a stored answer but must not add one.
+   * Requests with an idempotency key have exactly this value.
+   */
+  public static final long RETRY_ONLY = -(1L << 62);
+
+  private StoredAnswers() {}
+
+  /** Returns whether any table has the clause. */
+  public static boolean areDeclaredBy(CheckedProgram program) {
+    return program.components().stream().anyMatch(one -> !tables(program, one.name()).isEmpty());
+  }
+
+  /** Returns the names of a component's tables that have the clause. */
+  public static List<String> tables(CheckedProgram program, String component) {
+    List<String> names = new ArrayList<>();
+    for (Declaration declaration : program.source().declarations()) {
+      if (declaration instanceof Declaration.Component found && found.name().equals(component)) {
+        for (Declaration statement : found.body()) {
+          if (statement instanceof Declaration.Table table && table.storesAnswers()) {
+            names.add(table.name());
+          }
+        }
+      }
+    }
+    return names;
+  }
+}
