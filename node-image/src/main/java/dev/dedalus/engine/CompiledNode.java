@@ -465,10 +465,9 @@ public final class CompiledNode {
   }
 
   /**
-   * Returns the heap space that the node's rows, indexes and blobs occupy, including derived rows.
-   * The figure falls as soon as a step has deleted rows. It excludes spare capacity: an array can
-   * be twice as large as its rows, and free blocks can add a quarter to the blobs. Call this
-   * between steps; it takes time in proportion to the number of relations.
+   * Returns the heap space of all rows, indexes and blobs, which falls as soon as rows are deleted.
+   * It excludes spare capacity: an array can be twice as large as its rows, and free blocks can add
+   * a quarter to the blobs. Call this between steps; it visits every relation.
    */
   public long stateBytes() {
     return memory.usedBytes();
@@ -494,7 +493,8 @@ public final class CompiledNode {
     return contents().rows(relation);
   }
 
-  private StoreInspector contents() {
+  /** Returns a view of the stores, for use between steps. */
+  public StoreInspector contents() {
     return new StoreInspector(given, catalog, stores, codec);
   }
 }

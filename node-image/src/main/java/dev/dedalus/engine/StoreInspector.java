@@ -17,7 +17,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Reads the contents of a node's stores between steps, for metrics, tools and tests. */
-record StoreInspector(StepRules given, Catalog catalog, NodeStores stores, LeafCodec codec) {
+public record StoreInspector(StepRules given, Catalog catalog, NodeStores stores, LeafCodec codec) {
   /** Returns the number of rows that each relation retains across ticks. */
   SortedMap<String, Long> carriedCounts() {
     SortedMap<String, Long> counts = new TreeMap<>();
@@ -43,6 +43,31 @@ record StoreInspector(StepRules given, Catalog catalog, NodeStores stores, LeafC
                 catalog.shape(register.rows()).relation(),
                 (long) stores.rows(register.top()).size()));
     return counts;
+  }
+
+  /** Returns the total length of the strings, bytes and sets in a relation. */
+  public long blobBytes(String relation) {
+    Integer store = catalog.known(relation);
+    if (store == null) {
+      return 0;
+    }
+    long[] bytes = {stores.owner(store) instanceof CountedRelation rows ? rows.blobBytes() : 0};
+    RowLayout columns = stores.columns(store);
+    int[] handles = columns.handles();
+    CogroupOperator cogroups = stores.cogroupsOf(store);
+    if (cogroups != null && handles.length > 0) {
+      cogroups.forEach(
+          store,
+          smallSet -> {
+            for (int row = 0; row < smallSet.top; row++) {
+              for (int leaf : handles) {
+                bytes[0] +=
+                    codec.blobs().length((int) smallSet.cells[row * columns.width() + leaf]);
+              }
+            }
+          });
+    }
+    return bytes[0];
   }
 
   /** Returns whether a relation has a row. */

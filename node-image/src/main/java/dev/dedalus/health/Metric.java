@@ -129,8 +129,12 @@ public enum Metric {
   QUOTA_USED_BYTES("dedalus.quota.used.bytes", "Bytes that count against the storage quota"),
   /** The limit of those bytes, by resource. */
   QUOTA_LIMIT_BYTES("dedalus.quota.limit.bytes", "The limit of the storage quota"),
-  /** 1 while routers reject requests because of this node, by resource. */
+  /** 1 while the usage is above the limit, by resource. */
   QUOTA_EXCEEDED("dedalus.quota.exceeded", "1 while the storage quota is exceeded"),
+  /** The size of the answers that a node stores for retries. */
+  ANSWERS_USED_BYTES("dedalus.answers.used.bytes", "The size of the answers stored for retries"),
+  /** The limit of that size. */
+  ANSWERS_BUDGET_BYTES("dedalus.answers.budget.bytes", "The budget for stored answers"),
   /** Iterations of a router's event loop that received or sent a peer message. */
   ROUTER_PASSES("dedalus.router.passes", "Event loop iterations that handled peer messages"),
   /** Requests sent to nodes by a router; one to all instances counts once. */

@@ -102,4 +102,9 @@ final class CompiledExecutor implements RuleExecutor {
   public boolean holds(String relation) {
     return steps.holds(relation);
   }
+
+  @Override
+  public long valueBytes(String table) {
+    return steps.contents().blobBytes(table);
+  }
 }

@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.NodeState;
 import dev.dedalus.evaluate.StepBatch;
@@ -9,6 +10,7 @@ import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
 import dev.dedalus.wal.ChangeBuffer;
 import dev.dedalus.wal.DurableRowSink;
 import java.util.List;
@@ -81,5 +83,24 @@ final class InterpretedExecutor implements RuleExecutor {
   @Override
   public boolean holds(String relation) {
     return !state.rows(relation).isEmpty();
+  }
+
+  @Override
+  public long valueBytes(String table) {
+    return state.rows(table).stream().mapToLong(row -> valueBytes(row.values())).sum();
+  }
+
+  private static long valueBytes(List<Value> values) {
+    long bytes = 0;
+    for (Value value : values) {
+      bytes +=
+          switch (value) {
+            case Value.TupleValue tuple -> valueBytes(tuple.elements());
+            case Value.StringValue _, Value.BytesValue _, Value.SetValue _ ->
+                CanonicalBytes.of(value).length;
+            default -> 0;
+          };
+    }
+    return bytes;
   }
 }

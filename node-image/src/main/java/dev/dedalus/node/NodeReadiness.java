@@ -227,6 +227,11 @@ final class NodeReadiness {
     }
 
     @Override
+    public long valueBytes(String table) {
+      return executor.valueBytes(table);
+    }
+
+    @Override
     public void handOut(DurableRowSink to) throws MalformedFrameException {
       executor.handOut(to);
     }

@@ -5,12 +5,14 @@ import dev.dedalus.quota.HeapGauge;
 import dev.dedalus.quota.NodeQuota;
 import dev.dedalus.quota.Usage;
 import dev.dedalus.semantics.Request;
+import dev.dedalus.semantics.StoredAnswers;
 import dev.dedalus.transport.QuotaGrant;
 import dev.dedalus.transport.QuotaQuery;
 import dev.dedalus.wal.Disk;
 import dev.dedalus.wal.WriteAheadLog;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Executors;
@@ -32,6 +34,7 @@ final class QuotaMonitor implements AutoCloseable {
   private final Optional<WriteAheadLog> wal;
   private final NodeQuota quota;
   private final boolean hasExemptRequests;
+  private final List<String> answerTables;
 
   /** The size of the node's files plus the free space; negative until it has been measured. */
   private volatile long capacityBytes = -1;
@@ -41,7 +44,11 @@ final class QuotaMonitor implements AutoCloseable {
     this.wal = wal;
     this.hasExemptRequests =
         settings.placement().program().requests().stream().anyMatch(Request::exemptFromQuota);
-    this.quota = new NodeQuota(heapBytes, wal.isPresent(), settings.routers(), registry, log);
+    this.answerTables =
+        StoredAnswers.tables(settings.placement().program(), settings.node().component());
+    this.quota =
+        new NodeQuota(
+            heapBytes, wal.isPresent(), !answerTables.isEmpty(), settings.routers(), registry, log);
   }
 
   /** Starts to measure the disk, once the state has been recovered. */
@@ -75,6 +82,9 @@ final class QuotaMonitor implements AutoCloseable {
   /** Updates the quota between two steps. */
   void measure(StepLoop steps) {
     update(steps.peakStateBytes(deletionBytes()));
+    if (!answerTables.isEmpty() && steps.hasStarted()) {
+      quota.updateAnswers(steps.answerBytes(answerTables));
+    }
   }
 
   /**

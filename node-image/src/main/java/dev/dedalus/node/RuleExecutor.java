@@ -60,6 +60,11 @@ interface RuleExecutor {
     return OptionalLong.empty();
   }
 
+  /** Returns the size of the values of variable length in a table. */
+  default long valueBytes(String table) {
+    return 0;
+  }
+
   /** Passes the durable rows, as of the last step, to a sink. */
   default void handOut(DurableRowSink to) throws MalformedFrameException {}
 

@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.quota.AnswerBudget;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.RowSink;
@@ -240,6 +241,20 @@ final class StepLoop {
       total += bytes.getAsLong();
     }
     return OptionalLong.of(total);
+  }
+
+  /** Returns the size of these tables in all shards, as the {@link AnswerBudget} counts it. */
+  long answerBytes(List<String> tables) {
+    long bytes = 0;
+    for (ShardStepper shard : shards) {
+      Map<String, Long> rows = shard.executor().rowsCarried();
+      for (String table : tables) {
+        long count = rows.getOrDefault(table, 0L);
+        bytes +=
+            count == 0 ? 0 : count * AnswerBudget.ROW_BYTES + shard.executor().valueBytes(table);
+      }
+    }
+    return bytes;
   }
 
   /** Publishes the metrics that are too expensive to update in every step. */

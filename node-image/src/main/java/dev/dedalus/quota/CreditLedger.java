@@ -26,21 +26,21 @@ public final class CreditLedger {
   /**
    * Creates a ledger without grants.
    *
-   * @param nodes the names of the nodes that hold state, by the shards that they host
+   * @param nodes the nodes that hold state, by the shards that they host
    * @param network sends a query to a node
    */
   public CreditLedger(
       int shards,
-      SequencedMap<ShardRange, List<String>> nodes,
+      SequencedMap<ShardRange, List<StatefulNode>> nodes,
       BiFunction<String, QuotaQuery, QuotaQuery.Outcome> network) {
     List<List<ShardCredit.Hosts>> hosts = new ArrayList<>();
     for (int shard = 0; shard < shards; shard++) {
       hosts.add(new ArrayList<>());
     }
-    nodes.forEach((range, names) -> {
-      RouterCredit credit = new RouterCredit(names, network);
+    nodes.forEach((range, members) -> {
+      RouterCredit credit = new RouterCredit(members, network);
       ranges.add(credit);
-      names.forEach(name -> byNode.put(name, credit));
+      members.forEach(node -> byNode.put(node.name(), credit));
       ShardCredit.Hosts these = new ShardCredit.Hosts(credit, range.size());
       range.shards().forEach(shard -> hosts.get(shard.index()).add(these));
     });
@@ -50,9 +50,12 @@ public final class CreditLedger {
   /** Returns a ledger for the nodes of a placement that hold state. */
   public static CreditLedger of(
       Placement placement, BiFunction<String, QuotaQuery, QuotaQuery.Outcome> network) {
-    SequencedMap<ShardRange, List<String>> nodes = new LinkedHashMap<>();
+    SequencedMap<ShardRange, List<StatefulNode>> nodes = new LinkedHashMap<>();
     for (PhysicalNode node : CarryingParts.nodes(placement)) {
-      nodes.computeIfAbsent(placement.shardsOf(node), _ -> new ArrayList<>()).add(node.name());
+      int survives = placement.program().component(node.component()).survives();
+      nodes
+          .computeIfAbsent(placement.shardsOf(node), _ -> new ArrayList<>())
+          .add(new StatefulNode(node.name(), node.logical(), survives));
     }
     return new CreditLedger(placement.shards(), nodes, network);
   }

@@ -1,6 +1,7 @@
 package dev.dedalus.quota;
 
 import dev.dedalus.health.Log;
+import dev.dedalus.transport.AnswerCredit;
 import dev.dedalus.transport.QuotaGrant;
 import dev.dedalus.transport.QuotaQuery;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -22,6 +23,7 @@ public final class NodeQuota {
 
   private final ResourceQuota memory;
   private final Optional<ResourceQuota> disk;
+  private final Optional<AnswerBudget> answers;
   private final int routers;
   private final long grantBytesMax;
 
@@ -36,9 +38,16 @@ public final class NodeQuota {
    * @param routers the number of routers in the plan; more may be added later
    * @param log receives a message whenever a quota starts or ceases to be exceeded
    */
-  public NodeQuota(long heapBytes, boolean hasDisk, int routers, MeterRegistry registry, Log log) {
+  public NodeQuota(
+      long heapBytes,
+      boolean hasDisk,
+      boolean storesAnswers,
+      int routers,
+      MeterRegistry registry,
+      Log log) {
     this.memory = new ResourceQuota("memory", registry, log);
     this.disk = hasDisk ? Optional.of(new ResourceQuota("disk", registry, log)) : Optional.empty();
+    this.answers = storesAnswers ? Optional.of(new AnswerBudget(registry, log)) : Optional.empty();
     this.routers = routers;
     this.grantBytesMax = heapBytes / HEAP_SHARE;
   }
@@ -52,6 +61,11 @@ public final class NodeQuota {
   /** Records the disk usage. */
   public void updateDisk(Usage usage) {
     disk.orElseThrow().update(usage);
+  }
+
+  /** Records the size of the stored answers. Update the memory and the disk first. */
+  public void updateAnswers(long bytes) {
+    answers.orElseThrow().update(bytes, memory.usage(), disk.map(ResourceQuota::usage));
   }
 
   /** Describes the quotas that are exceeded, if any. Any thread may call this method. */
@@ -72,8 +86,16 @@ public final class NodeQuota {
     grants.remove(router);
     grants.values().removeIf(old -> nowMillis - old.atMillis() > RouterCredit.GRANT_MILLIS);
     Optional<String> reason = exceeded();
+    Optional<AnswerCredit> credit =
+        answers.map(budget -> budget.share(Math.max(routers, grants.size() + 1)));
     if (reason.isPresent() || paused) {
-      return new QuotaGrant(query.settled(), 0, reason.orElse(""));
+      // With a limit of zero, the node is about to stop, so its memory cannot grow much further.
+      boolean diskFull =
+          disk.filter(one ->
+                  one.isExceeded() && (!memory.isExceeded() || one.usage().limitBytes() == 0))
+              .isPresent();
+      return new QuotaGrant(
+          query.settled(), diskFull ? QuotaGrant.DISK_FULL : 0, reason.orElse(""), credit);
     }
     long headroom =
         Math.min(
@@ -82,6 +104,6 @@ public final class NodeQuota {
     long left = headroom - grants.values().stream().mapToLong(Granted::bytes).sum();
     long bytes = Math.clamp(Math.min(share, left), 1, grantBytesMax);
     grants.put(router, new Granted(bytes, nowMillis));
-    return new QuotaGrant(query.settled(), bytes, "");
+    return new QuotaGrant(query.settled(), bytes, "", credit);
   }
 }

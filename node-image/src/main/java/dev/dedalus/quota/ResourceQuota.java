@@ -39,7 +39,9 @@ final class ResourceQuota {
       log.warn(
           describe()
               + "; routers reject requests that are not exempt until you delete data or add "
-              + (resource.equals("disk") ? "disk space" : resource));
+              + (resource.equals("disk")
+                  ? "disk space, unless the protocol can continue without this node"
+                  : resource));
     } else if (before && !exceeded) {
       log.info("the " + resource + " quota is no longer exceeded");
     }
@@ -47,6 +49,10 @@ final class ResourceQuota {
 
   boolean isExceeded() {
     return exceeded;
+  }
+
+  Usage usage() {
+    return usage;
   }
 
   long headroomBytes() {

@@ -1,9 +1,12 @@
 package dev.dedalus.quota;
 
+import dev.dedalus.transport.AnswerCredit;
+import dev.dedalus.transport.AnswerCredit.Priority;
 import dev.dedalus.transport.QuotaGrant;
 import dev.dedalus.transport.QuotaQuery;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * requests, so its grant must cover only what has been charged beyond that total.
  *
  * <p>A node that is slow or down must not stop a protocol that tolerates its failure. While a node
- * does not answer, its grant therefore limits only the requests in flight.
+ * does not answer, its grant therefore limits only the requests in flight. A node that lacks disk
+ * space counts as down, as long as its component survives that.
  */
 public final class RouterCredit {
   /** How long a grant is valid. */
@@ -60,15 +64,17 @@ public final class RouterCredit {
 
   private long smallestGrantBytes;
   private @Nullable String exceeded;
+  private boolean lacksQuorum;
+  private final AnswerAccounts answers = new AnswerAccounts();
 
   /**
    * Creates the credit of a router that has no grant yet.
    *
-   * @param nodes the names of the nodes that hold state
+   * @param nodes the nodes that hold state
    * @param network sends a query to a node
    */
   public RouterCredit(
-      List<String> nodes, BiFunction<String, QuotaQuery, QuotaQuery.Outcome> network) {
+      List<StatefulNode> nodes, BiFunction<String, QuotaQuery, QuotaQuery.Outcome> network) {
     this.accounts = nodes.stream().map(Account::new).toList();
     this.network = network;
   }
@@ -99,6 +105,15 @@ public final class RouterCredit {
     return true;
   }
 
+  /** Returns whether more nodes of a replicated component are down than it survives. */
+  boolean lacksQuorum() {
+    return lacksQuorum;
+  }
+
+  AnswerAccounts answers() {
+    return answers;
+  }
+
   /** Returns the size of the smallest grant, whether or not it has been used. */
   long smallestGrantBytes() {
     return smallestGrantBytes;
@@ -117,7 +132,7 @@ public final class RouterCredit {
   /** Records a node's answer. */
   public void granted(String node, QuotaGrant grant) {
     for (Account account : accounts) {
-      if (account.node.equals(node)) {
+      if (account.node.name().equals(node)) {
         account.answered(grant);
       }
     }
@@ -153,18 +168,39 @@ public final class RouterCredit {
     covered = Long.MAX_VALUE;
     smallestGrantBytes = Long.MAX_VALUE;
     exceeded = null;
+    lacksQuorum = false;
+    answers.clearCredit();
     for (Account account : accounts) {
+      account.ignored = account.isImpaired() && survives(account.node, Account::isImpaired);
+      lacksQuorum |=
+          account.node.survives() > 0
+              && account.isDown()
+              && !survives(account.node, Account::isDown);
+      account.limitAnswers();
       covered = Math.min(covered, account.end());
       smallestGrantBytes = Math.min(smallestGrantBytes, account.bytes());
-      if (exceeded == null && nowMillis - account.answeredMillis <= EXCEEDED_MILLIS) {
+      if (exceeded == null
+          && !account.ignored
+          && nowMillis - account.answeredMillis <= EXCEEDED_MILLIS) {
         exceeded = account.reason;
       }
     }
   }
 
+  /** Returns whether a node's component survives the loss of all its nodes that match. */
+  private boolean survives(StatefulNode node, Predicate<Account> lost) {
+    return accounts.stream()
+            .filter(lost)
+            .map(account -> account.node.logical())
+            .filter(logical -> logical.component().equals(node.logical().component()))
+            .distinct()
+            .count()
+        <= node.survives();
+  }
+
   /** The credit at one node. */
   private final class Account {
-    private final String node;
+    private final StatefulNode node;
     private QuotaGrant grant = new QuotaGrant(0, 0, "");
     private @Nullable String reason;
     private long answeredMillis = NEVER;
@@ -175,13 +211,25 @@ public final class RouterCredit {
 
     private QuotaQuery.Outcome outcome = QuotaQuery.Outcome.CONNECTING;
 
-    Account(String node) {
+    /** Whether the protocol continues without this node, so that its quota does not apply. */
+    private boolean ignored;
+
+    /** The totals of {@link AnswerAccounts} when the pending query was first attempted. */
+    private long answersAtQuery;
+
+    private long repliesAtQuery;
+
+    /** The total of settled answers that the grant reflects. */
+    private long answersAtGrant;
+
+    Account(StatefulNode node) {
       this.node = node;
     }
 
     void answered(QuotaGrant answer) {
       grant = answer;
-      reason = answer.exceeded().isEmpty() ? null : node + ": " + answer.exceeded();
+      answersAtGrant = answersAtQuery;
+      reason = answer.exceeded().isEmpty() ? null : node.name() + ": " + answer.exceeded();
       answeredMillis = nowMillis;
       pendingMillis = NEVER;
     }
@@ -189,8 +237,12 @@ public final class RouterCredit {
     void refresh(boolean waiting) {
       if (isQueryDue(waiting)) {
         triedMillis = nowMillis;
-        pendingMillis = pendingMillis == NEVER ? nowMillis : pendingMillis;
-        outcome = network.apply(node, new QuotaQuery(settled));
+        if (pendingMillis == NEVER) {
+          pendingMillis = nowMillis;
+          answersAtQuery = answers.settledBytes();
+          repliesAtQuery = answers.repliedBytes();
+        }
+        outcome = network.apply(node.name(), new QuotaQuery(settled));
         if (outcome == QuotaQuery.Outcome.UNSUPPORTED) {
           reason = null;
         }
@@ -204,8 +256,55 @@ public final class RouterCredit {
                 ? BLOCKED_POLL_MILLIS
                 : POLL_MILLIS);
       }
-      return nowMillis - triedMillis >= (grant.bytes() == 0 ? BLOCKED_POLL_MILLIS : POLL_MILLIS)
-          || settled - grant.settled() > (waiting ? 0 : grant.bytes() / 4);
+      if (ignored) {
+        return nowMillis - triedMillis >= POLL_MILLIS;
+      }
+      return nowMillis - triedMillis >= (grant.bytes() <= 0 ? BLOCKED_POLL_MILLIS : POLL_MILLIS)
+          || settled - grant.settled() > (waiting ? 0 : Math.max(0, grant.bytes()) / 4)
+          || haveAnswersGrown(waiting);
+    }
+
+    private boolean haveAnswersGrown(boolean waiting) {
+      return grant.answers().isPresent()
+          && ((waiting && answers.settledBytes() > answersAtGrant)
+              || answers.repliedBytes() - repliesAtQuery
+                  > grant.answers().get().bytes(Priority.SESSION) / 4);
+    }
+
+    void limitAnswers() {
+      if (isAwaited()) {
+        answers.awaitCredit();
+      } else if (isValid() && !ignored && grant.answers().isPresent()) {
+        answers.limit(grant.answers().get(), isSilent() ? answers.settledBytes() : answersAtGrant);
+      }
+    }
+
+    boolean isDown() {
+      return switch (outcome) {
+        case UNSUPPORTED -> false;
+        case UNREACHABLE -> pendingMillis != NEVER;
+        case SENT, CONNECTING -> !isValid() && !isAwaited();
+      };
+    }
+
+    /** Returns whether the node is down or lacks disk space. */
+    boolean isImpaired() {
+      return isDown()
+          || (isValid()
+              && (grant.bytes() == QuotaGrant.DISK_FULL
+                  || (reason == null
+                      && grant.answers().filter(AnswerCredit::lacksDisk).isPresent())));
+    }
+
+    /** Returns whether a new router still waits for the node's first answer. */
+    private boolean isAwaited() {
+      return !isValid()
+          && (startMillis == NEVER || nowMillis - startMillis < START_MILLIS)
+          && (outcome == QuotaQuery.Outcome.CONNECTING || outcome == QuotaQuery.Outcome.SENT);
+    }
+
+    private boolean isSilent() {
+      return pendingMillis != NEVER && nowMillis - pendingMillis > SILENT_MILLIS;
     }
 
     private boolean isValid() {
@@ -214,19 +313,17 @@ public final class RouterCredit {
 
     /** Returns the total from which the credit counts. */
     long base() {
-      boolean silent = pendingMillis != NEVER && nowMillis - pendingMillis > SILENT_MILLIS;
-      return isValid() && !silent ? grant.settled() : settled;
+      return isValid() && !isSilent() && !ignored ? grant.settled() : settled;
     }
 
     long bytes() {
       if (outcome == QuotaQuery.Outcome.UNSUPPORTED) {
         return Long.MAX_VALUE / 2;
       }
-      if (isValid()) {
-        return grant.bytes();
+      if (isValid() && !ignored) {
+        return Math.max(0, grant.bytes());
       }
-      boolean starting = startMillis == NEVER || nowMillis - startMillis < START_MILLIS;
-      return starting && outcome != QuotaQuery.Outcome.UNREACHABLE ? 0 : DEFAULT_BYTES;
+      return isAwaited() ? 0 : DEFAULT_BYTES;
     }
 
     long end() {

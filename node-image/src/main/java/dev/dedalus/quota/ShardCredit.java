@@ -1,5 +1,6 @@
 package dev.dedalus.quota;
 
+import dev.dedalus.transport.AnswerCredit.Priority;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -18,8 +19,12 @@ public final class ShardCredit {
    */
   record Hosts(RouterCredit credit, int shards) {}
 
+  /** The limit of the reservations for answers while no node that stores answers responds. */
+  private static final long DEFAULT_ANSWER_BYTES = 4L * 1024 * 1024;
+
   private final Hosts[] hosts;
   private long inFlightBytes;
+  private long reservedAnswerBytes;
 
   ShardCredit(List<Hosts> hosts) {
     this.hosts = hosts.toArray(Hosts[]::new);
@@ -70,6 +75,55 @@ public final class ShardCredit {
   public void askForMore() {
     for (Hosts each : hosts) {
       each.credit().refresh(true);
+    }
+  }
+
+  /** Returns whether more nodes of a replicated component are down than it survives. */
+  public boolean lacksQuorum() {
+    for (Hosts each : hosts) {
+      if (each.credit().lacksQuorum()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether a node has reported that it has no budget for such answers. */
+  public boolean isExhausted(Priority priority) {
+    for (Hosts each : hosts) {
+      if (each.credit().answers().isExhausted(priority)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Returns whether every node has credit for another answer. */
+  public boolean coversAnswer(Priority priority) {
+    boolean granted = false;
+    for (Hosts each : hosts) {
+      if (!each.credit().answers().covers(priority, reservedAnswerBytes == 0)) {
+        return false;
+      }
+      granted |= each.credit().answers().hasGrant();
+    }
+    return granted || reservedAnswerBytes < DEFAULT_ANSWER_BYTES;
+  }
+
+  /** Reserves credit for the answer to a request in flight. */
+  public void reserveAnswer(long bytes) {
+    reservedAnswerBytes += bytes;
+    for (Hosts each : hosts) {
+      each.credit().answers().reserve(bytes);
+    }
+  }
+
+  /** Replaces a reservation, which may be zero, with the size of the answer. */
+  public void settleAnswer(long reservedBytes, long answerBytes) {
+    reservedAnswerBytes -= reservedBytes;
+    for (Hosts each : hosts) {
+      each.credit().answers().settle(reservedBytes, reservedBytes == 0 ? 0 : answerBytes);
+      each.credit().answers().replied(answerBytes);
     }
   }
 }

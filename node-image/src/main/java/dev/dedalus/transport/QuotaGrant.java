@@ -7,15 +7,28 @@ import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireText;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import java.util.Optional;
 
 /**
  * A node's answer to a {@link QuotaQuery}, on the same connection.
  *
  * @param settled the total from the query
- * @param bytes the cost of the requests that the router may send beyond that total
+ * @param bytes the cost of the requests that the router may send beyond that total, or {@link
+ *     #DISK_FULL}
  * @param exceeded which quota is exceeded; empty if none is
+ * @param answers present if the node has tables that store answers. A router that cannot read this
+ *     field cannot read a plan with such tables either.
  */
-public record QuotaGrant(long settled, long bytes, String exceeded) {
+public record QuotaGrant(
+    long settled, long bytes, String exceeded, Optional<AnswerCredit> answers) {
+  /** No credit, for lack of disk space. Routers may treat the node as down. */
+  public static final long DISK_FULL = -1;
+
+  /** Creates the grant of a node that stores no answers. */
+  public QuotaGrant(long settled, long bytes, String exceeded) {
+    this(settled, bytes, exceeded, Optional.empty());
+  }
+
   void send(Channel connection) {
     ByteBuf out = connection.alloc().ioBuffer();
     write(out);
@@ -27,10 +40,16 @@ public record QuotaGrant(long settled, long bytes, String exceeded) {
     out.writeLongLE(settled);
     out.writeLongLE(bytes);
     WireText.write(out, exceeded);
+    answers.ifPresent(credit -> credit.write(out));
     FrameLayout.end(out, start);
   }
 
   static QuotaGrant read(Frame frame) throws MalformedFrameException {
-    return frame.read(in -> new QuotaGrant(in.readLongLE(), in.readLongLE(), WireText.read(in)));
+    return frame.read(in ->
+        new QuotaGrant(
+            in.readLongLE(),
+            in.readLongLE(),
+            WireText.read(in),
+            in.isReadable() ? Optional.of(AnswerCredit.read(in)) : Optional.empty()));
   }
 }

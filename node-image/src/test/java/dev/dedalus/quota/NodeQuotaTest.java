@@ -17,7 +17,7 @@ class NodeQuotaTest {
 
   private final List<String> logged = new ArrayList<>();
   private final MeterRegistry registry = new SimpleMeterRegistry();
-  private final NodeQuota quota = new NodeQuota(160 * MB, true, 1, registry, logged::add);
+  private final NodeQuota quota = new NodeQuota(160 * MB, true, false, 1, registry, logged::add);
 
   private void memory(long usedMegabytes) {
     quota.updateMemory(Optional.of(new Usage(usedMegabytes * MB, 100 * MB)));
@@ -87,5 +87,16 @@ class NodeQuotaTest {
   void theDiskLimitIsTheDocumentedSizingRule() {
     assertEquals(250 * MB, Usage.ofDisk(0, 1_050 * MB).limitBytes());
     assertEquals(0, Usage.ofDisk(0, 10 * MB).limitBytes());
+  }
+
+  @Test
+  void onlyALackOfDiskSpaceLetsRoutersIgnoreTheNode() {
+    memory(10);
+    quota.updateDisk(new Usage(2 * MB, MB));
+    assertEquals(QuotaGrant.DISK_FULL, grant("router-0", 0).bytes());
+    memory(101);
+    assertEquals(0, grant("router-0", 0).bytes());
+    quota.updateDisk(new Usage(2 * MB, 0));
+    assertEquals(QuotaGrant.DISK_FULL, grant("router-0", 0).bytes());
   }
 }

@@ -70,7 +70,7 @@ public enum Reason {
   VolumeReplaced(
       "The claim of a node was replaced, and the node's image is too old to check for a loss."),
   VolumeUnbound("A claim has no volume, for example because its StorageClass does not exist."),
-  QuotaExceeded("A node has exceeded its storage quota, so the routers reject requests."),
+  QuotaExceeded("A node has exceeded its storage quota, so the routers may reject requests."),
   VolumeMismatch(
       "A volume is smaller than `spec.durability.size`, or has another StorageClass than the spec"
           + " names."),

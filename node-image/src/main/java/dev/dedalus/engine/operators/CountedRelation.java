@@ -387,4 +387,9 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     touchedNext.trim();
     forgettable.trim();
   }
+
+  /** Returns the total length of the strings, bytes and sets in the rows. */
+  public long blobBytes() {
+    return blobs.bytes();
+  }
 }

@@ -4,6 +4,7 @@ package dev.dedalus.engine.storage;
 public final class BlobColumns {
   private final BlobPool blobs;
   private final int[] columns;
+  private long bytes;
 
   public BlobColumns(BlobPool blobs, int[] columns) {
     this.blobs = blobs;
@@ -13,14 +14,23 @@ public final class BlobColumns {
   /** Adds a reference to each blob of a row. */
   public void retain(Table table, int row) {
     for (int column : columns) {
-      blobs.retain((int) table.cells[row * table.width + column]);
+      int handle = (int) table.cells[row * table.width + column];
+      bytes += blobs.length(handle);
+      blobs.retain(handle);
     }
   }
 
   /** Removes a reference from each blob of a row. */
   public void release(Table table, int row) {
     for (int column : columns) {
-      blobs.release((int) table.cells[row * table.width + column]);
+      int handle = (int) table.cells[row * table.width + column];
+      bytes -= blobs.length(handle);
+      blobs.release(handle);
     }
+  }
+
+  /** Returns the total length of the blobs, counting each once for every reference. */
+  public long bytes() {
+    return bytes;
   }
 }

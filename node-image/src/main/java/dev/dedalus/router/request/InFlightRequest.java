@@ -1,6 +1,9 @@
 package dev.dedalus.router.request;
 
+import dev.dedalus.semantics.StoredAnswers;
 import dev.dedalus.transport.RowBytes;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,9 @@ final class InFlightRequest {
   private long arrivedNanos;
   private long retryTick = NEVER;
   private long fingerprint;
+  private long low;
+  private int lowOffset;
+  private boolean retryOnly;
   private TimerWheel.@Nullable Deadline mismatch;
 
   /** The earliest tick at which a retry or a timeout may be due. */
@@ -43,6 +49,12 @@ final class InFlightRequest {
   @Nullable InFlightRequest older;
 
   @Nullable InFlightRequest newer;
+
+  /** The credit that {@link AnswerAdmission} has reserved for the answer. */
+  long reservedBytes;
+
+  /** The size of the reply, or -1 if none has arrived. */
+  int replyBytes;
 
   /**
    * A waiter and its timeout.
@@ -99,7 +111,33 @@ final class InFlightRequest {
   void fill(Submission submission, long ofSubmission) {
     fingerprint = ofSubmission;
     row.clear();
-    entry.rows().write(row, session.client(), id, submission.low(), submission.fields());
+    // Only the router may make a request retry-only.
+    low = entry.answerSize() == AnswerSize.NONE ? submission.low() : Math.max(0, submission.low());
+    lowOffset = entry.rows().write(row, session.client(), id, low, submission.fields());
+    retryOnly = false;
+    reservedBytes = 0;
+    replyBytes = -1;
+  }
+
+  /** Returns the {@code low} that the client sent. */
+  long low() {
+    return low;
+  }
+
+  boolean hasIdempotencyKey() {
+    return SessionNumbers.isOfIdempotencyKey(session.client(), id);
+  }
+
+  /** Forbids the program to store a new answer. Call this before the request is first sent. */
+  void makeRetryOnly() {
+    retryOnly = true;
+    ByteBuffer.wrap(row.array())
+        .order(ByteOrder.LITTLE_ENDIAN)
+        .putLong(lowOffset, StoredAnswers.RETRY_ONLY - (hasIdempotencyKey() ? 0 : 1));
+  }
+
+  boolean isRetryOnly() {
+    return retryOnly;
   }
 
   /** Returns the request's index in {@link InFlightRequests}. */

@@ -15,15 +15,21 @@ import java.util.function.Consumer;
  */
 final class QuotaAdmission {
   private final ShardCredit credit;
+  private final AnswerAdmission answers;
   private final SequencedSet<InFlightRequest> held = new LinkedHashSet<>();
 
   QuotaAdmission(ShardCredit credit) {
     this.credit = credit;
+    this.answers = new AnswerAdmission(credit);
   }
 
-  /** Returns whether new requests of a type must be rejected. */
+  /**
+   * Returns whether new requests of a type must be rejected. Without a quorum, exempt requests
+   * cannot complete, and would only pile up in the remaining nodes.
+   */
   boolean rejects(RequestType entry) {
-    return credit.exceeded() != null && !entry.request().exemptFromQuota();
+    return credit.exceeded() != null
+        && (!entry.request().exemptFromQuota() || credit.lacksQuorum());
   }
 
   /**
@@ -40,6 +46,10 @@ final class QuotaAdmission {
 
   /** Charges a request and returns true if it may be sent now. Otherwise holds the request. */
   boolean admit(InFlightRequest request) {
+    return answers.admit(request) && chargeOrHold(request);
+  }
+
+  private boolean chargeOrHold(InFlightRequest request) {
     if (request.entry().request().exemptFromQuota()) {
       return true;
     }
@@ -60,12 +70,14 @@ final class QuotaAdmission {
 
   /** Returns whether a request is waiting for credit. */
   boolean isHeld(InFlightRequest request) {
-    return !held.isEmpty() && held.contains(request);
+    return (!held.isEmpty() && held.contains(request)) || answers.isHeld(request);
   }
 
   /** Records the end of a request that has replies. */
   void ended(InFlightRequest request) {
-    if (request.entry().request().exemptFromQuota()) {
+    boolean uncharged = answers.isHeld(request);
+    answers.ended(request);
+    if (uncharged || request.entry().request().exemptFromQuota()) {
       return;
     }
     if (held.isEmpty()) {
@@ -82,6 +94,11 @@ final class QuotaAdmission {
    * @param reject must end the request
    */
   void release(Consumer<InFlightRequest> send, BiConsumer<InFlightRequest, Answer.Refused> reject) {
+    answers.release(request -> {
+      if (chargeOrHold(request)) {
+        send.accept(request);
+      }
+    });
     while (!held.isEmpty()) {
       InFlightRequest first = held.getFirst();
       if (credit.exceeded() != null) {

@@ -73,13 +73,16 @@ public final class RequestRows {
    * Appends a row.
    *
    * @param given the client's validated fields
+   * @return the offset of {@code low} in the output, or -1 if the request has none
    */
-  void write(RowBytes out, ClientValue client, long id, long low, WireInput given) {
+  int write(RowBytes out, ClientValue client, long id, long low, WireInput given) {
     out.writeLong(client.high());
     out.writeLong(client.low());
     int field = 0;
+    int lowOffset = -1;
     for (int run : runs) {
       if (run < 0) {
+        lowOffset = run == LOW ? out.size() : lowOffset;
         out.writeLongLe(run == ID ? id : low);
       } else {
         int from = given.position();
@@ -88,5 +91,6 @@ public final class RequestRows {
         field += run;
       }
     }
+    return lowOffset;
   }
 }

@@ -233,6 +233,7 @@ public final class RequestTracker {
     }
     if (request != null && request.entry().form().replies().contains(reply.name())) {
       counters.replied.increment();
+      request.replyBytes = answer.row().left();
       counters.waits.add(nodes.passNanos() - request.arrivedNanos());
       answered(request);
       end(request, answer);
@@ -277,7 +278,8 @@ public final class RequestTracker {
     if (!origins.accept(request, client, id, shard)) {
       return;
     }
-    if (request == null) {
+    // A slow replica may still reject an earlier, retry-only attempt of a request that can now run.
+    if (request == null || (refusal.reason() == RefusalReason.QUOTA && !request.isRetryOnly())) {
       counters.repliesDropped.increment();
       return;
     }

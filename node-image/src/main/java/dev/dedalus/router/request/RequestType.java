@@ -22,7 +22,13 @@ import java.util.Optional;
  * @param rows the builder of the encoded rows
  */
 public record RequestType(
-    int number, RequestForm form, Request request, String part, int instances, RequestRows rows) {
+    int number,
+    RequestForm form,
+    Request request,
+    String part,
+    int instances,
+    RequestRows rows,
+    AnswerSize answerSize) {
 
   /** Returns the request types of a placement, in catalogue order. */
   public static List<RequestType> of(Placement placement, Catalogue catalogue) {
@@ -44,7 +50,8 @@ public record RequestType(
               request,
               part,
               placement.program().component(request.component()).instances(),
-              new RequestRows(relation, catalogue)));
+              new RequestRows(relation, catalogue),
+              AnswerSize.of(placement.program(), catalogue.requests().get(number))));
     }
     return entries;
   }

@@ -2,6 +2,7 @@ package dev.dedalus.router.request;
 
 import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.value.Value.ClientValue;
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ public final class Session {
   private @Nullable Listener listener;
   private boolean allReplies;
 
+  /** For each shard, the highest id whose answer the program may have stored, or 0. */
+  private long[] highestStored = {};
+
   Session(ClientValue client) {
     this.client = client;
     this.slot = CanonicalBytes.slot(List.of(client));
@@ -44,6 +48,19 @@ public final class Session {
       generatedIds = new GeneratedIds();
     }
     return generatedIds;
+  }
+
+  /** Records that a shard may store the answer to a request. */
+  void mayStore(int shard, long id) {
+    if (shard >= highestStored.length) {
+      highestStored = Arrays.copyOf(highestStored, shard + 1);
+    }
+    highestStored[shard] = Math.max(highestStored[shard], id);
+  }
+
+  /** Returns whether a shard may have answers of this session, and this low frees all of them. */
+  boolean freesAnswers(int shard, long low) {
+    return shard < highestStored.length && highestStored[shard] > 0 && low > highestStored[shard];
   }
 
   /** Counts a new in-flight request. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.placement.ShardRange;
 import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.quota.RouterCredit;
+import dev.dedalus.quota.StatefulNode;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.transport.QuotaGrant;
 import dev.dedalus.transport.QuotaQuery;
@@ -39,7 +40,7 @@ class QuotaAdmissionTest {
   private final CreditLedger credit =
       new CreditLedger(
           1,
-          new LinkedHashMap<>(Map.of(ShardRange.WHOLE, List.of("a", "b"))),
+          new LinkedHashMap<>(Map.of(ShardRange.WHOLE, List.of(node("a"), node("b")))),
           (node, query) -> {
             queries.put(node, query);
             return outcomes.getOrDefault(node, Outcome.SENT);
@@ -55,6 +56,10 @@ class QuotaAdmissionTest {
           credit,
           RouterLimits.standard(),
           0);
+
+  private static StatefulNode node(String name) {
+    return new StatefulNode(name, new Value.NodeValue(name, 0), 0);
+  }
 
   private void advance(long millis) {
     for (long end = now + millis; now < end; ) {
@@ -104,7 +109,14 @@ class QuotaAdmissionTest {
     Request exempt =
         new Request(plain.relation(), plain.component(), plain.target(), plain.replies(), true);
     submit(
-        new RequestType(put.number(), put.form(), exempt, put.part(), put.instances(), put.rows()),
+        new RequestType(
+            put.number(),
+            put.form(),
+            exempt,
+            put.part(),
+            put.instances(),
+            put.rows(),
+            put.answerSize()),
         id,
         100_000,
         Value.of(5));

@@ -33,8 +33,12 @@ public final class ShardedSample {
 
   /** Returns the program with keys of a type, and with the shards dealt to partitions. */
   public static Placement placement(String keyType, int shards, int partitions) {
-    ParsedProgram parsed =
-        Parser.parse("sample.ded", TEXT.replace("KEY", keyType)).program().orElseThrow();
+    return of(TEXT.replace("KEY", keyType), shards, partitions);
+  }
+
+  /** The same for another program with a component {@code store}. */
+  static Placement of(String text, int shards, int partitions) {
+    ParsedProgram parsed = Parser.parse("sample.ded", text).program().orElseThrow();
     CheckResult checked = Checker.check(parsed, Map.of(), new LibraryFiles());
     return Placement.asWritten(
             checked.program().orElseThrow(() -> new AssertionError(checked.diagnostics())))

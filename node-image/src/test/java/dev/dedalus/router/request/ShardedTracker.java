@@ -7,6 +7,7 @@ import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.quota.CreditLedger;
+import dev.dedalus.transport.AnswerCredit;
 import dev.dedalus.transport.QuotaGrant;
 import dev.dedalus.transport.QuotaQuery;
 import dev.dedalus.transport.RowBytes;
@@ -19,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * The tracker of a router for {@link ShardedSample}, with a clock and nodes that a test controls.
@@ -115,8 +117,12 @@ final class ShardedTracker implements NodeLinks {
 
   /** Answers the latest quota query to a node. */
   void grant(String node, long bytes, String exceeded) {
+    grant(node, bytes, exceeded, Optional.empty());
+  }
+
+  void grant(String node, long bytes, String exceeded, Optional<AnswerCredit> answers) {
     long settled = Objects.requireNonNull(queries.get(node)).settled();
-    credit.granted(node, new QuotaGrant(settled, bytes, exceeded));
+    credit.granted(node, new QuotaGrant(settled, bytes, exceeded, answers));
     tracker.creditChanged();
   }
 

@@ -66,7 +66,7 @@ public final class QuotaMonitor {
                 new PodProblem(
                     pod,
                     Optional.of(Reason.QuotaExceeded),
-                    "%s is full, so the routers reject requests with status 507 (%s)"
+                    "%s is full, so the routers may reject requests with status 507 (%s)"
                         .formatted(pod, description))));
     return problems;
   }
