@@ -133,7 +133,7 @@ class AtomicCommitTest {
 
   /** One client whose requests run one at a time, beside an exact model of the balances. */
   private static final class SequentialBank {
-    private static final Placement PLACEMENT = SimulatedService.asWritten("twopc");
+    private static final Placement PLACEMENT = LibraryVariant.withOwnLastingSessions("twopc");
 
     private final SimulatedNetwork network =
         new SimulatedNetwork(PLACEMENT, SimulationSettings.of(1).withTimerFirings(0));
@@ -180,7 +180,7 @@ class AtomicCommitTest {
 
   /** As written, and with both components partitioned. */
   private static List<Placement> placements() {
-    Placement written = SimulatedService.asWritten("twopc");
+    Placement written = LibraryVariant.withOwnLastingSessions("twopc");
     Placement partitioned = written;
     for (String component : List.of("coordinator", "participant")) {
       partitioned =

@@ -31,7 +31,7 @@ class ChainReplicationTest {
   /** What may be forgotten need not be at once. */
   private static final int WRITTEN_MAX = 60;
 
-  private static final Placement DURABLE = SimulatedService.asWritten("chain");
+  private static final Placement DURABLE = LibraryVariant.withOwnLastingSessions("chain");
 
   /** Replicas that have crashed have nothing. */
   private static final Placement EPHEMERAL = Placement.asWritten(DURABLE.program().ephemeral());

@@ -83,6 +83,8 @@ class KeyValueStoreTest {
   void conditionalRequestsTreatATombstoneAsAbsent() {
     ReplicaGroup store = new ReplicaGroup(SimulatedService.asWritten("kv"), 0);
     store.network().crash(ReplicaGroup.replica(1));
+    assertEquals("deleted(1)", store.call(2, 1, "delete", "never stored"));
+    assertEquals("stored(2)", store.call(2, 2, "put", "k", "v"));
     assertEquals("deleted(1)", store.call(1, 1, "delete", "k"));
     assertEquals("was_absent(2)", store.call(1, 2, "delete_if", "k", ""));
     assertEquals("was_absent(3)", store.call(1, 3, "compare_exchange", "k", "", "a"));

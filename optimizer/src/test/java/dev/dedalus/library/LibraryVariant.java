@@ -59,6 +59,12 @@ public final class LibraryVariant {
     return check(ProgramLibrary.text(library).orElseThrow(), parameters, MACHINE, changes);
   }
 
+  /** The same for a program that has its own rules for sessions. */
+  static Placement withOwnLastingSessions(String library) {
+    Map<String, String> changes = Map.of(":- lows(c, _).", ":- lows(c, _), c == nobody.");
+    return check(replace(ProgramLibrary.text(library).orElseThrow(), changes), Map.of(), Map.of());
+  }
+
   private static Placement check(
       String text, Map<String, Integer> parameters, String file, Map<String, String> changes) {
     return check(text, parameters, Map.of(file, changes));

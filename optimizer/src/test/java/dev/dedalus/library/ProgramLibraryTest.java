@@ -33,10 +33,8 @@ class ProgramLibraryTest {
               "benchmark/set-monotone",
               List.of(
                   "DED-0904 the program 16", "DED-0904 the program 21", "DED-0904 the program 28")),
-          // Keys, and a row of each session.
-          entry("chain", List.of("DED-0904 the program 42", "DED-0904 the program 45")),
-          // A row of each session.
-          entry("twopc", List.of("DED-0904 the program 35")));
+          // Keys.
+          entry("chain", List.of("DED-0904 the program 45")));
 
   @Test
   void listsExactlyTheFilesThatThereAre() throws IOException {

@@ -29,7 +29,8 @@ final class ReadyNodes {
   private boolean holds(NodeValue node, String relation) {
     return placement.nodes().stream()
         .filter(each -> each.logical().equals(node))
-        .anyMatch(each -> network.state(each).carried().containsKey(relation));
+        .anyMatch(each -> network.state(each).carried().containsKey(relation))
+        || network.isReady(node);
   }
 
   /** Lets timers fire until all nodes are, as after a first start; whether that comes to an end. */
