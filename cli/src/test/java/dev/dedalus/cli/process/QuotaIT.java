@@ -278,7 +278,7 @@ class QuotaIT {
     return Files.writeString(temporary.resolve(partitions + ".json"), steps).toString();
   }
 
-  private static boolean works(List<String> launcher) throws InterruptedException {
+  static boolean works(List<String> launcher) throws InterruptedException {
     List<String> command = new ArrayList<>(launcher);
     command.add("true");
     try {

@@ -106,6 +106,16 @@ record Running(CliProcess command, Path temporary, JsonNode description) impleme
     return send(request);
   }
 
+  /** Sends a request with an idempotency key. */
+  HttpResponse<String> postOnce(String key, String request, String json) throws Exception {
+    return send(
+        HttpRequest.newBuilder(URI.create(url() + "/v1/requests/" + request))
+            .header("Content-Type", "application/json")
+            .header("Idempotency-Key", key)
+            .POST(HttpRequest.BodyPublishers.ofString(json))
+            .build());
+  }
+
   /** The sum of a metric of a process over its labels. */
   double metric(String member, String name) throws Exception {
     URI uri =

@@ -30,8 +30,8 @@ public enum RefusalReason {
   /** The router is shutting down. The request was not sent; retry it at another router. */
   STOPPING(7),
   /**
-   * A node's storage quota is exceeded. This attempt was not sent, but an earlier attempt with the
-   * same id may have taken effect.
+   * A node's storage quota or its budget for stored answers is exceeded. This attempt had no
+   * effect, but an earlier attempt with the same id may have taken effect.
    */
   QUOTA("quota", BUSY),
   /** The program rejected the request's fields. The request had no effect. */
