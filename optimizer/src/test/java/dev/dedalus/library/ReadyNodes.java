@@ -28,8 +28,8 @@ final class ReadyNodes {
 
   private boolean holds(NodeValue node, String relation) {
     return placement.nodes().stream()
-        .filter(each -> each.logical().equals(node))
-        .anyMatch(each -> network.state(each).carried().containsKey(relation))
+            .filter(each -> each.logical().equals(node))
+            .anyMatch(each -> network.state(each).carried().containsKey(relation))
         || network.isReady(node);
   }
 

@@ -41,11 +41,13 @@ class WriteAvailabilityIT {
 
   private Running start(List<String> launcher, String library, int shards) throws Exception {
     String steps = shards == 1 ? "[]" : "[{\"rewrite\": \"sharding\", \"shards\": " + shards + "}]";
-String stepsFile = Files.writeString(temporary.resolve("steps.json"), steps).toString();
-// A data directory may contain mount points only if it has a plan.
-Path data = Files.createDirectories(temporary.resolve("data"));
-String manifest = "crds/samples/" + library + ".yaml";
-Files.writeString(data.resolve("plan.json"), InProcess.run(temporary, "plan", "--steps", stepsFile, manifest).out());
+    String stepsFile = Files.writeString(temporary.resolve("steps.json"), steps).toString();
+    // A data directory may contain mount points only if it has a plan.
+    Path data = Files.createDirectories(temporary.resolve("data"));
+    String manifest = "crds/samples/" + library + ".yaml";
+    Files.writeString(
+        data.resolve("plan.json"),
+        InProcess.run(temporary, "plan", "--steps", stepsFile, manifest).out());
     return Running.of(
         CliProcess.startBy(
             launcher,
@@ -54,7 +56,10 @@ Files.writeString(data.resolve("plan.json"), InProcess.run(temporary, "plan", "-
             "--output",
             "json",
             "--data",
-data.toString(), "--steps", stepsFile, manifest),
+            data.toString(),
+            "--steps",
+            stepsFile,
+            manifest),
         temporary);
   }
 
@@ -94,7 +99,7 @@ data.toString(), "--steps", stepsFile, manifest),
     }
   }
 
-  /** The writes exceed what the WAL has reserved, and what peers buffer for the stopped node. */
+  /** The writes exceed the space that the WAL has reserved. */
   @ParameterizedTest
   @CsvSource({"raft, 1, server", "kv, 2, replica"})
   void oneFullDiskCountsAsDownButTwoRejectWrites(String library, int shards, String component)
@@ -108,14 +113,12 @@ data.toString(), "--steps", stepsFile, manifest),
     try (Running running = start(launcher, library, shards)) {
       String mounted = "/proc/" + running.pids().getFirst() + "/root" + volumes;
       running.command().await(() -> put(running, "a", "b") == 200, "the first write");
-      for (int i = 0; i < 400; i++) {
-        if (!running.command().errors().contains("waits for disk")) {
-          fill(Path.of(mounted + "-0-0/other-file"));
-        }
+      for (int i = 0; i < 150; i++) {
+        fill(Path.of(mounted + "-0-0/other-file"));
         String value = "%05d".formatted(i).repeat(100_000);
         running.command().await(() -> put(running, "a", value) == 200, "write " + i);
       }
-      assertTrue(running.command().errors().contains("waits for disk"), running.toString());
+      assertEquals(1, running.metric(component + "-0-0", "dedalus_quota_exceeded"));
       Path second = Path.of(mounted + "-1-0/other-file");
       running
           .command()
