@@ -15,7 +15,8 @@ class UsageTest {
   @ValueSource(
       strings = {
         "apply",
-        "backup", "compare",
+        "backup",
+        "compare",
         "calibrate",
         "bench",
         "call",
@@ -38,7 +39,8 @@ class UsageTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"approve", "backup", "compare", "diff", "explain", "replace", "restore", "status"})
+  @ValueSource(
+      strings = {"approve", "backup", "compare", "diff", "explain", "replace", "restore", "status"})
   void everyCommandOfThePluginHasAPage(String command) throws IOException {
     Outcome outcome = Outcome.ofPlugin(command, "--help");
     assertEquals(0, outcome.status());
