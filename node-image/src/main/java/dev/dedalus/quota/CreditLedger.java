@@ -65,6 +65,12 @@ public final class CreditLedger {
     return byShard.get(index);
   }
 
+  /** Returns whether requests should avoid a node, which counts as down for lack of disk space. */
+  public boolean bypasses(String node) {
+    RouterCredit credit = byNode.get(node);
+    return credit != null && credit.bypasses(node);
+  }
+
   /** Records a node's answer. */
   public void granted(String node, QuotaGrant grant) {
     RouterCredit credit = byNode.get(node);

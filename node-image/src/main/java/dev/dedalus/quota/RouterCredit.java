@@ -110,6 +110,18 @@ public final class RouterCredit {
     return lacksQuorum;
   }
 
+  /** Returns whether the protocol continues without a node, because the node lacks disk space. */
+  boolean bypasses(String node) {
+    for (Account account : accounts) {
+      if (account.ignored
+          && account.grant.bytes() == QuotaGrant.DISK_FULL
+          && account.node.name().equals(node)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   AnswerAccounts answers() {
     return answers;
   }

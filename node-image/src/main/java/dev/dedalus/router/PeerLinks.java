@@ -4,6 +4,7 @@ import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.Link;
 import dev.dedalus.health.SingleWriterCounter;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.request.NodeLinks;
 import dev.dedalus.router.request.RouterLinks;
 import dev.dedalus.semantics.Relation;
@@ -20,14 +21,16 @@ final class PeerLinks implements NodeLinks, RouterLinks, FlushPass.Flushable {
   private final PeerNetwork network;
   private final WireRelations relations;
   private final FlushPass pass;
+  private final CreditLedger credit;
   private final SingleWriterCounter passes = new SingleWriterCounter();
   private boolean staged;
   private long passNanos;
 
-  PeerLinks(PeerNetwork network, WireRelations relations, FlushPass pass) {
+  PeerLinks(PeerNetwork network, WireRelations relations, FlushPass pass, CreditLedger credit) {
     this.network = network;
     this.relations = relations;
     this.pass = pass;
+    this.credit = credit;
   }
 
   /** Returns the counter of passes that received or sent a message. */
@@ -93,7 +96,7 @@ final class PeerLinks implements NodeLinks, RouterLinks, FlushPass.Flushable {
 
     @Override
     public boolean isOpen() {
-      return network.reaches(name);
+      return network.reaches(name) && !credit.bypasses(name);
     }
   }
 }

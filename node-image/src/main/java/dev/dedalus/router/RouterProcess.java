@@ -90,7 +90,8 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
         NetworkSettings.of(settings.planHash(), settings.name(), epoch, settings.port())
             .withTls(peerTls);
     this.network = new PeerNetwork(loop, peering, relations, this, registry, log);
-    this.peers = new PeerLinks(network, relations, pass);
+    this.credit = CreditLedger.of(settings.placement(), network::queryQuota);
+    this.peers = new PeerLinks(network, relations, pass, credit);
     Catalogue catalogue = ProgramCatalogue.of(settings.placement().program());
     List<RequestType> entries = RequestType.of(settings.placement(), catalogue);
     List<ReplyType> replies = ReplyType.of(catalogue);
@@ -99,7 +100,6 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
 
     RouterLimits limits = settings.limits();
     long startNanos = System.nanoTime();
-    this.credit = CreditLedger.of(settings.placement(), network::queryQuota);
     this.tracker = new RequestTracker(entries, settings.placement(), peers, credit, limits, 0);
     SessionNumbers numbers = new SessionNumbers(settings.router(), settings.routers(), random);
     this.forwarder =

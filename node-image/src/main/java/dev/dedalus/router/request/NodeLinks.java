@@ -10,7 +10,10 @@ public interface NodeLinks {
     /** Stages a message. The messages of one event loop pass are sent in one write. */
     void send(RowBytes row);
 
-    /** Returns whether the node is reachable; false while messages for it cannot be sent. */
+    /**
+     * Returns whether the node is reachable; false while messages for it cannot be sent, or its
+     * disk is full.
+     */
     boolean isOpen();
   }
 

@@ -1,6 +1,8 @@
 package dev.dedalus.router.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.frame.WireInput;
@@ -92,6 +94,8 @@ class ReplicatedQuotaTest {
     grant(1, PLENTY, "");
     grant(2, PLENTY, "");
     assertEquals("sent", outcome());
+    assertTrue(router.credit.bypasses("store-0-0"));
+    assertFalse(router.credit.bypasses("store-1-0"));
     grant(1, QuotaGrant.DISK_FULL, "full");
     assertEquals("1 QUOTA", keyed("put"));
     assertEquals("sent", keyed("delete"));

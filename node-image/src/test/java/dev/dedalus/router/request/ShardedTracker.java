@@ -53,7 +53,7 @@ final class ShardedTracker implements NodeLinks {
               });
 
   private final Catalogue catalogue;
-  private final CreditLedger credit;
+  final CreditLedger credit;
   private final Map<String, QuotaQuery> queries = new HashMap<>();
   private long nowMillis;
 
