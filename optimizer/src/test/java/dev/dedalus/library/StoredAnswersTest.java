@@ -189,7 +189,10 @@ class StoredAnswersTest {
   void sessionsOfRevisionThreeLastAndThenExpire() {
     Placement placement = SimulatedService.asWritten("kv");
     ReplicaGroup group = start(placement);
-    group.rounds(30);
+    // Writes advance the log. Minutes would leave an expiry in flight, which revision 3 never has.
+    for (int id = 1; id <= 30; id++) {
+      assertEquals("stored(" + id + ")", send(group, 2, id, id, write("kv", "b")));
+    }
     assertEquals("stored(5)", send(group, 1, 5, 5, write("kv", "a")));
     for (int replica = 0; replica < 2; replica++) {
       List<Fact> facts =

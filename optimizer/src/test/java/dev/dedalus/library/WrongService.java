@@ -57,7 +57,7 @@ record WrongService(
             0,
             PaxosService.LOG,
             REPLICA,
-            Map.of("c != nobody, !again(c, id, _), !past(c, id).", "c != nobody.")),
+            Map.of("l > retry_only, !again(c, id, _), !past(c, id).", "l > retry_only.")),
         new WrongService(
             "a lock is taken from another",
             0,

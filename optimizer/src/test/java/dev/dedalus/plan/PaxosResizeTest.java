@@ -78,7 +78,7 @@ class PaxosResizeTest {
       value = {
         "survives f keeps nothing {|survives f {|the program also keeps proposer.",
         "// State transfer.|table by(n: node); by(n) :- self(n).|replica.by may contain the addresses",
-        "paxos::entered, paxos::studies|paxos::entered|with all of its tables durable"
+        "ready paxos::joined|keeps paxos::base, paxos::accepted|with all of its tables durable"
       })
   void aProgramWithOtherDurableStateIsRefused(String text, String replacement, String cause) {
     String changed = KV.replace(text, replacement);
