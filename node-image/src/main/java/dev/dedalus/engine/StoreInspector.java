@@ -24,13 +24,8 @@ public record StoreInspector(StepRules given, Catalog catalog, NodeStores stores
     for (int store = 0; store < stores.size(); store++) {
       Catalog.Shape shape = catalog.shape(store);
       if (shape.role() == Role.RELATION && catalog.carried(shape.relation()) != null) {
-        CogroupOperator cogroups = stores.cogroupsOf(store);
         switch (stores.input(store)) {
-          case CountedRelation rows ->
-              counts.put(
-                  shape.relation(),
-                  (long) rows.retention.count()
-                      + (cogroups == null ? 0 : cogroups.rows().carried(store)));
+          case CountedRelation rows -> counts.put(shape.relation(), retained(store, rows));
           case TransientRelation _ -> counts.put(shape.relation(), 0L);
           case null, default -> {}
         }
@@ -43,6 +38,25 @@ public record StoreInspector(StepRules given, Catalog catalog, NodeStores stores
                 catalog.shape(register.rows()).relation(),
                 (long) stores.rows(register.top()).size()));
     return counts;
+  }
+
+  /** Returns one table's entry of {@link #carriedCounts}, without visiting the other stores. */
+  public long carriedCount(String table) {
+    Integer store = catalog.known(table);
+    if (store == null) {
+      return 0;
+    }
+    for (var register : given.registers()) {
+      if (register.rows() == store) {
+        return stores.rows(register.top()).size();
+      }
+    }
+    return stores.input(store) instanceof CountedRelation rows ? retained(store, rows) : 0;
+  }
+
+  private long retained(int store, CountedRelation rows) {
+    CogroupOperator cogroups = stores.cogroupsOf(store);
+    return (long) rows.retention.count() + (cogroups == null ? 0 : cogroups.rows().carried(store));
   }
 
   /** Returns the total length of the strings, bytes and sets in a relation. */

@@ -1,6 +1,7 @@
 package dev.dedalus.node;
 
 import dev.dedalus.engine.CompiledNode;
+import dev.dedalus.engine.StoreInspector;
 import dev.dedalus.engine.io.NetworkContext;
 import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.StepBatch;
@@ -104,7 +105,8 @@ final class CompiledExecutor implements RuleExecutor {
   }
 
   @Override
-  public long valueBytes(String table) {
-    return steps.contents().blobBytes(table);
+  public long tableBytes(String table, int rowBytes) {
+    StoreInspector contents = steps.contents();
+    return contents.carriedCount(table) * rowBytes + contents.blobBytes(table);
   }
 }

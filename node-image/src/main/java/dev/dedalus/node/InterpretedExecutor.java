@@ -86,8 +86,12 @@ final class InterpretedExecutor implements RuleExecutor {
   }
 
   @Override
-  public long valueBytes(String table) {
-    return state.rows(table).stream().mapToLong(row -> valueBytes(row.values())).sum();
+  public long tableBytes(String table, int rowBytes) {
+    long count = state.carriedCounts().getOrDefault(table, 0L);
+    return count == 0
+        ? 0
+        : count * rowBytes
+            + state.rows(table).stream().mapToLong(row -> valueBytes(row.values())).sum();
   }
 
   private static long valueBytes(List<Value> values) {

@@ -227,8 +227,8 @@ final class NodeReadiness {
     }
 
     @Override
-    public long valueBytes(String table) {
-      return executor.valueBytes(table);
+    public long tableBytes(String table, int rowBytes) {
+      return executor.tableBytes(table, rowBytes);
     }
 
     @Override

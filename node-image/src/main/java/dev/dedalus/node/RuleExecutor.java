@@ -60,8 +60,10 @@ interface RuleExecutor {
     return OptionalLong.empty();
   }
 
-  /** Returns the size of the values of variable length in a table. */
-  default long valueBytes(String table) {
+  /**
+   * Returns the size of a table, as a fixed amount for each row plus its values of variable length.
+   */
+  default long tableBytes(String table, int rowBytes) {
     return 0;
   }
 

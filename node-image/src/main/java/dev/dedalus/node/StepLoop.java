@@ -247,11 +247,8 @@ final class StepLoop {
   long answerBytes(List<String> tables) {
     long bytes = 0;
     for (ShardStepper shard : shards) {
-      Map<String, Long> rows = shard.executor().rowsCarried();
       for (String table : tables) {
-        long count = rows.getOrDefault(table, 0L);
-        bytes +=
-            count == 0 ? 0 : count * AnswerBudget.ROW_BYTES + shard.executor().valueBytes(table);
+        bytes += shard.executor().tableBytes(table, AnswerBudget.ROW_BYTES);
       }
     }
     return bytes;

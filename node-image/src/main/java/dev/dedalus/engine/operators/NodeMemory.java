@@ -10,6 +10,10 @@ public final class NodeMemory {
 
   private final BlobPool blobs;
   private final List<MemoryOwner> owners = new ArrayList<>();
+
+  /** The owners that can hold rows between steps. Most relations of a program cannot. */
+  private final List<MemoryOwner> lasting = new ArrayList<>();
+
   private List<NodeMemory> sharing = List.of(this);
   private long changesSinceTrim;
 
@@ -19,6 +23,9 @@ public final class NodeMemory {
 
   void add(MemoryOwner owner) {
     owners.add(owner);
+    if (!(owner instanceof TransientRelation || owner instanceof TransientOutput)) {
+      lasting.add(owner);
+    }
   }
 
   /** Returns the heap space of all rows, indexes and blobs, without spare capacity. */
@@ -47,16 +54,17 @@ public final class NodeMemory {
   /**
    * Returns an upper estimate of the heap space that the rows need at any time: with spare
    * capacity, while a table doubles, and during recovery. Like {@link #usedBytes}, it depends only
-   * on the rows.
+   * on the rows. Call this between steps.
    *
    * @param bufferBytes memory that a step may need instead of a table's doubling
    */
   public long peakBytes(long bufferBytes) {
     long rows = 0;
     long largest = 0;
-    for (MemoryOwner owner : owners) {
-      rows += owner.usedBytes();
-      largest = Math.max(largest, owner.usedBytes());
+    for (MemoryOwner owner : lasting) {
+      long bytes = owner.usedBytes();
+      rows += bytes;
+      largest = Math.max(largest, bytes);
     }
     return blobs.usedBytes() * 5 / 4 + 2 * rows + Math.max(largest, bufferBytes);
   }

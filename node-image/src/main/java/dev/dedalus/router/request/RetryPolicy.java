@@ -4,6 +4,7 @@ import dev.dedalus.placement.Shard;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a request that has waited for a long time is retried at another instance. An
@@ -56,6 +57,10 @@ final class RetryPolicy {
 
   private final Shard shard;
   private final Map<String, Instances> parts = new HashMap<>();
+
+  /** The entries of {@link #parts} by request number, which saves a lookup for each request. */
+  private @Nullable Instances[] byRequest = {};
+
   private int credit = REPLIES_PER_REPEAT * REPEATS_MAX;
   private long peakMillis;
   private long peakAtMillis;
@@ -183,10 +188,16 @@ final class RetryPolicy {
   }
 
   private Instances instances(RequestType entry) {
-    Instances known = parts.get(entry.part());
+    if (entry.number() >= byRequest.length) {
+      byRequest = Arrays.copyOf(byRequest, entry.number() + 1);
+    }
+    Instances known = byRequest[entry.number()];
     if (known == null) {
-      known = new Instances(entry.instances(), shard.index() % entry.instances());
-      parts.put(entry.part(), known);
+      known =
+          parts.computeIfAbsent(
+              entry.part(),
+              _ -> new Instances(entry.instances(), shard.index() % entry.instances()));
+      byRequest[entry.number()] = known;
     }
     return known;
   }
