@@ -168,7 +168,7 @@ class BackupsIT {
     assertEquals(
         List.of("download", "align"),
         aligning.getSpec().getInitContainers().stream().map(Container::getName).toList());
-    assertFalse(operator.warnings(NAME, "RestoreFailed").contains("lags"));
+    assertFalse(operator.warnings(NAME, "RestoreFailed").contains("backoff limit"));
     finish(aligning, 0, stored(4, List.of()));
     operator.awaitEvent("Restored", ID);
     volumes.await(CronJob.class, all -> !all.getFirst().getSpec().getSuspend());
