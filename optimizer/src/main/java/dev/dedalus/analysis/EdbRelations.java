@@ -16,10 +16,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * What is the same in every tick of a logical node: facts, components' addresses, {@code self},
- * {@code ordinal}, {@code incarnation}, functions, and every relation that {@code :-} derives from
- * such alone, negation and aggregates included. All else is IDB. A relation counts as EDB only if
- * all rules of the part that head it say so.
+ * Classifies the relations of a part as constant (EDB) or changing (IDB).
+ *
+ * <p>An EDB relation has the same rows in every tick between two restarts of a logical node.
+ * Functions and the built-in relations are EDB: facts, the addresses of components, {@code self},
+ * {@code ordinal}, {@code shard}, {@code shards} and {@code incarnation}. A local relation is EDB
+ * if all its rules in the part are {@code :-} rules that read only EDB relations. These rules may
+ * negate and aggregate, because equal inputs give equal results in every tick.
  */
 public final class EdbRelations {
   private final Placement placement;
@@ -40,16 +43,21 @@ public final class EdbRelations {
     this.ofIncarnation = ofIncarnation();
   }
 
-  /** The relations of a part. */
+  /** Classifies the relations of a part. */
   public static EdbRelations of(Placement placement, Part part) {
     return new EdbRelations(placement, part, Set.of(), Set.of());
   }
 
   /**
-   * The relations of a part that is or may be partitioned: behind an acknowledged gate what comes
-   * through, and what rules derive from such alone, by {@code :+} too, is the same on all
-   * partitions whenever one of them takes arrivals, and counts as EDB here. Rules that send on
-   * {@link SealedChannels} are left out, as the part before the gate does that.
+   * Classifies the relations of a part that is partitioned, or is about to be.
+   *
+   * <p>Behind an acknowledged gate, replicated relations also count as EDB. They are the channels
+   * of the gate, and the relations that {@code :-} and {@code :+} rules derive from these channels
+   * and the EDB alone. They do change, but they have the same rows on all partitions whenever a
+   * partition takes arrivals, so they need no key (docs/rewrites.md#partial-partitioning).
+   *
+   * <p>{@link #idbRules} omits the rules that send on {@link SealedChannels}, because the part
+   * before the gate assembles and sends those messages.
    */
   public static EdbRelations ofPartitions(Placement placement, Part part) {
     Set<String> replicated =
@@ -57,40 +65,40 @@ public final class EdbRelations {
     return new EdbRelations(placement, part, replicated, SealedChannels.of(placement, part));
   }
 
-  /** Whether a relation or function never changes. */
+  /** Whether a name is that of an EDB relation or a function. */
   public boolean isConstant(String relation) {
     return names.contains(relation);
   }
 
-  /** Whether a rule derives what never changes: every part that reads it has a copy. */
+  /** Whether a rule derives an EDB relation. Every part that reads the relation copies the rule. */
   public boolean isEdbRule(CheckedRule rule) {
     return isConstant(rule.rule().head().relation());
   }
 
-  /** The part's other rules, in order. */
+  /** The rules that derive changing relations or send messages, in the part's order. */
   public List<CheckedRule> idbRules() {
     return part.rules().stream()
         .filter(rule -> !isEdbRule(rule) && !sealed.contains(rule.rule().head().relation()))
         .toList();
   }
 
-  /** The literals of a rule that change from tick to tick, in order. */
+  /** The literals of a rule that read changing relations, in body order. */
   public List<BodyItem.Literal> changing(CheckedRule rule) {
     return rule.literals().stream().filter(literal -> !isConstant(literal.relation())).toList();
   }
 
-  /** Whether a relation arrives: a channel, request or timer. */
+  /** Whether a relation is an arrival: a channel, a request or a timer. */
   public boolean isArrival(String relation) {
     return kind(
         relation, Set.of(Relation.Kind.CHANNEL, Relation.Kind.REQUEST, Relation.Kind.TIMER));
   }
 
-  /** Whether a relation is a timer without key. */
+  /** Whether a relation is a timer without a key. */
   public boolean isUnkeyedTimer(String relation) {
     return kind(relation, Set.of(Relation.Kind.TIMER)) && !part.hasKeyedTimer(relation);
   }
 
-  /** Whether what a rule reads depends on how often its node has started. */
+  /** Whether a rule reads {@code incarnation}, directly or through EDB rules. */
   public boolean readsIncarnation(CheckedRule rule) {
     return rule.literals().stream().anyMatch(literal -> ofIncarnation.contains(literal.relation()));
   }

@@ -16,12 +16,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The rules of a part in two halves: C1 stays, C2 moves. What a declaration implies goes with the
- * rules that it is there for; EDB rules are in neither half, each part has those that it reads.
+ * The rules of a part, divided into the two halves of a decoupling: C1 stays, and C2 moves to a new
+ * part. A rule that a declaration implies, such as the rule that retains a table, is in the same
+ * half as the rules that it serves. EDB rules are in neither half: each part gets a copy of those
+ * that it reads.
  *
- * @param part before
- * @param stays without EDB rules
- * @param moves without EDB rules
+ * @param part the part before the decoupling
+ * @param stays C1, without EDB rules
+ * @param moves C2, without EDB rules
  */
 record Split(
     Placement placement,
@@ -31,13 +33,14 @@ record Split(
     List<CheckedRule> moves) {
   private static final String NAME = "[a-z][A-Za-z0-9_]*";
 
-  /** Plans list routers beside parts. */
+  /** A reserved name, because plans list the routers among the parts. */
   private static final String ROUTERS = "router";
 
   /**
-   * The halves that a step names.
+   * Divides a part into the rules that a step names and the other rules.
    *
-   * @throws RefusedException if the step names no such rules, or rules that never move
+   * @throws RefusedException if the step names a rule that does not exist or cannot move, or its
+   *     name for the new part is invalid or taken
    */
   static Split of(Placement placement, Step step) throws RefusedException {
     Part part = WholePart.of(placement, step);
@@ -72,7 +75,7 @@ record Split(
         placement.parts().stream().anyMatch(part -> part.name().equals(into))
             || placement.program().components().stream()
                 .anyMatch(component -> component.name().equals(into));
-    // A part may be gone, its rules moved on, and still be sent to by channels of its name.
+    // A part disappears when all its rules move, but channels that are named after it remain.
     if (placement.generated().keySet().stream().anyMatch(name -> name.startsWith(into + "::"))) {
       throw RefusedException.wrongStep(
           step, "channels of an earlier step are named after \"" + into + "\" already");
@@ -125,8 +128,9 @@ record Split(
   }
 
   /**
-   * What one part forwards for another to remember, it sends again when both start again; a part
-   * between them would lose it.
+   * Refuses to move a rule that forwards rows for another part to retain. After a crash, both parts
+   * restart together and the sender forwards its durable rows again. A third part between them
+   * could lose the rows that it passes on.
    */
   private static void requireNoForwarder(Placement placement, Step step, List<CheckedRule> moves)
       throws RefusedException {
@@ -145,7 +149,7 @@ record Split(
             other -> other.rule().kind() == Rule.Kind.NEXT && forwarder.isGeneratedWith(other));
   }
 
-  /** What declarations imply goes with the rules that it is there for, if all of these go. */
+  /** Adds each implied rule that serves at least one moving rule and no staying rule. */
   private static void addImpliedRules(Part part, Set<String> ids) {
     List<CheckedRule> moving = new ArrayList<>();
     List<CheckedRule> staying = new ArrayList<>();
@@ -163,7 +167,7 @@ record Split(
     }
   }
 
-  /** What one step generated in a part stays together. */
+  /** Refuses to separate rules that one earlier step generated in this part. */
   private static void requireWholeGroups(Part part, Step step, Set<String> ids)
       throws RefusedException {
     for (CheckedRule moved : part.rules()) {
@@ -183,7 +187,7 @@ record Split(
     }
   }
 
-  /** What every decoupling claims: which rules move, and which arrivals go with them. */
+  /** The claims of every decoupling: the moved rules, and the arrivals that go to the new part. */
   SequencedMap<String, List<String>> claims() {
     SequencedMap<String, List<String>> claims = new LinkedHashMap<>();
     claims.put("moved", moves.stream().map(CheckedRule::id).toList());
@@ -191,26 +195,26 @@ record Split(
     return claims;
   }
 
-  /** Arrivals that the moved rules read: their senders send to the new part. */
+  /** The arrivals that C2 reads. Their senders send them to the new part. */
   Set<String> redirected() {
     Set<String> names = read(moves);
     names.removeIf(name -> !edb.isArrival(name));
     return names;
   }
 
-  /** Relations that staying rules derive and moved ones read. */
+  /** The relations that C1 derives and C2 reads. */
   Set<String> forwarded() {
     return crossing(stays, moves);
   }
 
-  /** Arrivals that rules of both halves read. */
+  /** The arrivals that both halves read. */
   Set<String> shared() {
     Set<String> names = redirected();
     names.retainAll(read(stays));
     return names;
   }
 
-  /** Relations that moved rules derive and staying ones read. */
+  /** The relations that C2 derives and C1 reads. */
   Set<String> returned() {
     return crossing(moves, stays);
   }
@@ -232,11 +236,11 @@ record Split(
   }
 
   /**
-   * The parts afterwards: the halves with the EDB rules that each reads. A half without rules is
-   * left out.
+   * All parts of the placement after the decoupling. Each half gets the EDB rules that it reads.
+   * The original part is left out if it has no rules left.
    *
-   * @param addedToStays generated rules
-   * @param addedToMoves generated rules
+   * @param addedToStays the generated rules for the original part
+   * @param addedToMoves the generated rules for the new part
    */
   List<Part> parts(String into, List<CheckedRule> addedToStays, List<CheckedRule> addedToMoves) {
     List<Part> parts = new ArrayList<>();
@@ -263,7 +267,7 @@ record Split(
     return new Part(name, part.component(), rules, 1, new Distribution.Single());
   }
 
-  /** The EDB relations that a rule reads, and those that these are derived from. */
+  /** Adds the EDB relations that a rule reads, directly or through other EDB rules. */
   private void addConstants(CheckedRule rule, Set<String> constants) {
     for (BodyItem.Literal literal : rule.literals()) {
       if (edb.isConstant(literal.relation()) && constants.add(literal.relation())) {
