@@ -12,12 +12,28 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What a node can derive in a step without arrivals that is no repeat: in its first step, from rows
- * of {@code init} and from EDB; and in the first step after a crash, from what the component keeps
- * if that is only some of what it carried, since otherwise the node is quiet as it was. Derivations
- * that need an arrival can be taken one arrival after the other; these cannot, they meet in one
- * step. Behind an acknowledged gate each batch is such a step, in which what is new meets all that
- * the node carries.
+ * Finds the rules that can fire in a step that has no arrivals, with a result that is not a repeat.
+ *
+ * <p>This matters for condition S1 (docs/rewrites.md#s1-duplicate-messages). If two nodes send the
+ * same message, each in response to an arrival, the unoptimized node could have taken the two
+ * arrivals in separate steps and sent the message twice as well. That argument fails for
+ * derivations that need no arrival: the unoptimized node makes them all in one step, and sends the
+ * message once.
+ *
+ * <p>Three kinds of step have no arrivals:
+ *
+ * <ul>
+ *   <li>The first step of a node starts from the EDB and the rows of {@code init}.
+ *   <li>The first step after a crash starts from the durable relations. It counts only if some
+ *       retained relation is not durable. Otherwise the node recovers the quiet state that it had
+ *       before, and derives only repeats.
+ *   <li>Behind an acknowledged gate, the step that applies a batch can join the batch with every
+ *       retained relation.
+ * </ul>
+ *
+ * <p>The analysis starts from the relations that can have rows at the beginning of such a step, and
+ * adds the head of every {@code :-} or {@code :+} rule whose positive changing literals read only
+ * relations found so far. It assumes that every negated literal holds, so it can only overestimate.
  */
 public final class ArrivalFree {
   private final EdbRelations edb;
@@ -62,12 +78,12 @@ public final class ArrivalFree {
     }
   }
 
-  /** The derivations of a part. */
+  /** Analyzes the rules of a part. */
   public static ArrivalFree of(Placement placement, Part part) {
     return new ArrivalFree(placement, part);
   }
 
-  /** Whether a rule can fire without an arrival in its step, but for repeats. */
+  /** Whether a rule may fire in a step without arrivals and derive more than repeats. */
   public boolean isDerivable(CheckedRule rule) {
     return edb.changing(rule).stream()
         .filter(literal -> !literal.negated())

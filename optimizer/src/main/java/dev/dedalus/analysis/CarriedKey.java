@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * One part of a key, carried from a relation through the rules to all that they join it with: to a
- * column of each or, where that may be, to what follows from its columns.
+ * Propagates one term of a partition key from a relation to all relations that rules join with it,
+ * directly or indirectly. In each of these relations, the term becomes a column or, if computed
+ * keys are allowed, a function of columns.
  */
 final class CarriedKey {
   private final JoinedRelations joined;
@@ -27,16 +28,16 @@ final class CarriedKey {
   }
 
   /**
-   * Carries a part of a key as far as it goes.
+   * Propagates a key term, and stops at the first relation that cannot express it.
    *
-   * @param computing whether it may follow from several columns, or from one by a function
+   * @param computing whether the term may become a function of columns instead of a single column
    */
   static CarriedKey from(
       String relation, Computation term, JoinedRelations joined, boolean computing) {
     return new CarriedKey(joined, computing, false).from(relation, term);
   }
 
-  /** The same, but past each relation that has nothing of it, to find all of these. */
+  /** Propagates a key term as a plain column, and collects all relations that cannot express it. */
   static CarriedKey past(String relation, Computation term, JoinedRelations joined) {
     return new CarriedKey(joined, false, true).from(relation, term);
   }
@@ -49,17 +50,17 @@ final class CarriedKey {
     return this;
   }
 
-  /** What it is of each relation that it reaches. */
+  /** The key term of each relation that was reached. */
   SequencedMap<String, Computation> terms() {
     return terms;
   }
 
-  /** Past what it cannot be carried; absent if it reaches everything. */
+  /** The first place where propagation failed, or empty if it reached every joined relation. */
   Optional<Violation> loss() {
     return losses.values().stream().map(Atom::loss).findFirst();
   }
 
-  /** Where relations stand that have nothing of it, one place for each. */
+  /** One occurrence of each relation that cannot express the key term. */
   List<Atom> lacking() {
     return List.copyOf(losses.values());
   }

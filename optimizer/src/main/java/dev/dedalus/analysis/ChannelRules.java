@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The rules of all parts that send or read a channel.
+ * The rules, in all parts, that send or read one channel.
  *
- * @param channel that the program declares
- * @param parts that have such rules, in order
- * @param rules in order
+ * @param channel a channel that the program declares
+ * @param parts the parts that have such rules, in order
+ * @param rules the senders and readers, in order
  */
 public record ChannelRules(Relation channel, List<Part> parts, List<CheckedRule> rules) {
   public ChannelRules {
@@ -23,7 +23,7 @@ public record ChannelRules(Relation channel, List<Part> parts, List<CheckedRule>
     rules = List.copyOf(rules);
   }
 
-  /** Those of a placement. */
+  /** Collects the senders and readers of a channel. */
   static ChannelRules of(Placement placement, Relation channel) {
     List<Part> parts = new ArrayList<>();
     List<CheckedRule> rules = new ArrayList<>();
@@ -46,22 +46,22 @@ public record ChannelRules(Relation channel, List<Part> parts, List<CheckedRule>
     return rule.rule().head().relation().equals(channel.name());
   }
 
-  /** Whether messages of the channel are sent by a rule. */
+  /** Whether a rule sends on the channel. */
   boolean areSentBy(CheckedRule rule) {
     return sends(rule, channel);
   }
 
-  /** Those that send it. */
+  /** The rules that send on the channel. */
   public List<CheckedRule> senders() {
     return rules.stream().filter(this::areSentBy).toList();
   }
 
-  /** Those that read it. */
+  /** The rules that read the channel. */
   public List<CheckedRule> readers() {
     return rules.stream().filter(rule -> rule.reads(channel.name())).toList();
   }
 
-  /** The literals of a rule that read it. */
+  /** The literals of a rule that read the channel. */
   List<BodyItem.Literal> literals(Rule rule) {
     return rule.body().stream()
         .filter(BodyItem.Literal.class::isInstance)
@@ -70,7 +70,9 @@ public record ChannelRules(Relation channel, List<Part> parts, List<CheckedRule>
         .toList();
   }
 
-  /** Whether a rule sends and reads it as the program has it, and not by generated relations. */
+  /**
+   * Whether a rule uses the channel directly, and not through relations that desugaring generated.
+   */
   boolean isAsWritten(CheckedRule rule) {
     return rule.shown().head().rows().isEmpty()
         && literals(rule.rule()).equals(literals(rule.shown()))

@@ -12,12 +12,21 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * A channel in two: one for the messages of some rules, and one for those of all others. It can be
- * if no message is of both, which constants in their heads say; and if each rule that reads it
- * means one of the two, by its own constants, or may as well be two rules.
+ * The precondition of {@code splitting}, which gives the messages of some rules their own channel
+ * (docs/rewrites.md#splitting).
  *
- * @param rules that send or read the channel
- * @param others that send it, but for those that get a channel of their own
+ * <ul>
+ *   <li>No message can belong to both channels: the head of each named rule and the head of each
+ *       other sender have different constants in some column.
+ *   <li>Each reader can be rewritten. A literal whose constants exclude one channel reads the
+ *       other. A negated literal that can match both channels negates both. A positive literal that
+ *       can match both turns its rule into one rule for each channel. Two rules are equivalent to
+ *       the original only if it has a single such literal and no aggregate, because neither of them
+ *       sees the messages of both channels.
+ * </ul>
+ *
+ * @param rules all rules that send or read the channel
+ * @param others the senders that keep the original channel
  */
 public record ChannelSplit(ChannelRules rules, List<CheckedRule> others) {
   private static final String CONDITION = "split";
@@ -27,9 +36,9 @@ public record ChannelSplit(ChannelRules rules, List<CheckedRule> others) {
   }
 
   /**
-   * Looks at all rules that send or read what some rules send.
+   * Checks all senders and readers of a channel.
    *
-   * @param own rules of one part that send one channel, which get one of their own
+   * @param own the senders that get the new channel, all from one part
    */
   public static AnalysisResult<ChannelSplit> of(
       Placement placement, Relation channel, List<CheckedRule> own) {
@@ -99,13 +108,13 @@ public record ChannelSplit(ChannelRules rules, List<CheckedRule> others) {
             .noneMatch(read -> read.fresh() || !read.rows().isEmpty());
   }
 
-  /** Whether a literal may match a message of some rules. */
+  /** Whether a literal may match a message that one of the given rules sends. */
   public static boolean mayBe(BodyItem.Literal read, List<CheckedRule> senders) {
     return senders.stream()
         .anyMatch(rule -> !isApart(read.arguments(), rule.rule().head().arguments()));
   }
 
-  /** Whether some column is one constant here and another one there. */
+  /** Whether two lists of terms have different constants in some column. */
   private static boolean isApart(List<Term> terms, List<Term> others) {
     return IntStream.range(0, terms.size())
         .anyMatch(i -> {

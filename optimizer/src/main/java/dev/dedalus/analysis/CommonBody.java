@@ -22,13 +22,16 @@ import java.util.SequencedMap;
 import java.util.Set;
 
 /**
- * What several rules join alike: positive literals that change, the same in each but for the names
- * of variables. Of the first rule's literals, in order, each is paired with the first of each other
- * rule that it is like; one that some rule lacks is left out.
+ * The join that several rules have in common, which {@code naming} extracts
+ * (docs/rewrites.md#naming). It consists of positive changing literals that occur in every rule, up
+ * to a one-to-one renaming of variables.
  *
- * @param columns the variables of the first rule that some rule needs besides, in order of their
- *     use, with their types
- * @param uses of each rule
+ * <p>The search is greedy. It takes the literals of the first rule in order, and pairs each with
+ * the first matching literal of every other rule. A literal that some rule lacks is left out.
+ *
+ * @param columns the variables of the join that at least one rule also uses elsewhere, with their
+ *     types. They have the names and the order that they have in the first rule.
+ * @param uses the occurrence of the join in each rule
  */
 public record CommonBody(List<Relation.Column> columns, SequencedMap<CheckedRule, Use> uses) {
   private static final String CONDITION = "common";
@@ -39,10 +42,10 @@ public record CommonBody(List<Relation.Column> columns, SequencedMap<CheckedRule
   }
 
   /**
-   * One rule's.
+   * The occurrence of the common join in one rule.
    *
-   * @param places of the literals in its body, in the order of the first rule's
-   * @param variables what the columns are called in it
+   * @param places the positions of its literals in the rule's body, ordered as in the first rule
+   * @param variables the rule's own variable for each column
    */
   public record Use(List<Integer> places, List<Term> variables) {
     public Use {
@@ -51,7 +54,7 @@ public record CommonBody(List<Relation.Column> columns, SequencedMap<CheckedRule
     }
   }
 
-  /** Compares rules of a part, two at least. */
+  /** Finds the common join of two or more rules of a part. */
   public static AnalysisResult<CommonBody> of(
       Placement placement, Part part, List<CheckedRule> rules) {
     for (CheckedRule rule : rules) {
@@ -76,13 +79,10 @@ public record CommonBody(List<Relation.Column> columns, SequencedMap<CheckedRule
     return new AnalysisResult.None<>(Violation.ofHead(CONDITION, rule, message));
   }
 
-  /**
-   * What of the first rule a rule has: places of literals, and names of variables, by those of the
-   * first.
-   */
+  /** Maps the first rule's literal positions and variable names to those of another rule. */
   private record Pairs(Map<Integer, Integer> places, Map<String, String> names) {}
 
-  /** The literals that stay in all rules. */
+  /** Narrows the first rule's literals down to those that every rule has. */
   private static final class Search {
     private final Placement placement;
     private final Part part;
@@ -116,7 +116,7 @@ public record CommonBody(List<Relation.Column> columns, SequencedMap<CheckedRule
       return found();
     }
 
-    /** Whether an item is a positive literal that changes and needs no values from others. */
+    /** Whether an item is a positive changing literal without computed arguments. */
     private boolean isOpen(BodyItem item) {
       return item instanceof BodyItem.Literal literal
           && !literal.negated()
@@ -124,7 +124,9 @@ public record CommonBody(List<Relation.Column> columns, SequencedMap<CheckedRule
           && TermTree.all(literal.arguments()).stream().noneMatch(TermTree::isComputed);
     }
 
-    /** Of the literals that are left, each with the first that it is like. */
+    /**
+     * Pairs each remaining literal of the first rule with the first unused match in another body.
+     */
     private Pairs pairs(List<BodyItem> body, List<BodyItem> other) {
       Map<Integer, Integer> found = new HashMap<>();
       Map<String, String> names = new HashMap<>();
@@ -204,7 +206,7 @@ public record CommonBody(List<Relation.Column> columns, SequencedMap<CheckedRule
       return new AnalysisResult.Found<>(new CommonBody(columns, uses));
     }
 
-    /** What a rule has besides some items of its body. */
+    /** The terms of a rule's head and body, without the body items at the given positions. */
     private static List<Term> besides(Rule rule, List<Integer> places) {
       List<Term> terms = new ArrayList<>(TermTree.of(rule.head()));
       for (int i = 0; i < rule.body().size(); i++) {
@@ -215,7 +217,7 @@ public record CommonBody(List<Relation.Column> columns, SequencedMap<CheckedRule
       return terms;
     }
 
-    /** The first rule's variables, in order. */
+    /** The variables of the common join in the first rule, in order of first occurrence. */
     private List<Relation.Column> variables() {
       SequencedMap<String, Relation.Column> variables = new LinkedHashMap<>();
       for (int place : first) {

@@ -6,8 +6,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Values and which of them are certainly equal: equal operations on equal values give equal values
- * (congruence closure). Values are numbered; equal ones have one {@link #root}.
+ * A congruence closure, which tracks the values that are certainly equal. Equal operations on equal
+ * operands give equal values. Values are identified by numbers, and equal values have the same
+ * {@link #root}.
  */
 final class Congruence {
   private final List<Made> made = new ArrayList<>();
@@ -15,10 +16,11 @@ final class Congruence {
   private final Map<Made, Integer> known = new HashMap<>();
 
   /**
-   * What makes a value.
+   * One way to compute a value.
    *
-   * @param operation equal for the same operation; of a leaf its identity
-   * @param operands roots of values
+   * @param operation the operation, compared with {@code equals}; for a leaf, the identity of the
+   *     leaf
+   * @param operands the roots of the operands
    */
   record Made(Object operation, List<Integer> operands) {
     Made {
@@ -26,13 +28,13 @@ final class Congruence {
     }
   }
 
-  /** An operation: the element of a tuple. */
+  /** The operation that selects an element of a tuple. */
   record Element(int index) {}
 
-  /** An operation: the tuple of its operands. */
+  /** The operation that builds a tuple from its operands. */
   record Tuple() {}
 
-  /** The value that an operation makes of others. */
+  /** Returns the result of applying an operation to values. */
   int value(Object operation, List<Integer> operands) {
     List<Integer> roots = roots(operands);
     if (operation instanceof Element(int index)) {
@@ -60,7 +62,7 @@ final class Congruence {
     return of.isEmpty() ? of : of.stream().map(this::root).toList();
   }
 
-  /** What stands for all values that are equal to one. */
+  /** Returns the representative of all values that are equal to the given value. */
   int root(int value) {
     int at = value;
     while (towards.get(at) != at) {
@@ -69,7 +71,7 @@ final class Congruence {
     return at;
   }
 
-  /** Makes two values equal, and all that this makes equal. */
+  /** Records that two values are equal, together with all equalities that follow. */
   void unite(int one, int other) {
     if (!join(one, other)) {
       return;
@@ -100,7 +102,7 @@ final class Congruence {
     return from != to;
   }
 
-  /** All that makes a value, in the order in which it was met. */
+  /** All known ways to compute a value, in the order in which they were added. */
   List<Made> makings(int value) {
     List<Made> all = new ArrayList<>();
     int root = root(value);
@@ -112,7 +114,7 @@ final class Congruence {
     return all;
   }
 
-  /** How many values there are, equal ones counted apart. */
+  /** The number of values. Equal values are counted separately. */
   int size() {
     return made.size();
   }

@@ -5,14 +5,14 @@ import dev.dedalus.placement.ComputationText;
 import dev.dedalus.semantics.Relation;
 
 /**
- * In every fact of a relation one column follows from others, by a known function: {@code bucket: h
- * = hash(k)}.
+ * A functional dependency: in every fact of a relation, one column is a known function of other
+ * columns. An example is {@code bucket: h = hash(k)}.
  *
- * @param column index from 0
- * @param by how, of the relation's columns
+ * @param column the index of the dependent column, from 0
+ * @param by the function, whose inputs are the relation's columns
  */
 public record Dependency(int column, Computation by) {
-  /** {@code h = hash(k)}. */
+  /** Prints the dependency, as in {@code h = hash(k)}. */
   public String text(Relation relation) {
     return ComputationText.print(new Computation.Input(column), relation)
         + " = "

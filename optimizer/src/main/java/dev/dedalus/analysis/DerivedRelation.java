@@ -6,12 +6,16 @@ import dev.dedalus.semantics.Relation;
 import java.util.Optional;
 
 /**
- * A relation whose facts are all derived or sent by rules.
+ * A relation whose facts come from rules or from {@code init}, so that the program determines its
+ * dependencies.
  *
- * @param component whose rules derive it; empty for a channel
+ * @param component the component whose rules derive the relation; empty for a channel
  */
 record DerivedRelation(String component, String relation) implements Comparable<DerivedRelation> {
-  /** What a name denotes inside a component; empty for what comes from elsewhere. */
+  /**
+   * Resolves a name inside a component. The result is empty for requests, replies, built-in
+   * relations and the generated relations that record which rows are no longer {@code new}.
+   */
   static Optional<DerivedRelation> of(Placement placement, String component, String name) {
     return placement
         .relation(component, name)
@@ -33,7 +37,7 @@ record DerivedRelation(String component, String relation) implements Comparable<
             });
   }
 
-  /** Its declaration. */
+  /** The declaration of the relation. */
   Optional<Relation> declared(Placement placement) {
     return component.isEmpty()
         ? placement.parts().stream()

@@ -11,9 +11,12 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * Which variables of a rule follow from its head, location included: the dependencies of bindings,
- * equalities and declared functions (arguments -> results), closed under composition. None comes
- * from negated literals or other comparisons.
+ * Finds the variables of a rule that its head determines: two matches of the body that give the
+ * same head fact, including its destination, agree on these variables.
+ *
+ * <p>A variable is determined if the head contains it outside any computation. Bindings and
+ * equalities pass this property from one side to the other, and a declared function passes it from
+ * its arguments to its results. Negated literals and other comparisons determine nothing.
  */
 final class Determination {
   private final SortedMap<String, Function> functions;
@@ -23,7 +26,7 @@ final class Determination {
     this.functions = functions;
   }
 
-  /** What follows from a rule's head. */
+  /** Analyzes a rule. */
   static Determination ofHead(CheckedRule rule, SortedMap<String, Function> functions) {
     Determination determination = new Determination(functions);
     TermTree.of(rule.rule().head()).forEach(determination::learn);
@@ -35,7 +38,7 @@ final class Determination {
     return determination;
   }
 
-  /** Whether every column of a literal follows. */
+  /** Whether the head determines every column of a literal. */
   boolean determines(BodyItem.Literal literal) {
     return literal.arguments().stream().allMatch(this::isKnown);
   }
@@ -45,7 +48,7 @@ final class Determination {
         && known.containsAll(TermTree.variables(List.of(term)).keySet());
   }
 
-  /** The value of a term is known: so are the variables that it is built of without computing. */
+  /** Records that a term is determined, and with it the variables that it binds as a pattern. */
   private void learn(Term term) {
     TermTree.binds(term).forEach(variable -> known.add(variable.name()));
   }

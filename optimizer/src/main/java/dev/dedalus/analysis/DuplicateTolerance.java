@@ -14,12 +14,28 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Condition S1. Facts that met in one step may meet no more once they are forwarded, so that one
- * message becomes two. For each message that a moved rule derives from a forwarded relation, either
- * (i) over all rules of the logical node with that head one head fact comes from at most one
- * forwarded fact: there is one rule, or constants keep the heads apart, and the head with its
- * location determines what the rule reads; or (ii) its receiver only copies it into a persisting
- * relation. Moved rules are functional: each reads one changing literal.
+ * Checks condition S1 for functional rules that move (docs/rewrites.md#s1-duplicate-messages).
+ *
+ * <p>A step sends equal messages only once. Two facts that met in one step can reach the new part
+ * in different steps, so one message can become two. For each message that a moved rule derives
+ * from a forwarded relation, one of two cases must therefore hold:
+ *
+ * <ul>
+ *   <li>(i) The message has one origin, so it cannot be duplicated. No other rule of the logical
+ *       node can derive the same head fact: there is no other rule for the relation, or constants
+ *       distinguish the heads. In addition, the head determines the whole fact that the rule reads
+ *       ({@link Determination}). Both conditions must hold for every moved rule between the
+ *       forwarded relation and the message.
+ *   <li>(ii) A duplicate has no effect, because every receiver only copies the message into a
+ *       relation that never loses a row, even in a crash ({@link Persistence#persists}).
+ * </ul>
+ *
+ * <p>Conversely, equal facts from two steps can arrive in one step, so two messages can become one.
+ * A node could have received the two messages in one step anyway, and only the first reply to a
+ * request counts. A client can count all other replies, so moved rules must not derive them from
+ * forwarded relations.
+ *
+ * <p>The caller must have checked that each rule reads exactly one changing literal.
  */
 public final class DuplicateTolerance {
   private final Placement placement;
@@ -47,13 +63,13 @@ public final class DuplicateTolerance {
     this.dependent = dependent();
   }
 
-  /** Whether no message is duplicated. */
+  /** The result of the check. */
   public sealed interface Result {
     /**
-     * None is, and this is why.
+     * S1 holds for every message.
      *
-     * @param oneOrigin ids of moved rules whose head facts each come from one forwarded fact
-     * @param onlyCopied messages that their receivers only copy into what persists
+     * @param oneOrigin the ids of the moved rules for which case (i) holds
+     * @param onlyCopied the channels for which case (ii) holds
      */
     record Tolerated(List<String> oneOrigin, List<String> onlyCopied) implements Result {
       public Tolerated {
@@ -62,16 +78,16 @@ public final class DuplicateTolerance {
       }
     }
 
-    /** This one may be. */
+    /** A message may be duplicated, or two messages may be merged. */
     record Duplicated(Violation violation) implements Result {}
   }
 
   /**
-   * Looks at every message.
+   * Checks every message that moved rules derive from forwarded relations.
    *
-   * @param part that the rules leave
-   * @param moved functional rules
-   * @param forwarded relations that they read and that stay behind
+   * @param part the part that the rules leave
+   * @param moved the rules that move, which must be functional
+   * @param forwarded the relations that the moved rules read and the remaining rules derive
    */
   public static Result check(
       Placement placement, Part part, List<CheckedRule> moved, Set<String> forwarded) {
@@ -79,10 +95,11 @@ public final class DuplicateTolerance {
   }
 
   /**
-   * Looks at every message that is sent when a row is new. A row is new once in a life of its node.
+   * Checks every message that is sent when a row is {@code new}. A row is new only once in an
+   * incarnation of its node, so equal facts from two steps cannot be merged.
    *
-   * @param telling functional rules
-   * @param firstRows the relations of rows that are new
+   * @param telling the rules that depend on new rows, each with one changing literal
+   * @param firstRows the generated relations that hold the new rows
    */
   public static Result checkFirstRows(
       Placement placement, Part part, List<CheckedRule> telling, Set<String> firstRows) {
@@ -103,7 +120,7 @@ public final class DuplicateTolerance {
         List.copyOf(onlyCopied));
   }
 
-  /** Forwarded relations and what moved rules derive from them. */
+  /** The forwarded relations, and all relations that moved rules derive from them. */
   private Set<String> dependent() {
     Set<String> found = new TreeSet<>(forwarded);
     boolean grown = true;
@@ -137,7 +154,7 @@ public final class DuplicateTolerance {
     return oneOrigin(rule);
   }
 
-  /** Whether clients see each message: it is a reply that answers no request. */
+  /** Whether clients can count the copies of a message: it is a reply that answers no request. */
   private boolean isCounted(String message) {
     return placement
             .relation(component, message)
@@ -147,7 +164,7 @@ public final class DuplicateTolerance {
             .noneMatch(request -> request.replies().contains(message));
   }
 
-  /** Whether each fact of a rule's head comes from one forwarded fact. */
+  /** Checks case (i) for a rule, and for the moved rules that derive its input. */
   private Optional<Violation> oneOrigin(CheckedRule rule) {
     String head = rule.rule().head().relation();
     if (!oneOrigin.add(rule.id())) {
@@ -181,7 +198,7 @@ public final class DuplicateTolerance {
         .findFirst();
   }
 
-  /** All rules of the logical node, staying and moved together. */
+  /** The rules with the given head in all parts of the logical node. */
   private List<CheckedRule> rulesFor(String head) {
     return placement.partsOf(component).stream()
         .flatMap(part -> part.rules().stream())

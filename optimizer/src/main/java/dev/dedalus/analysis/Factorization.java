@@ -22,13 +22,17 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A rule that sends, in two: what is sent, and to whom. The second half has the items of the body
- * that name the location, and those that need what only these bind; it reads nothing else that
- * changes. The first half is all else, and hands over the variables that head or second half use.
+ * Divides the body of a sending rule into two halves for {@code factoring}
+ * (docs/rewrites.md#factoring).
  *
- * @param local places of the first half's items in the body
- * @param broadcast places of the second half's
- * @param columns the variables that are handed over, in order of their use, with their types
+ * <p>The sending half selects the destinations. It consists of the items that mention the
+ * destination, and of the items that need variables which only the sending half binds. It must read
+ * no changing relation. The local half is the rest of the body. It passes on the variables that the
+ * head or the sending half uses.
+ *
+ * @param local the positions of the local half's items in the body
+ * @param broadcast the positions of the sending half's items in the body
+ * @param columns the variables that the local half passes on, in order of use, with their types
  */
 public record Factorization(
     List<Integer> local, List<Integer> broadcast, List<Relation.Column> columns) {
@@ -40,7 +44,7 @@ public record Factorization(
     columns = List.copyOf(columns);
   }
 
-  /** Takes a rule of a part apart. */
+  /** Divides a rule of a part, or says why it cannot be factored. */
   public static AnalysisResult<Factorization> of(Placement placement, Part part, CheckedRule rule) {
     return new Search(placement, part, rule).result();
   }
@@ -114,7 +118,10 @@ public record Factorization(
       return local;
     }
 
-    /** A variable of the first half that is not bound there and stands elsewhere, too. */
+    /**
+     * A variable that the local half uses without binding it, and that occurs in another item or in
+     * the head.
+     */
     private Optional<String> unbound() {
       List<Integer> local = local();
       Set<String> bound = bound(local.stream().map(body::get).toList());
@@ -138,7 +145,7 @@ public record Factorization(
       return TermTree.variables(terms).containsKey(variable);
     }
 
-    /** The variables that some items give a value. */
+    /** The variables that the given items bind on their own. */
     private Set<String> bound(List<BodyItem> items) {
       Set<String> bound = new TreeSet<>();
       int before;
@@ -206,7 +213,7 @@ public record Factorization(
           new Factorization(local(), List.copyOf(broadcast), columns));
     }
 
-    /** The types of the variables that stand in columns. */
+    /** The types of the variables that occur in columns of the head or of literals. */
     private SortedMap<String, Type> types() {
       SortedMap<String, Type> types = new TreeMap<>();
       typed(rule.rule().head().relation(), rule.rule().head().arguments(), types);

@@ -17,14 +17,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * To whom a rule sends: the items of its body that name the location, and those that need what only
- * these bind. Of the rest, which says what is sent, they use columns of the head only. So all that
- * lies between the two halves is the head's row.
+ * Divides the body of a sending rule into two halves for {@code sharing}
+ * (docs/rewrites.md#sharing).
  *
- * @param local places of the items that say what is sent, in the body
- * @param sending places of the items that say to whom
- * @param shape the sending items with the head's columns by their number and their other variables
- *     by their order: two rules with the same shape send a row to the same nodes
+ * <p>The sending half selects the destinations. It consists of the items that are connected to the
+ * destination through variables other than the head's columns. The local half is the rest of the
+ * body, and selects the row to send. The two halves share only variables that are columns of the
+ * head, and the sending half reads no changing relation. The destinations therefore depend on the
+ * row alone.
+ *
+ * @param local the positions of the local half's items in the body
+ * @param sending the positions of the sending half's items in the body
+ * @param shape the sending half as text with canonical variable names: {@code @} for the
+ *     destination, {@code #N} for column N of the head, and {@code vN} for the others. Two rules
+ *     with the same shape send a given row to the same nodes.
  */
 public record FanOut(List<Integer> local, List<Integer> sending, List<String> shape) {
   private static final String CONDITION = "factor";
@@ -35,7 +41,7 @@ public record FanOut(List<Integer> local, List<Integer> sending, List<String> sh
     shape = List.copyOf(shape);
   }
 
-  /** Takes a rule of a part apart. */
+  /** Divides a rule of a part, or says why its broadcast cannot be shared. */
   public static AnalysisResult<FanOut> of(Placement placement, Part part, CheckedRule rule) {
     Rule.Head head = rule.shown().head();
     boolean whole = head.rows().isEmpty() && rule.rule().head().relation().equals(head.relation());
@@ -123,7 +129,7 @@ public record FanOut(List<Integer> local, List<Integer> sending, List<String> sh
     TermTree.binds(pattern).forEach(variable -> bound.add(variable.name()));
   }
 
-  /** The head's columns that are variables, each by the first column that it is. */
+  /** Maps each variable that is a column of the head to the index of its first column. */
   private static Map<String, Integer> columns(CheckedRule rule) {
     Map<String, Integer> columns = new HashMap<>();
     List<Term> arguments = rule.rule().head().arguments();
@@ -160,12 +166,12 @@ public record FanOut(List<Integer> local, List<Integer> sending, List<String> sh
     return shape;
   }
 
-  /** The items of one half. */
+  /** The body items of one half. */
   public static List<BodyItem> items(Rule rule, List<Integer> places) {
     return places.stream().map(rule.body()::get).toList();
   }
 
-  /** Why two rules do not send to the same nodes; empty if they do. */
+  /** Says why two rules cannot share a broadcast. The result is empty if they can. */
   public static Optional<Violation> difference(
       CheckedRule first, FanOut ofFirst, CheckedRule other, FanOut ofOther) {
     if (!first.rule().head().relation().equals(other.rule().head().relation())) {

@@ -13,9 +13,22 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * What holds only in the tick in which a row first comes: {@code new r(x)}, and what rules derive
- * of such a row alone. A row that comes later, or beside others, tells the same, once, provided
- * that nothing else is asked in that tick. Two rows that came together may come apart: S1.
+ * Checks the rules of a monotone half that react to {@code new r(x)}. Such a literal holds only in
+ * the tick in which a row first appears. The same is true of a relation that {@code :-} rules
+ * derive from it, unless that relation is a grow-only table or register.
+ *
+ * <p>After a decoupling, a row can appear later than before, and together with different rows. A
+ * rule still derives the same facts from the row, exactly once, if:
+ *
+ * <ul>
+ *   <li>{@code r} never loses a row, so that each row is new only once;
+ *   <li>the rule has no other changing literal, no negation of a changing relation and no
+ *       aggregate, so that its result depends on this row alone;
+ *   <li>the rule is not a {@code :+} rule.
+ * </ul>
+ *
+ * <p>Two rows that appeared in one tick can now appear in different steps. The caller must
+ * therefore also check the resulting messages with {@link DuplicateTolerance#checkFirstRows}.
  */
 final class FirstRows {
   private static final String MONOTONE = "monotone";
@@ -28,10 +41,10 @@ final class FirstRows {
   private final SortedSet<String> told;
 
   /**
-   * What some rules learn so.
+   * Finds the uses of {@code new} in the given rules.
    *
-   * @param carried whether no row of a relation is ever lost but by a crash
-   * @param registers that only grow
+   * @param carried whether a relation loses rows only in a crash
+   * @param registers the registers whose values only grow
    */
   FirstRows(
       List<CheckedRule> rules, EdbRelations edb, Predicate<String> carried, Set<String> registers) {
@@ -70,12 +83,14 @@ final class FirstRows {
     return names;
   }
 
-  /** The relations of rows that {@code new} finds. */
+  /** The generated relations that hold the new rows of a table. */
   SortedSet<String> found() {
     return found;
   }
 
-  /** Whether a rule finds the rows that are new, or remembers those that are not. */
+  /**
+   * Whether a rule is part of the desugaring of {@code new}: it finds new rows or records old rows.
+   */
   boolean define(CheckedRule rule) {
     return finds(rule)
         || (rule.implied()
@@ -83,17 +98,21 @@ final class FirstRows {
             && rule.rule().head().relation().endsWith(GeneratedNames.SEEN));
   }
 
-  /** The rules that pass on what holds for such a tick only. */
+  /** The rules for which {@link #tells} holds. */
   List<CheckedRule> telling() {
     return rules.stream().filter(this::tells).toList();
   }
 
-  /** Whether a rule reads what holds for such a tick only. */
+  /**
+   * Whether a rule reads new rows, or a relation that holds only in the tick in which a row is new.
+   */
   boolean tells(CheckedRule rule) {
     return edb.changing(rule).stream().anyMatch(read -> told.contains(read.relation()));
   }
 
-  /** Why a rule may tell something else if a row comes later, or beside others. */
+  /**
+   * Says why a rule's result may depend on when a row appears. The result is empty if it cannot.
+   */
   Optional<Violation> check(CheckedRule rule) {
     String id = rule.id();
     if (define(rule)) {

@@ -12,26 +12,34 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Channels that only say what may be forgotten, such as {@code settled} in
+ * Finds the channels that only permit a part to forget rows, such as {@code settled} in
  *
  * <pre>
  * forget vote(_, s) :- settled(m), s < m.
  * </pre>
  *
- * Every partition may be told, each at its own time: a permission once given holds for ever, so the
- * node could have heard it with the first of them, and let each row go when its partition did.
- * Nothing else may come of the message: all rules of the logical node that read it are {@code
- * forget} rules of the one part, and join it with nothing that changes but the rows in question. Of
- * two such messages each partition could have another order, which may be more than one node can
- * have seen.
+ * Such a channel needs no partition key, because its messages can go to every partition
+ * (docs/rewrites.md#garbage-collection-messages).
+ *
+ * <p>Precondition: every rule of the logical node that reads the channel is a {@code forget} rule
+ * of this part. Its only changing literals are the rows to forget and one positive literal of the
+ * channel.
+ *
+ * <p>Proof: the partitions receive the message at different times. Let the unoptimized node receive
+ * it when the first partition does. A permission to forget never expires, so the node may drop each
+ * row at the moment when that row's partition drops it.
+ *
+ * <p>The message must have no other effect, because two partitions can receive two such messages in
+ * opposite orders, which a single node cannot.
  */
 public final class ForgetBounds {
   private ForgetBounds() {}
 
   /**
-   * The bounds that a part reads.
+   * The channels whose messages go to every partition of a part.
    *
-   * @param keyed those that have a key, and go by it like all else, are none
+   * @param keyed the relations that have a partition key. They are routed by that key, and are left
+   *     out.
    */
   public static SortedSet<String> of(Placement placement, Part part, Set<String> keyed) {
     EdbRelations edb = EdbRelations.ofPartitions(placement, part);
@@ -56,7 +64,9 @@ public final class ForgetBounds {
     return bounds;
   }
 
-  /** Whether a rule joins the rows that it lets go with one other literal. */
+  /**
+   * Whether a rule is a {@code forget} rule that joins its rows with one positive changing literal.
+   */
   private static boolean permits(CheckedRule rule, EdbRelations edb) {
     List<BodyItem.Literal> changing = edb.changing(rule);
     return rule.rule().kind() == Rule.Kind.FORGET

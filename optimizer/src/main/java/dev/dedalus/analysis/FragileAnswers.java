@@ -23,12 +23,13 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Which answers depend on what nodes remember. A reply depends on all that stands, negated or not,
- * in bodies of rules from which it can be derived, within a component by {@code :-} and {@code :+}
- * and across components by channels. Relations among these that a {@code :+} rule heads, tables
- * included, are gone when a node that does not keep them restarts: the answer may then never come,
- * or be given again and differently. An answer that depends on none is lost at most with the
- * messages under way, and a retry brings it.
+ * Finds the replies that depend on state which a crash loses.
+ *
+ * <p>A reply depends on every relation, negated or not, in the body of a rule that contributes to
+ * it. The search follows {@code :-} and {@code :+} rules within a component, and channels between
+ * components. A retained relation that is not durable is lost when its node restarts. A reply that
+ * depends on such a relation may then never be sent, or be sent again with different values. Any
+ * other reply can only be lost with the messages in flight, and a retry produces it again.
  */
 public final class FragileAnswers {
   private final CheckedProgram program;
@@ -43,9 +44,10 @@ public final class FragileAnswers {
   }
 
   /**
-   * An answer that depends on what nodes remember.
+   * A reply that depends on state which a crash loses.
    *
-   * @param remembered the relations it depends on that {@code :+} rules carry, by component
+   * @param remembered the retained relations that the reply depends on and that are not durable, by
+   *     component
    */
   public record Answer(
       String request, String reply, SortedMap<String, SortedSet<String>> remembered) {
@@ -54,7 +56,7 @@ public final class FragileAnswers {
     }
   }
 
-  /** Those of a program, in the order of its requests and their replies. */
+  /** Finds all such replies of a program, in the order of its requests and their replies. */
   public static List<Answer> of(CheckedProgram program) {
     List<Answer> answers = new ArrayList<>();
     for (Request request : program.requests()) {
@@ -87,7 +89,7 @@ public final class FragileAnswers {
     }
   }
 
-  /** All that rules which send a channel's or reply's facts read. */
+  /** Visits the relations that the senders of a channel or reply read. */
   private void senders(String sent) {
     for (Component component : program.components()) {
       for (CheckedRule rule : component.rules()) {
@@ -98,7 +100,7 @@ public final class FragileAnswers {
     }
   }
 
-  /** All that rules of a component which derive one of its relations read. */
+  /** Visits the relations from which a component derives one of its relations. */
   private void derived(Component component, String relation) {
     for (CheckedRule rule : component.rules()) {
       if (rule.rule().kind() != Rule.Kind.SEND && rule.rule().head().relation().equals(relation)) {

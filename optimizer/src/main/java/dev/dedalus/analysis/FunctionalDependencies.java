@@ -24,12 +24,19 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Which columns of a relation follow from others in every fact, and by which function: {@code
- * bucket: h = hash(k)}, a constant, another column. Each rule that derives or sends the relation
- * gives the dependency, be it by what its positive literals give it; so do the rows of {@code
- * init}. Requests come from clients, who promise nothing. An aggregate follows from nothing.
- * DerivedRelation what rules give each other in a circle all is taken that no rule contradicts (the
- * greatest fixpoint): each fact has a first derivation.
+ * Finds the columns that are a known function of other columns in every fact of a relation
+ * (docs/rewrites.md#functional-dependencies). The function can be a computation, as in {@code
+ * bucket: h = hash(k)}, a constant, or another column.
+ *
+ * <p>A dependency holds if all rows of {@code init} satisfy it, and if every rule that derives or
+ * sends the relation establishes it. A rule may assume the dependencies of its positive literals.
+ * Requests have no dependencies, because clients can send any values. An aggregate is a function of
+ * no column.
+ *
+ * <p>Recursive rules may assume each other's dependencies: the analysis starts with all candidates,
+ * and removes those that some rule does not establish (a greatest fixpoint). This is sound by
+ * induction on the length of a derivation. The first fact to violate a remaining dependency would
+ * be derived from facts that satisfy all of them, but every rule preserves them.
  */
 public final class FunctionalDependencies {
   /** No dependency at all. */
@@ -54,7 +61,10 @@ public final class FunctionalDependencies {
     this.found = found;
   }
 
-  /** All dependencies that the rules of a placement give, up to a number and size of each. */
+  /**
+   * Finds the dependencies of a placement. The number per relation and the size of each are
+   * limited, so the result can be incomplete.
+   */
   public static FunctionalDependencies of(Placement placement) {
     List<Deriving> rules = new ArrayList<>();
     for (Part part : placement.parts()) {
@@ -86,7 +96,7 @@ public final class FunctionalDependencies {
         .orElseGet(LinkedHashSet::new);
   }
 
-  /** The values of a rule of a component, with what these dependencies say. */
+  /** Analyzes the values of a rule under the assumption that these dependencies hold. */
   RuleValues values(Placement of, String component, CheckedRule rule) {
     return new RuleValues(rule, of.program().functions(), read -> of(component, read));
   }
@@ -95,7 +105,7 @@ public final class FunctionalDependencies {
     return values(placement.orElseThrow(), deriving.component(), deriving.rule());
   }
 
-  /** Takes for true whatever one rule gives. */
+  /** Collects the candidates: the dependencies that at least one rule establishes. */
   private void suggest() {
     untilNothingChanges(deriving -> {
       SequencedSet<Dependency> known =
@@ -111,9 +121,10 @@ public final class FunctionalDependencies {
   }
 
   /**
-   * Does something with each rule, and again where what it reads has changed.
+   * Visits every rule, and visits a rule again whenever the dependencies of a relation that it
+   * reads have changed.
    *
-   * @param change whether the dependencies of what the rule derives are others now
+   * @param change visits a rule, and returns whether the dependencies of its head have changed
    */
   private void untilNothingChanges(Predicate<Deriving> change) {
     Map<DerivedRelation, List<Integer>> readers = new TreeMap<>();
@@ -132,7 +143,7 @@ public final class FunctionalDependencies {
     }
   }
 
-  /** What holds in the head of a rule. */
+  /** The dependencies that a rule establishes for its head. */
   private static List<Dependency> given(RuleValues values) {
     List<Dependency> given = new ArrayList<>();
     for (int column = 0; column < values.head().size(); column++) {
@@ -182,10 +193,11 @@ public final class FunctionalDependencies {
   }
 
   /**
-   * Some of these dependencies, without which a condition does not hold, and those of which they
-   * follow.
+   * Reduces these dependencies to a set that a certificate can state: a minimal set that satisfies
+   * a condition, plus the dependencies that are needed to prove them.
    *
-   * @param suffice a condition that holds with all of these, and with more if with some
+   * @param suffice the condition. It must hold for all these dependencies, and stay true when
+   *     dependencies are added.
    */
   public FunctionalDependencies needed(Predicate<FunctionalDependencies> suffice) {
     FunctionalDependencies needed = least(this, suffice);
@@ -227,14 +239,14 @@ public final class FunctionalDependencies {
     return read;
   }
 
-  /** Those of what a rule reads. */
+  /** The dependencies of the relations that a rule reads in positive literals. */
   private FunctionalDependencies reading(Deriving deriving) {
     SortedMap<DerivedRelation, SequencedSet<Dependency>> some = new TreeMap<>(found);
     some.keySet().retainAll(read(deriving));
     return new FunctionalDependencies(placement, rules, some);
   }
 
-  /** What is left of dependencies when one after the other is left out that can be. */
+  /** Removes dependencies one at a time, as long as the condition still holds. */
   private static FunctionalDependencies least(
       FunctionalDependencies all, Predicate<FunctionalDependencies> suffice) {
     FunctionalDependencies least = all;
@@ -252,7 +264,9 @@ public final class FunctionalDependencies {
     return least;
   }
 
-  /** The same without one dependency of a relation, or all. */
+  /**
+   * A copy without the given dependency of a relation or, if none is given, without all of them.
+   */
   private FunctionalDependencies without(DerivedRelation of, Optional<Dependency> one) {
     SortedMap<DerivedRelation, SequencedSet<Dependency>> others = new TreeMap<>();
     found.forEach((relation, dependencies) -> {
@@ -267,7 +281,10 @@ public final class FunctionalDependencies {
     return new FunctionalDependencies(placement, rules, others);
   }
 
-  /** As plans state them: {@code store.bucket: h = hash(k)}, {@code put: h = hash(k)}. */
+  /**
+   * Prints the dependencies as plans state them, such as {@code store.bucket: h = hash(k)} or, for
+   * a channel, {@code put: h = hash(k)}.
+   */
   public List<String> texts() {
     List<String> texts = new ArrayList<>();
     found.forEach((of, dependencies) -> {

@@ -12,14 +12,21 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Rules are functional when each has exactly one IDB literal, which is positive and no unkeyed
- * timer, when none aggregates, and when no cycle goes through {@code :+}. The number of literals
- * counts, not of relations: {@code r(x), r(y)} are two.
+ * Checks that rules are functional: they process each fact on its own, and hold no state
+ * (docs/rewrites.md#functional-decoupling).
+ *
+ * <p>Each rule must have exactly one changing literal, which is positive and is not an unkeyed
+ * timer. Literals count, not relations, so {@code r(x), r(y)} is a join. No rule may aggregate or
+ * start a keyed timer, and no dependency cycle may pass through a {@code :+} rule.
+ *
+ * <p>Every derived fact then follows from a single input fact and the EDB. The output for a set of
+ * facts is the union of the outputs for each fact, so the facts can be processed in different steps
+ * or on different nodes.
  */
 public final class Functionality {
   private Functionality() {}
 
-  /** The first thing that makes rules not functional. */
+  /** Returns the first violation, or empty if the rules are functional. */
   public static Optional<Violation> check(List<CheckedRule> rules, EdbRelations edb) {
     for (CheckedRule rule : rules) {
       Optional<Violation> found = check(rule, edb);
@@ -70,7 +77,7 @@ public final class Functionality {
     return Optional.empty();
   }
 
-  /** Whether what a rule derives leads to the rule again. */
+  /** Whether a rule depends on its own head, directly or through the given rules. */
   private static boolean isOnCycle(CheckedRule start, List<CheckedRule> rules) {
     Set<String> reached = new TreeSet<>();
     Deque<String> open = new ArrayDeque<>(List.of(start.rule().head().relation()));

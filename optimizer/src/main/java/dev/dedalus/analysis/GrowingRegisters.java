@@ -15,18 +15,21 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Registers with {@code keep max} whose rows nothing forgets. What one holds for a key is the
- * greatest value that was ever derived for it, so it only grows, whatever came with what; which of
- * the rows with that value it holds is another matter.
+ * Finds the {@code keep max} registers whose values only grow: no rule forgets their rows, and the
+ * other half does not derive them.
+ *
+ * <p>For each key, such a register holds the greatest value derived so far, regardless of the order
+ * and grouping of the derivations. This is not true of its other columns, because a later row can
+ * replace them.
  */
 final class GrowingRegisters {
   private final SortedMap<String, Relation.Register> registers = new TreeMap<>();
 
   /**
-   * Those that some rules carry.
+   * Finds the growing registers that the given rules retain.
    *
-   * @param part whose rules these are
-   * @param foreign relations that the part's other rules derive, too
+   * @param part the part that contains the rules
+   * @param foreign the relations that the part's other rules derive
    */
   GrowingRegisters(Placement placement, Part part, List<CheckedRule> rules, Set<String> foreign) {
     for (CheckedRule rule : rules) {
@@ -47,12 +50,12 @@ final class GrowingRegisters {
         .filter(Relation.Register::max);
   }
 
-  /** Their names, in order. */
+  /** The names of the registers, in order. */
   SortedSet<String> names() {
     return new TreeSet<>(registers.keySet());
   }
 
-  /** Whether a rule is one of those by which a register holds the greatest and carries it. */
+  /** Whether a rule is an implied rule that selects or retains the row of such a register. */
   boolean hold(CheckedRule rule) {
     String name = rule.rule().head().relation();
     return rule.implied()
@@ -61,12 +64,15 @@ final class GrowingRegisters {
         && !name.endsWith(GeneratedNames.SEEN);
   }
 
-  /** The column of the value in what bodies read of a register. */
+  /** The index of the value column, if a literal of this relation reads a growing register. */
   Optional<Integer> value(String read) {
     return held(read).map(Relation.Register::value);
   }
 
-  /** Whether a column of what bodies read of a register may be replaced with another value. */
+  /**
+   * Whether a column of a growing register is neither key nor value, so that it can change
+   * arbitrarily.
+   */
   boolean isReplaced(String read, int column) {
     return held(read)
         .filter(register -> register.value() != column && !register.key().contains(column))

@@ -9,15 +9,17 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * C1 is independent of C2 when no relation headed by a rule of C2 stands in a body of C1 and no
- * arrival stands in bodies of both (technical report, section on decoupling). EDB does not count:
- * each half has its own copy.
+ * Checks that one half of a part is independent of the other (docs/rewrites.md#decouplings).
+ *
+ * <p>C1 is independent of C2 if no rule of C1 reads a relation that is the head of a rule of C2,
+ * and no arrival is read by both halves. EDB relations do not count, because each half has its own
+ * copy.
  */
 public final class Independence {
   private Independence() {}
 
   /**
-   * The first literal of one half that reads what the other derives, or an arrival that both read.
+   * Returns the first literal of C1 that reads a head of C2, or an arrival that C2 also reads.
    *
    * @param one C1
    * @param other C2
@@ -28,7 +30,7 @@ public final class Independence {
   }
 
   /**
-   * The first literal of one half that reads what the other derives.
+   * Returns the first literal of C1 that reads a head of C2. Both halves may read the same arrival.
    *
    * @param one C1
    * @param other C2
@@ -38,7 +40,9 @@ public final class Independence {
     return first(one, heads(other), Set.of(), edb);
   }
 
-  /** The first literal of one half that reads an arrival which the other reads too. */
+  /**
+   * Returns the first literal of one half that reads an arrival which the other half also reads.
+   */
   public static Optional<Violation> sharedArrival(
       List<CheckedRule> one, List<CheckedRule> other, EdbRelations edb) {
     return first(one, Set.of(), arrivals(other, edb), edb);

@@ -146,7 +146,7 @@ public record InlinableRelation(
           .isPresent();
     }
 
-    /** Whether the head's columns are variables, each another column of a literal. */
+    /** Whether the head consists of distinct variables, each a column of a positive literal. */
     private boolean isRow(Rule rule) {
       Set<Term> columns = new HashSet<>();
       for (BodyItem item : rule.body()) {

@@ -15,8 +15,9 @@ import java.util.SequencedSet;
 import java.util.Set;
 
 /**
- * Where the changing relations of a part stand in its rules, but for outputs and for rules that
- * read what every partition is told: the occurrences of one rule are to have one key.
+ * The occurrences of a part's changing relations, grouped by rule. All occurrences in one rule must
+ * agree on the partition key. The heads of sending rules are left out, and so are the rules that
+ * read {@link ForgetBounds}.
  */
 final class JoinedRelations {
   private final SequencedMap<String, List<List<Atom>>> rules = new LinkedHashMap<>();
@@ -24,10 +25,10 @@ final class JoinedRelations {
   /**
    * An occurrence of a relation in a rule.
    *
-   * @param terms in its columns
-   * @param columns their values
-   * @param isHead whether the rule derives it
-   * @param loss what to say if it has another key than the others
+   * @param terms the terms in its columns
+   * @param columns the values of these terms
+   * @param isHead whether the occurrence is the rule's head
+   * @param loss the violation to report if its key differs from that of the other occurrences
    */
   record Atom(
       RuleValues values,
@@ -86,17 +87,17 @@ final class JoinedRelations {
     return atoms;
   }
 
-  /** All relations, in the order in which rules have them. */
+  /** All relations, in order of first occurrence. */
   SequencedSet<String> names() {
     return new LinkedHashSet<>(rules.keySet());
   }
 
-  /** The rules that have a relation, each as its occurrences. */
+  /** The rules in which a relation occurs, each as the list of all its occurrences. */
   List<List<Atom>> rulesOf(String relation) {
     return rules.getOrDefault(relation, List.of());
   }
 
-  /** A relation and all that rules join it with, directly or not. */
+  /** A relation and all relations that rules join with it, directly or indirectly. */
   List<String> joinedWith(String relation) {
     SequencedSet<String> met = new LinkedHashSet<>(List.of(relation));
     List<String> open = new ArrayList<>(met);

@@ -19,13 +19,25 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The condition of co-hashing: in every rule all IDB literals, negated ones included, and the head,
- * unless it is a message, have the same key, pair by pair, up to what {@link RuleValues} knows to
- * be equal; the key of an aggregating rule lies inside its group, or follows from it. One positive
- * literal must fix the key, or every partition would fire the rule. What is {@code _} or unbound
- * under negation is no part of a key (S4). A message that can be derived without an arrival must
- * keep the key, and rules that derive the same one must keep it in the same columns: else two
- * partitions send what one node sends once (S1).
+ * Checks that all rules of a part agree on its partition keys, so that the facts that meet in a
+ * rule are always in the same partition (docs/rewrites.md#co-hash-partitioning). Two keys agree if
+ * {@link RuleValues} proves them equal.
+ *
+ * <ul>
+ *   <li>Each rule has a positive changing literal, whose key selects the partition that evaluates
+ *       the rule. Without one, every partition would fire the rule.
+ *   <li>All other changing literals have the same key, so the partition has every fact that can
+ *       match them. This includes negated literals. A column that is {@code _} or unbound in a
+ *       negated literal cannot be part of the key, because the negation would have to search every
+ *       partition (S4).
+ *   <li>The head has the same key, so a derived fact is already in its partition. Messages are
+ *       exempt, because they are routed to their receivers.
+ *   <li>The group of each aggregate determines the key, so one partition has the whole group.
+ *   <li>A message that can be derived without an arrival ({@link ArrivalFree}) contains the key, in
+ *       the same columns in all rules that can send it in this way. Equal messages then come from
+ *       one partition. Otherwise, two partitions could each send a message that the unoptimized
+ *       node sends once (S1).
+ * </ul>
  */
 public final class KeyAgreement {
   private final Placement placement;
@@ -48,11 +60,11 @@ public final class KeyAgreement {
   }
 
   /**
-   * The first literal or head of a part that does not agree.
+   * Returns the first literal or head of a part that violates these conditions.
    *
-   * @param keys of every IDB relation that rules of the part read or, as local relations, derive;
-   *     {@link ForgetBounds} without one go to every partition
-   * @param dependencies that hold
+   * @param keys the key of every changing relation that the part reads or derives locally. {@link
+   *     ForgetBounds} may lack a key, and then go to every partition.
+   * @param dependencies the functional dependencies that may be assumed
    */
   public static Optional<Violation> check(
       Placement placement, Part part, Map<String, Key> keys, FunctionalDependencies dependencies) {
@@ -69,9 +81,7 @@ public final class KeyAgreement {
     return rule.literals().stream().anyMatch(read -> broadcast.contains(read.relation()));
   }
 
-  /**
-   * The place of the first positive literal, by which a rule's key goes; if none, of no literal.
-   */
+  /** The index of the first positive literal, or the size of the list if there is none. */
   private static int anchor(List<BodyItem.Literal> literals) {
     int anchor = 0;
     while (anchor < literals.size() && literals.get(anchor).negated()) {
@@ -127,7 +137,9 @@ public final class KeyAgreement {
     return Optional.empty();
   }
 
-  /** Two rules that may send the same in the first step, from partitions of different keys. */
+  /**
+   * Finds two rules that may send the same message from different partitions without an arrival.
+   */
   private Optional<Violation> sentTwice() {
     List<CheckedRule> starting =
         edb.idbRules().stream()
@@ -150,7 +162,7 @@ public final class KeyAgreement {
     return Optional.empty();
   }
 
-  /** Whether each part of the key stands in one column of the heads of both rules. */
+  /** Whether each term of the key is in a column that is the same in the heads of both rules. */
   private boolean keepSameColumns(CheckedRule one, CheckedRule other) {
     List<Set<Integer>> left = keptColumns(one);
     List<Set<Integer>> right = keptColumns(other);
@@ -165,9 +177,7 @@ public final class KeyAgreement {
     return true;
   }
 
-  /**
-   * For each part of a rule's key the columns of the head, location first, that are equal to it.
-   */
+  /** For each term of a rule's key, the head columns that equal it. The destination is column 0. */
   private List<Set<Integer>> keptColumns(CheckedRule rule) {
     RuleValues values = values(rule);
     List<BodyItem.Literal> literals = edb.changing(rule);
@@ -187,8 +197,8 @@ public final class KeyAgreement {
   }
 
   /**
-   * The columns within which each aggregate of a head runs: its other columns, or what {@code
-   * index(; g)} numbers within.
+   * The group of each aggregate in a head: the destination and the columns without aggregates or,
+   * for {@code index(; g)}, the terms {@code g}.
    */
   static List<List<Term>> groups(Rule rule) {
     List<Term> others = new ArrayList<>(rule.head().location().stream().toList());
@@ -215,7 +225,7 @@ public final class KeyAgreement {
         .allMatch(term -> columns.stream().anyMatch(column -> values.areEqual(term, column)));
   }
 
-  /** Whether each term of a key follows from the columns of a group. */
+  /** Whether each term of a key can be computed from the columns of a group. */
   private static boolean follows(RuleValues values, List<Integer> key, List<Term> group) {
     List<Integer> columns = values.values(group);
     return key.stream().allMatch(term -> values.express(term, columns).isPresent());

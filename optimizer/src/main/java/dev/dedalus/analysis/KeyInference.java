@@ -26,10 +26,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Looks for keys that agree in every rule of a part. Relations that rules join belong together;
- * each such group gets the longest key of columns that can be carried from one of its relations to
- * all others; if there is none, the first that can be where it may also follow from columns ({@link
- * FunctionalDependencies}). What is found is a proposal: {@link KeyAgreement} decides.
+ * Searches for partition keys on which all rules of a part agree. The result is only a proposal,
+ * which {@link KeyAgreement} checks.
+ *
+ * <p>Relations that rules join, directly or indirectly, form a group. The search picks one relation
+ * of each group, and its key consists of every column that can be propagated to the whole group
+ * ({@link CarriedKey}). If there is no such column, the search also uses computed keys and {@link
+ * FunctionalDependencies}, and takes the first term that reaches the whole group.
  */
 public final class KeyInference {
   private static final int CANDIDATES_MAX = 64;
@@ -61,13 +64,13 @@ public final class KeyInference {
   }
 
   /**
-   * Finds keys of all IDB relations of a part, by relation; {@link ForgetBounds} have none where
-   * every partition is to be told. If there are none, no key can be carried past the violation.
+   * Finds a key for each changing relation of a part, or the place where propagation fails. {@link
+   * ForgetBounds} that must go to every partition get no key.
    *
-   * @param fixed keys that relations must have, as text; the others follow
-   * @param dependencies asked for only where columns alone do not do
-   * @throws IllegalArgumentException if a fixed relation or column does not exist; the message says
-   *     which
+   * @param fixed the keys that some relations must have, as text. The other keys are inferred.
+   * @param dependencies called only if plain columns are not sufficient
+   * @throws IllegalArgumentException if a fixed key names a relation or column that does not exist,
+   *     or contradicts another fixed key
    */
   public static AnalysisResult<SortedMap<String, Key>> infer(
       Placement placement,
@@ -115,7 +118,10 @@ public final class KeyInference {
     return joined;
   }
 
-  /** A bound has the key of all rows that it lets go, if it names one. */
+  /**
+   * Gives a forget bound a key if all its readers compute the key of the rows to forget from its
+   * columns, and in the same way.
+   */
   private void keyOfBound(String bound) {
     Key found = null;
     for (CheckedRule rule : edb.idbRules()) {
@@ -132,7 +138,7 @@ public final class KeyInference {
     keys.put(bound, Objects.requireNonNull(found));
   }
 
-  /** The key of a rule's head as it follows from the columns of a literal. */
+  /** Expresses the key of a rule's head as a function of a literal's columns. */
   private Optional<Key> keyOfRows(CheckedRule rule, BodyItem.Literal literal) {
     Rule.Head head = rule.rule().head();
     RuleValues values = FunctionalDependencies.NONE.values(placement, part.component(), rule);
@@ -146,7 +152,7 @@ public final class KeyInference {
     return terms.size() == key.terms().size() ? Optional.of(new Key(terms)) : Optional.empty();
   }
 
-  /** Gives keys to a relation and all that rules join it with. */
+  /** Assigns keys to a relation and to all relations that rules join with it. */
   private void group(String seed) {
     List<Computation> start = start(seed);
     List<CarriedKey> tried = carried(seed, start, plain, false);
@@ -182,12 +188,15 @@ public final class KeyInference {
     return start.stream().map(term -> CarriedKey.from(seed, term, joined, computing)).toList();
   }
 
-  /** Those that reach everything. */
+  /** The key terms that reached every relation of their group. */
   private static List<CarriedKey> whole(List<CarriedKey> tried) {
     return tried.stream().filter(key -> key.loss().isEmpty()).toList();
   }
 
-  /** Who has nothing of the column that the fewest relations lack; of equals, that most have. */
+  /**
+   * Explains a failure by the column that the fewest relations lack. A tie goes to the column that
+   * the most relations have.
+   */
   private Optional<Violation> leastLacking(String seed, List<Computation> start) {
     return start.stream()
         .map(term -> CarriedKey.past(seed, term, depending()))
@@ -224,8 +233,9 @@ public final class KeyInference {
   }
 
   /**
-   * Keys of one term for what arrives at a part, besides those that {@link #infer} prefers: of each
-   * group of joined relations all that reach the whole group, by the relation that has the term.
+   * Lists alternatives to the keys that {@link #infer} prefers: all single terms that reach the
+   * whole group of an arrival. Each entry is a relation and the term, as text, from which
+   * propagation starts.
    */
   public static List<Map.Entry<String, String>> others(
       Placement placement, Part part, Supplier<FunctionalDependencies> dependencies) {
@@ -248,8 +258,8 @@ public final class KeyInference {
   }
 
   /**
-   * Keys that reach all of a group from a column of it, or from what a rule computes, by where they
-   * start.
+   * The key terms that reach a whole group, each with the relation and term from which it started.
+   * The candidates are all columns of the group, and the values that its rules compute.
    */
   private Stream<Map.Entry<Map.Entry<String, Computation>, CarriedKey>> reaching(String seed) {
     JoinedRelations joined = depending();
@@ -283,7 +293,9 @@ public final class KeyInference {
     return placement.relation(part.component(), name).orElseThrow();
   }
 
-  /** What a relation's key may start from: its columns, or what is fixed. */
+  /**
+   * The candidate terms of a relation's key: the fixed key if there is one, or else all columns.
+   */
   private List<Computation> start(String name) {
     Relation relation = relation(name);
     List<String> names = relation.columns().stream().map(Relation.Column::name).toList();

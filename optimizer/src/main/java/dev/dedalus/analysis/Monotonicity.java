@@ -15,11 +15,22 @@ import java.util.SortedSet;
 import java.util.stream.Stream;
 
 /**
- * Rules are monotone over what persists when all that they derive and send holds from then on: none
- * negates what changes; aggregates are {@link Thresholds}; what they remember they carry row by
- * row; and what holds for one tick, such as an arrival, only gives rows of a carried relation.
- * Their facts are then a function of the set of all that has arrived and been forwarded, whatever
- * came with what; and what they have sent once is a repeat.
+ * Checks that rules are monotone over persistent state: once they derive or send a fact, the fact
+ * holds from then on (docs/rewrites.md#monotone-decoupling).
+ *
+ * <ul>
+ *   <li>No rule negates a changing relation, forgets rows or uses a timer.
+ *   <li>Aggregates and registers only grow, and rules only compare them with {@link Thresholds}.
+ *   <li>Apart from {@link GrowingRegisters}, every {@code :+} rule retains all rows of its
+ *       relation.
+ *   <li>A fact that holds for only one tick, such as an arrival, is only inserted into a grow-only
+ *       table or register.
+ * </ul>
+ *
+ * <p>The derived facts are then a function of the set of all facts that have arrived or been
+ * forwarded, regardless of their order and grouping. A message stays derivable once it has been
+ * sent, so any later copy is a repeat. Rules that read {@code new} are the exception, and {@link
+ * FirstRows} checks them instead.
  */
 public final class Monotonicity {
   private static final String MONOTONE = "monotone";
@@ -44,15 +55,15 @@ public final class Monotonicity {
     this.firstRows = new FirstRows(rules, edb, this::isCarried, registers.names());
   }
 
-  /** What came of it. */
+  /** The result of the check. */
   public sealed interface Result {
     /**
      * The rules are monotone.
      *
-     * @param thresholds relations of which rules ask only whether an aggregate has grown so far
-     * @param firstRows relations of rows that {@code new} finds
-     * @param telling rules that pass on what holds in the tick of such a row only, each reading one
-     *     changing literal
+     * @param thresholds the aggregate relations and registers, which rules only compare with
+     *     thresholds
+     * @param firstRows the generated relations that hold {@code new} rows
+     * @param telling the rules that depend on new rows, each with one changing literal
      */
     record Monotone(List<String> thresholds, SortedSet<String> firstRows, List<CheckedRule> telling)
         implements Result {
@@ -63,16 +74,16 @@ public final class Monotonicity {
       }
     }
 
-    /** They are not. */
+    /** The rules are not monotone. */
     record Other(Violation violation) implements Result {}
   }
 
   /**
-   * Looks at some rules of a part.
+   * Checks one half of a part.
    *
-   * @param part whose rules carry what persists
-   * @param rules some of the part's
-   * @param forwarded relations that they read and that the part's other rules derive
+   * @param part the whole part, whose rules determine which relations are retained
+   * @param rules the rules of the half
+   * @param forwarded the relations that this half reads and the other half derives
    */
   public static Result check(
       Placement placement, Part part, List<CheckedRule> rules, Set<String> forwarded) {
@@ -171,8 +182,9 @@ public final class Monotonicity {
   }
 
   /**
-   * Whether a relation that is forwarded is carried, or may as well be: all that is done with it is
-   * to put its rows into relations that are.
+   * Whether both halves may retain a forwarded relation. They may if it is a grow-only table
+   * already. They also may if every reader only inserts its rows into a grow-only table or
+   * register, because inserting a row again changes nothing.
    */
   private boolean lasts(String relation) {
     boolean onlyCopied =
@@ -180,7 +192,10 @@ public final class Monotonicity {
     return isCarried(relation) || (GeneratedNames.isWritten(relation) && onlyCopied);
   }
 
-  /** Whether a rule puts the rows of one literal, as they come, into a carried relation. */
+  /**
+   * Whether a rule only inserts the rows of one changing literal into a grow-only table or
+   * register.
+   */
   private boolean isCollecting(CheckedRule rule) {
     return rule.rule().kind() == Rule.Kind.NOW
         && edb.changing(rule).size() == 1

@@ -15,13 +15,19 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The columns that a channel needs: those that a reader does not write as {@code _} or as a
- * variable that stands nowhere else, and those that a sender computes, since it sends nothing where
- * that fails. Without the others the channel says the same, if no reader counts its messages and no
- * sender groups by what is left out: then neither may aggregate.
+ * Finds the columns of a channel that {@code projection} must keep (docs/rewrites.md#projection).
  *
- * @param rules that send or read the channel
- * @param needed by index of a column, from 0: the first literal or head that needs it
+ * <p>A reader needs a column unless it writes the column as {@code _}, or as a variable that occurs
+ * nowhere else in the rule. A sender needs a column that it computes, because it sends nothing if
+ * the computation fails.
+ *
+ * <p>No reader or sender may aggregate. A reader would see fewer matches, and a sender would have
+ * different groups. Without aggregates, every reader derives the same facts from the remaining
+ * columns.
+ *
+ * @param rules all rules that send or read the channel
+ * @param needed maps the index of each needed column, from 0, to the first literal or head that
+ *     needs it
  */
 public record NeededColumns(ChannelRules rules, SortedMap<Integer, Violation> needed) {
   private static final String CONDITION = "project";
@@ -31,9 +37,9 @@ public record NeededColumns(ChannelRules rules, SortedMap<Integer, Violation> ne
   }
 
   /**
-   * Looks at all rules that send or read a channel.
+   * Checks all senders and readers of a channel.
    *
-   * @param channel one that the program declares
+   * @param channel a channel that the program declares
    */
   public static AnalysisResult<NeededColumns> of(Placement placement, Relation channel) {
     ChannelRules rules = ChannelRules.of(placement, channel);

@@ -8,16 +8,18 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * A relation persists iff its only {@code :+} rule is {@code r(x) :+ r(x)}, as {@code table r}
- * writes it, and no {@code forget} names it. {@code r(x) :+ r(x), !q(x)} is no persistence, nor is
- * {@code r(x, 0) :+ r(x, 0)}.
+ * Decides whether a relation retains all its rows. It does if it has a {@code :+} rule, all its
+ * {@code :+} rules have the form {@code r(x) :+ r(x)}, which {@code table r} implies, and no {@code
+ * forget} rule names it. Neither {@code r(x) :+ r(x), !q(x)} nor {@code r(x, 0) :+ r(x, 0)} has
+ * that form.
  */
 public final class Persistence {
   private Persistence() {}
 
   /**
-   * Whether a relation outlives ticks in a part and, as {@code keeps} says, crashes: no row is ever
-   * lost. Of a register, what it keeps counts as its rows. Where nothing is logged, nothing does.
+   * Whether a part retains all rows of a relation, even through a crash. The component must list
+   * the relation under {@code keeps}, and the plan must have WALs. A register qualifies too,
+   * because it never loses its best row.
    */
   public static boolean persists(Placement placement, Part part, String relation) {
     return placement.program().durable()
@@ -25,17 +27,25 @@ public final class Persistence {
         && placement.program().component(part.component()).keeps(relation);
   }
 
-  /** Whether a part carries each row of a relation on, up to a crash; a register does not. */
+  /**
+   * Whether a part retains all rows of a relation until it crashes. A register does not qualify.
+   */
   public static boolean isCarried(Placement placement, Part part, String relation) {
     return isRemembered(placement, part, relation, Persistence::carriesEachRow);
   }
 
-  /** Whether a rule is {@code r(x) :+ r(x)}, in plain terms too. */
+  /**
+   * Whether a rule is {@code r(x) :+ r(x)} both before and after desugaring, which excludes
+   * registers.
+   */
   static boolean carriesEachRow(CheckedRule rule) {
     return rule.copiesItself() && rule.shown().equals(rule.rule());
   }
 
-  /** Whether {@code :+} rules of one form alone derive a relation, and none forgets it. */
+  /**
+   * Whether a relation has {@code :+} rules in a part, all of them satisfy a test, and no part of
+   * the component forgets its rows.
+   */
   static boolean isRemembered(
       Placement placement, Part part, String relation, Predicate<CheckedRule> carries) {
     List<CheckedRule> carrying =

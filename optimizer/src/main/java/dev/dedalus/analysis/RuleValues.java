@@ -19,10 +19,12 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /**
- * The values that stand in a rule's columns whenever it fires, and which of them are certainly
- * equal: by {@code x = y} and {@code x == y}, by calls of functions, and by the dependencies of
- * what positive literals read. Nothing follows from negated literals and other comparisons. Each
- * {@code _} and each aggregate is a value of its own, equal to no other.
+ * Decides which terms of a rule are certainly equal whenever the rule fires.
+ *
+ * <p>Equalities come from {@code x = y} and {@code x == y}, from function calls with equal
+ * arguments, and from the functional dependencies of positive literals. Negated literals and other
+ * comparisons establish none. Each {@code _} and each aggregate is a separate value that equals no
+ * other. Values are the numbers of a {@link Congruence}.
  */
 final class RuleValues {
   private static final int DEPTH_MAX = 8;
@@ -39,7 +41,7 @@ final class RuleValues {
   /** {@code min} or {@code max}. No {@link Computation} expresses it, so it is never a key. */
   private record Selected(boolean max) {}
 
-  /** What is read, or derived, depends on other columns so. */
+  /** Supplies the functional dependencies of a relation. */
   interface Dependencies {
     Collection<Dependency> of(String relation);
   }
@@ -116,7 +118,7 @@ final class RuleValues {
     return one.stream().map(column -> unknown()).toList();
   }
 
-  /** Whether a term stands for one value: it has no {@code _} and aggregates nothing. */
+  /** Whether a term denotes a single value: it contains no {@code _} and no aggregate. */
   static boolean isValue(Term term) {
     return TermTree.all(List.of(term)).stream()
         .noneMatch(part -> part instanceof Term.Wildcard || part instanceof Term.Aggregate);
@@ -126,7 +128,7 @@ final class RuleValues {
     return terms.stream().map(this::value).toList();
   }
 
-  /** What a computation makes of values. */
+  /** The result of applying a computation to the given values. */
   int value(Computation computation, List<Integer> inputs) {
     return switch (computation) {
       case Computation.Input(int index) -> inputs.get(index);
@@ -150,7 +152,7 @@ final class RuleValues {
     return values.root(one) == values.root(other);
   }
 
-  /** Whether two lists are equal, place by place. */
+  /** Whether two lists of values are equal element by element. */
   boolean areEqual(List<Integer> one, List<Integer> other) {
     boolean equal = one.size() == other.size();
     for (int i = 0; equal && i < one.size(); i++) {
@@ -159,12 +161,12 @@ final class RuleValues {
     return equal;
   }
 
-  /** How a value follows from others: as one of them, or computed. */
+  /** Expresses a value as one of the inputs, or as a computation over them. */
   Optional<Computation> express(int value, List<Integer> inputs) {
     return express(value, inputs, new HashSet<>());
   }
 
-  /** What the rule computes, in any of its columns, bindings and comparisons. */
+  /** The values that the rule computes anywhere in its columns, bindings and comparisons. */
   List<Integer> computed() {
     List<Integer> computed = new ArrayList<>();
     for (int i = 0; i < values.size(); i++) {
@@ -181,7 +183,7 @@ final class RuleValues {
     return expressions(value, inputs, open).findFirst();
   }
 
-  /** Each way in which a value follows from others. */
+  /** The ways to express a value in terms of the inputs. */
   List<Computation> expressions(int value, List<Integer> inputs) {
     return expressions(value, inputs, new HashSet<>()).toList();
   }
@@ -228,7 +230,7 @@ final class RuleValues {
         });
   }
 
-  /** A value as an element of a tuple that is an input. */
+  /** Expresses a value as an element of an input that is a tuple. */
   private Optional<Computation> element(int value, int input, int tuple) {
     for (Congruence.Made made : values.makings(tuple)) {
       if (made.operation() instanceof Congruence.Tuple) {

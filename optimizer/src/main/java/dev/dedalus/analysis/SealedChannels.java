@@ -15,16 +15,22 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Channels with rows, behind an acknowledged gate, of which partitions may send their rows each and
- * the node before the gate one message with all of them: every rule that gives a row to such a
- * message, or sends one without rows, reads an arrival that comes through the gate. So all that
- * belongs to one message comes in the first tick of one batch's step; a step with arrivals of a
- * partition's own gives none.
+ * Finds the channels with rows whose messages can be assembled from the rows of several partitions
+ * (docs/rewrites.md#sealing). Each partition behind an acknowledged gate sends its rows to the node
+ * before the gate, which sends one message with all of them.
+ *
+ * <p>Precondition: every rule that adds a row to the message, or sends the message without rows,
+ * has a positive literal of an arrival that comes through the gate.
+ *
+ * <p>Proof: such an arrival is present only in the first tick of the step that applies its batch.
+ * All rows of one message are therefore derived in that tick, and a step with a partition's own
+ * arrivals contributes none. The message is complete once every partition has acknowledged the
+ * batch.
  */
 public final class SealedChannels {
   private SealedChannels() {}
 
-  /** Their names, in order. */
+  /** The names of the channels that a part can seal, in order. */
   public static SortedSet<String> of(Placement placement, Part part) {
     return placement
         .acknowledgedGateTo(part.name())
@@ -44,7 +50,7 @@ public final class SealedChannels {
     return sealed;
   }
 
-  /** What comes through a gate and arrives at the part before it: it stands for one tick. */
+  /** The channels of a gate that forward arrivals, whose rows are present for only one tick. */
   private static Set<String> arrivals(Placement placement, Gate gate) {
     Part before = placement.part(gate.from());
     Set<String> arrivals = new TreeSet<>();

@@ -14,17 +14,25 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Aggregates that only grow and of which rules only ask whether they have grown so far: {@code
- * votes(id, count(a)) :- vote(a, id)}, read by {@code done(id) :- votes(id, n), n >= quorum}; and
- * what {@link GrowingRegisters} hold. What such a rule derives once holds from then on, whatever
- * the count is later. Only {@code count} and {@code max} grow with what they run over; of what is
- * read, only {@code >=} and {@code >} against something else hold on, so the value stands nowhere
- * else in a rule.
+ * Checks that rules use aggregates and {@link GrowingRegisters} only in threshold tests, as in
+ *
+ * <pre>
+ * votes(id, count(a)) :- vote(a, id).
+ * done(id) :- votes(id, n), n >= quorum.
+ * </pre>
+ *
+ * Precondition: the aggregate is a single {@code count} or {@code max} in a {@code :-} rule. A
+ * reader ignores its value, or binds it to a variable that occurs elsewhere only as the greater
+ * side of {@code >=} or {@code >} comparisons.
+ *
+ * <p>Proof: {@code count} and {@code max} cannot decrease when rows are added. Once such a
+ * comparison is true, it stays true, and the value itself reaches no head. A fact that the reader
+ * has derived therefore holds from then on.
  */
 final class Thresholds {
   private static final String MONOTONE = "monotone";
 
-  /** The aggregated columns of each relation that a rule aggregates into, registers apart. */
+  /** The aggregated columns of each relation that a rule aggregates into, except for registers. */
   private final SortedMap<String, SortedSet<Integer>> columns = new TreeMap<>();
 
   private final GrowingRegisters registers;
@@ -44,14 +52,14 @@ final class Thresholds {
     }
   }
 
-  /** Registers and relations that rules aggregate into, in order of names. */
+  /** The names of the registers and of the relations that rules aggregate into, in order. */
   List<String> relations() {
     SortedSet<String> names = new TreeSet<>(columns.keySet());
     names.addAll(registers.names());
     return List.copyOf(names);
   }
 
-  /** That an aggregate of a rule may shrink, or is sent or carried as it is. */
+  /** Reports an aggregate in a rule's head that may decrease, or that the rule sends or retains. */
   static Optional<Violation> shrinks(CheckedRule rule) {
     List<Term.Aggregate> aggregates =
         rule.rule().head().arguments().stream()
@@ -83,7 +91,7 @@ final class Thresholds {
                 rule.id() + " uses an aggregate other than a single `count` or `max`"));
   }
 
-  /** That a rule reads an aggregate for more than whether it has grown so far. */
+  /** Reports a literal that uses an aggregate or a register for more than a threshold test. */
   Optional<Violation> misread(CheckedRule rule) {
     for (BodyItem.Literal literal : rule.literals()) {
       for (int column = 0; column < literal.arguments().size(); column++) {
@@ -121,7 +129,10 @@ final class Thresholds {
         || registers.value(relation).filter(value -> value == column).isPresent();
   }
 
-  /** Whether a variable stands in one column and else only where its growing changes nothing. */
+  /**
+   * Whether a variable occurs in one column, and elsewhere only in tests that stay true as it
+   * grows.
+   */
   private static boolean isOnlyCompared(CheckedRule rule, String variable) {
     int columns = 0;
     for (BodyItem item : rule.rule().body()) {

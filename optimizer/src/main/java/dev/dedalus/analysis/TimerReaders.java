@@ -7,17 +7,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A timer with a key fires on the node that has the rows it waits for, and on no other: rules that
- * read it stay with these rows (S10). What a rule beside them derives from it may be forwarded.
+ * Checks that the readers of a keyed timer stay with the rows that the timer waits for
+ * (docs/rewrites.md#s10-timers). The timer fires only on the node that has these rows, so a reader
+ * on another node would never see it. A rule on the same node can derive a relation from the timer,
+ * and that relation can be forwarded.
  */
 public final class TimerReaders {
   private TimerReaders() {}
 
   /**
-   * The first literal of the moved rules that reads a timer whose rows stay.
+   * Returns the first literal of the moved rules that reads a timer whose rows stay.
    *
-   * @param stays rules of a part, with those that wait for rows
-   * @param moves the part's other rules
+   * @param stays the rules that stay, including the implied rules that start timers
+   * @param moves the rules that move
    */
   public static Optional<Violation> check(List<CheckedRule> stays, List<CheckedRule> moves) {
     for (CheckedRule rule : moves) {

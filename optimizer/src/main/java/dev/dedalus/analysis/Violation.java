@@ -8,17 +8,17 @@ import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
 
 /**
- * A condition that does not hold, and where.
+ * A violated precondition, and the place that violates it.
  *
- * @param condition its short name: that of a section of docs/rewrites.md
- * @param rule id of the rule; empty where it is no single rule
- * @param text the literal or head as the program writes it; may be empty
- * @param place where that is written; {@link Span#NONE} for generated rules
+ * @param condition the short name of the condition (docs/rewrites.md#refusal-conditions)
+ * @param rule the id of the rule; empty if no single rule is at fault
+ * @param text the literal or head as it appears in the program; may be empty
+ * @param place its position in the source; {@link Span#NONE} for generated rules
  * @param message one sentence
  */
 public record Violation(String condition, String rule, String text, Span place, String message) {
 
-  /** A literal breaks a condition. */
+  /** Creates a violation by a literal. */
   public static Violation of(
       String condition, CheckedRule rule, BodyItem.Literal literal, String message) {
     String name = GeneratedNames.shown(literal.relation());
@@ -33,7 +33,7 @@ public record Violation(String condition, String rule, String text, Span place, 
     return new Violation(condition, rule.id(), Printer.print(shown), literal.span(), message);
   }
 
-  /** A rule's head breaks a condition. */
+  /** Creates a violation by a rule's head. */
   public static Violation ofHead(String condition, CheckedRule rule, String message) {
     Rule.Head found = rule.shown().head();
     Rule.Head head =

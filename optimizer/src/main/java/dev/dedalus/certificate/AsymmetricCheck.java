@@ -11,9 +11,14 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * Asymmetric decoupling: what moves reads nothing that what stays derives, the halves have no
- * message in common that counts, and each timer is of one half. An acknowledged gate between the
- * parts takes what both read of arrivals, and what stays reads of what moves.
+ * Checks an asymmetric decoupling (docs/rewrites.md#asymmetric-decoupling).
+ *
+ * <p>The moved rules must read no relation that the remaining rules derive, and the remaining rules
+ * must read something from the moved rules. The halves must not send the same relation, unless it
+ * answers a request. Each timer must belong to one half.
+ *
+ * <p>The result has an acknowledged gate from the new part to the original part. It passes the
+ * arrivals that both halves read, and the moved relations that the remaining rules read.
  */
 final class AsymmetricCheck implements StepCheck {
   @Override
@@ -41,7 +46,10 @@ final class AsymmetricCheck implements StepCheck {
         evidence);
   }
 
-  /** What stays reads no timer of what moves, and has none wait for rows of it (S10). */
+  /**
+   * Requires that the remaining rules read no timer of the moved rules, and that none of their
+   * timers waits for rows of the moved rules (S10).
+   */
   private static void requireOwnTimers(Halves halves) throws UnprovenException {
     PartView view = halves.view();
     Set<String> ofMoves = new TreeSet<>();

@@ -8,8 +8,10 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * Decoupling of two halves that learn from each other: what either derives holds for ever, and a
- * crash takes all that the part carries or nothing.
+ * Checks a decoupling of two halves that read each other's results
+ * (docs/rewrites.md#both-monotone-decoupling). The halves must share no arrival, and each must be
+ * monotone ({@link MonotoneRules}). Either all or none of the relations that the part retains must
+ * be durable.
  */
 final class BothMonotoneCheck implements StepCheck {
   @Override

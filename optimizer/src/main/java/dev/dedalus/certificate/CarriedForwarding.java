@@ -10,9 +10,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What a decoupling adds where both halves carry what one forwards to the other: for each relation
- * a channel, a rule that sends, one that takes, and one that carries in a half that does not yet.
- * The rules are numbered in this order, those of what stays before those of what moves.
+ * Generates the channels and rules of a monotone decoupling, in which both halves retain every
+ * forwarded relation.
+ *
+ * <p>Each relation gets a channel, a sending rule, a receiving rule, and a retaining rule in each
+ * half that has none yet. The rules are numbered in this order, and the retaining rule of the half
+ * that stays comes before that of the half that moves.
  */
 final class CarriedForwarding {
   private final Halves halves;
@@ -28,13 +31,13 @@ final class CarriedForwarding {
     this.channels = new TreeMap<>(halves.view().placement().generated());
   }
 
-  /** A relation goes from what stays to what moves. */
+  /** Forwards a relation from the half that stays to the half that moves. */
   void toMoves(String name) throws UnprovenException {
     Forwarding forwarding = Forwarding.of(halves.into(), relation(name));
     add(forwarding, staying, moving);
   }
 
-  /** A relation goes from what moves to what stays, by a channel of another name. */
+  /** Forwards a relation in the other direction, on a channel whose name ends in {@code 'back}. */
   void toStays(String name) throws UnprovenException {
     Forwarding forth = Forwarding.of(halves.into(), relation(name));
     Relation back =

@@ -12,8 +12,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The relations of a part of which no row is lost but by a crash: {@code r(x) :+ r(x)} carries
- * them, no other {@code :+} rule derives them, nothing forgets them.
+ * The relations of a part that lose rows only in a crash. A rule {@code r(x) :+ r(x)} retains such
+ * a relation, no other {@code :+} rule derives it, and no {@code forget} rule names it.
  */
 final class CarriedRelations {
   private final PartView view;
@@ -39,7 +39,9 @@ final class CarriedRelations {
     return names.contains(relation);
   }
 
-  /** Whether a rule carries each row of a relation, in plain terms. */
+  /**
+   * Whether a rule is {@code r(x) :+ r(x)} after desugaring, with distinct variables as columns.
+   */
   static boolean isCarrying(CheckedRule rule) {
     List<Term> columns = rule.rule().head().arguments();
     Set<String> variables = new TreeSet<>();
@@ -55,8 +57,10 @@ final class CarriedRelations {
   }
 
   /**
-   * The component keeps all of these or none: after a crash nothing is there that came of what is
-   * not. What has been seen of a relation is kept with it.
+   * Requires that either all or none of the given relations are durable. A crash then cannot
+   * preserve a derived row while it loses the rows from which it was derived. The relations that
+   * record which rows are no longer {@code new} are ignored, because they are recovered with their
+   * tables.
    */
   void requireKeptTogether(Collection<String> carried) throws UnprovenException {
     List<String> relations =

@@ -1,26 +1,26 @@
 package dev.dedalus.certificate;
 
-/** What came of looking at a plan's certificate. */
+/** The result of checking a plan's certificate. */
 public sealed interface Certificate {
   /**
-   * Each step holds, and they give what the plan says.
+   * The precondition of every step holds, and the steps produce the plan as it is stated.
    *
-   * @param steps how many
+   * @param steps the number of steps
    */
   record Holds(int steps) implements Certificate {}
 
   /**
-   * Something does not hold.
+   * The certificate is invalid.
    *
-   * @param step the first that does not, from 1; 0 where it is none of them
-   * @param condition what does not: a condition of docs/rewrites.md, {@code evidence} or {@code
-   *     outcome} where the plan says something else than follows, {@code format}, {@code program}
-   *     or {@code hash}
-   * @param text the literal, head or entry of the plan that breaks it; may be empty
+   * @param step the number of the first invalid step, from 1; 0 if no particular step is at fault
+   * @param condition the violated condition (docs/rewrites.md#refusal-conditions); {@code evidence}
+   *     or {@code outcome} if the plan states something other than what the checker derived; or
+   *     {@code format}, {@code program} or {@code hash}
+   * @param text the literal, head or plan entry at fault; may be empty
    * @param message one sentence
    */
   record Fails(int step, String condition, String text, String message) implements Certificate {
-    /** What does not hold and where, without the step: {@code r1 reads a timer (tick())}. */
+    /** The message and the text at fault, as in {@code r1 reads a timer (tick())}. */
     public String sentence() {
       return message + (text.isEmpty() ? "" : " (" + text + ")");
     }

@@ -10,19 +10,23 @@ import dev.dedalus.syntax.Parser;
 import java.util.Optional;
 
 /**
- * Looks at a plan's certificate. From the program and the parameters of the plan's JSON it takes
- * each step itself: every condition of docs/rewrites.md is looked at, with the keys and arguments
- * that the plan gives; then the evidence has to say what was found, and parts, rules, channels and
- * routes have to be those that come of the steps. It is written apart from the analyses and
- * rewrites that made the plan, and where it is not sure it rejects.
+ * Checks the certificate of a plan (docs/plans.md#the-certificate-checker).
+ *
+ * <p>The checker starts from the program and the parameters in the plan's JSON, and applies every
+ * step itself. It checks each precondition with the keys and arguments that the step states. The
+ * step's evidence must equal the checker's own findings. At the end, the plan's parts, rules,
+ * channels and routes must be those that the steps produce.
+ *
+ * <p>The checker shares no code with the analyses and rewrites that made the plan. It rejects every
+ * step that it cannot prove.
  */
 public final class CertificateChecker {
   private CertificateChecker() {}
 
   /**
-   * Looks at a plan.
+   * Checks a plan.
    *
-   * @param plan its JSON (docs/plans.md)
+   * @param plan the plan as JSON (docs/plans.md#plan-format)
    */
   public static Certificate check(String plan) {
     int number = 0;

@@ -4,11 +4,11 @@ import dev.dedalus.syntax.Declaration;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The names that are no variable's in a rule, though they look like one. */
+/** The names that look like variables in a rule, but denote parameters or constants. */
 final class Constants {
   private Constants() {}
 
-  /** Those of parameters and constants of a program. */
+  /** The names of all parameters and constants of the program. */
   static Set<String> of(PartView view) {
     Set<String> names = new TreeSet<>();
     view.placement().program().source().parameters().forEach(known -> names.add(known.name()));

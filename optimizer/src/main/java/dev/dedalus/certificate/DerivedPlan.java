@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** What came of the steps, in the form in which plans say it (docs/plans.md). */
+/** The placement that the steps produce, in the JSON form of a plan (docs/plans.md#plan-format). */
 final class DerivedPlan {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final int HASH_BYTES = 16;
@@ -62,7 +62,7 @@ final class DerivedPlan {
     return json;
   }
 
-  /** What the part carries and its component keeps over a crash. */
+  /** The durable relations of a part: those that it retains and its component {@code keeps}. */
   private List<String> kept(Part part) {
     Component component = placement.program().component(part.component());
     return part.rules().stream()
@@ -116,7 +116,7 @@ final class DerivedPlan {
     return gates;
   }
 
-  /** Rules that are not in the program as written, each an object of its id and text. */
+  /** The rules that steps added or changed, each as an object that maps its id to its text. */
   List<JsonNode> rewritten() {
     Map<String, JsonNode> rules = new TreeMap<>();
     for (Part part : placement.parts()) {
@@ -135,7 +135,7 @@ final class DerivedPlan {
     return JSON.objectNode().set(id, text);
   }
 
-  /** From clients first, then from each part in the order of its rules; each once. */
+  /** The distinct routes: first those from clients, then those of each part in rule order. */
   List<JsonNode> routes() {
     List<JsonNode> routes = new ArrayList<>();
     placement.program().requests().forEach(request -> add(routes, request.relation(), "client"));
@@ -190,7 +190,7 @@ final class DerivedPlan {
         .put("kind", kind);
   }
 
-  /** The hash of what runs, as docs/plans.md defines it. */
+  /** The hash of the plan (docs/plans.md#hash). */
   String hash(StatedPlan stated, int routers) {
     ObjectNode json = JSON.objectNode();
     json.put("format", 1);

@@ -18,10 +18,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Condition S1, by the argument that the evidence gives. Every message that a moved rule derives
- * from a forwarded relation is one of {@code onlyCopied}: its receivers copy it into what persists;
- * or its rule is one of {@code oneOrigin}, and so are those that lead to it: no other rule of the
- * logical node derives the same, and the head determines what the rule reads.
+ * Checks condition S1 by verifying the argument that the evidence gives for each message
+ * (docs/rewrites.md#s1-duplicate-messages). Every message that a moved rule derives from a
+ * forwarded relation needs one of two arguments:
+ *
+ * <ul>
+ *   <li>{@code onlyCopied} lists the message. Every receiver must only copy it into a durable table
+ *       that never loses a row, so that a duplicate has no effect.
+ *   <li>{@code oneOrigin} lists its rule, and all moved rules between the forwarded relation and
+ *       that rule. No other rule of the logical node may derive the same fact as one of them, and
+ *       each head must determine the fact that its rule reads. The message then comes from a single
+ *       forwarded fact, and cannot be duplicated.
+ * </ul>
  */
 final class DuplicateArgument {
   private static final String ONE_ORIGIN = "oneOrigin";
@@ -35,10 +43,10 @@ final class DuplicateArgument {
   private final Set<String> copied = new TreeSet<>();
 
   /**
-   * An argument.
+   * Prepares the check.
    *
-   * @param moved functional rules
-   * @param forwarded relations whose rows may meet no more
+   * @param moved the moved rules, each with one changing literal
+   * @param forwarded the relations whose rows may be grouped into different steps than before
    */
   DuplicateArgument(
       PartView view, List<CheckedRule> moved, Set<String> forwarded, StatedStep step) {
@@ -55,7 +63,10 @@ final class DuplicateArgument {
     } while (dependent.size() > before);
   }
 
-  /** What the evidence has to list, where equal rows may come again and again. */
+  /**
+   * Checks S1 for relations that can have the same row in several steps, and returns the expected
+   * evidence.
+   */
   SortedMap<String, List<String>> checkRecurring() throws UnprovenException {
     for (CheckedRule rule : moved) {
       if (rule.rule().kind() == Rule.Kind.SEND && isDependent(rule)) {
@@ -65,7 +76,7 @@ final class DuplicateArgument {
     return check();
   }
 
-  /** What the evidence has to list, where each row comes once. */
+  /** Checks S1 for relations that have each row only once, and returns the expected evidence. */
   SortedMap<String, List<String>> check() throws UnprovenException {
     for (CheckedRule rule : moved) {
       if (rule.rule().kind() == Rule.Kind.SEND && isDependent(rule)) {
@@ -87,7 +98,10 @@ final class DuplicateArgument {
     return view.changing(rule).stream().anyMatch(read -> dependent.contains(read.relation()));
   }
 
-  /** Clients count replies that answer no request: two equal ones must not become one. */
+  /**
+   * Rejects a reply that answers no request. Clients can count such replies, so two equal replies
+   * must not become one.
+   */
   private void requireUncounted(CheckedRule rule) throws UnprovenException {
     String message = rule.rule().head().relation();
     if (view.is(message, Relation.Kind.REPLY)
@@ -182,7 +196,7 @@ final class DuplicateArgument {
         && reader.rule().head().arguments().stream().noneMatch(Term.Aggregate.class::isInstance);
   }
 
-  /** Whether nothing takes what a relation has learnt, no {@code forget} and no crash. */
+  /** Whether a relation never loses a row: it is retained in full, never forgotten, and durable. */
   private boolean isRemembered(Part reader, String relation) {
     Placement placement = view.placement();
     List<CheckedRule> heading =

@@ -12,9 +12,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Factoring: one rule that sends is two, the first deriving what the second reads. The same is
- * sent, in the same tick, if each half has the variables it shares with the other in the relation
- * between them, and binds all others that it uses by itself ({@link RuleHalves}).
+ * Checks a factoring, which divides a sending rule into a rule that derives a new relation and a
+ * rule that sends it (docs/rewrites.md#factoring).
+ *
+ * <p>The new relation has every variable that the two halves share, and each half binds its other
+ * variables itself ({@link RuleHalves}). The two rules therefore send the same messages as the
+ * original rule, in the same tick.
  */
 final class FactoringCheck implements StepCheck {
   @Override

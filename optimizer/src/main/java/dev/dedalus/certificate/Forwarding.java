@@ -13,8 +13,8 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /**
- * How a relation reaches another part of its logical node: a channel with its columns, a rule that
- * sends all of it there, a rule that derives it there.
+ * The channel that forwards a relation to another part of its logical node, and the rules that
+ * send, receive and retain the relation. The channel has the relation's columns.
  */
 record Forwarding(Relation relation, Relation channel) {
   static Forwarding of(String prefix, Relation relation) {
@@ -48,7 +48,7 @@ record Forwarding(Relation relation, Relation channel) {
     return new CheckedRule(id, new Rule(Rule.Kind.NEXT, head, body, Span.NONE), false);
   }
 
-  /** A rule that reads the channels in the place of their relations. */
+  /** A copy of a rule that reads the channels instead of the relations that they forward. */
   static CheckedRule reading(CheckedRule rule, SortedMap<String, Forwarding> forwarded) {
     return rule.changed(rule.id(), form -> reading(form, forwarded));
   }

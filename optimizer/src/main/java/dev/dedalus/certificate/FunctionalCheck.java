@@ -10,8 +10,10 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Functional decoupling: what stays is independent of what moves, what moves is functional, and no
- * message comes of two forwarded facts (S1), for which the evidence gives the argument.
+ * Checks a functional decoupling (docs/rewrites.md#functional-decoupling). The remaining rules must
+ * be independent of the moved rules, and the moved rules must be functional ({@link
+ * FunctionalRules}). The evidence must prove S1 for every message that depends on a forwarded
+ * relation ({@link DuplicateArgument}).
  */
 final class FunctionalCheck implements StepCheck {
   @Override
@@ -28,7 +30,9 @@ final class FunctionalCheck implements StepCheck {
     return new VerifiedStep(next(halves, forwarded, step), evidence);
   }
 
-  /** Each forwarded relation has a channel and two rules, numbered one after the other. */
+  /**
+   * Builds the new placement, with a channel and two consecutive rules for each forwarded relation.
+   */
   private static Placement next(Halves halves, Set<String> forwarded, StatedStep step)
       throws UnprovenException {
     PartView view = halves.view();

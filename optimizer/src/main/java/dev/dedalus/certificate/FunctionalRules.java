@@ -9,8 +9,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Each rule has one literal that changes, positive and no timer; none aggregates; what {@code :+}
- * derives never leads to its own body.
+ * Checks that rules process one fact at a time and hold no state. Each rule has exactly one
+ * changing literal, which is positive and is not an unkeyed timer. No rule aggregates, forgets rows
+ * or starts a timer, and no {@code :+} rule depends on its own head.
  */
 final class FunctionalRules {
   private FunctionalRules() {}
@@ -59,7 +60,7 @@ final class FunctionalRules {
     }
   }
 
-  /** The relations that follow from what a rule derives. */
+  /** The head of a rule, and all relations that depend on it through the given rules. */
   private static Set<String> reachable(CheckedRule start, List<CheckedRule> rules) {
     Set<String> reachable = new TreeSet<>(Set.of(start.rule().head().relation()));
     int before;

@@ -6,8 +6,9 @@ import dev.dedalus.placement.Placement;
 import java.util.Optional;
 
 /**
- * Which steps change a part that is at a gate: it is partitioned behind an acknowledged gate, or
- * before one; of the two ends one at most is.
+ * Checks which steps may change a part at a gate. Only the two ends of an acknowledged gate can
+ * change: co-hash partitioning applies before the gate, and partial partitioning behind it. In both
+ * cases the other end must be a single node.
  */
 final class GatePosition {
   private static final String BEFORE = "co-hash-partitioning";
@@ -15,7 +16,7 @@ final class GatePosition {
 
   private GatePosition() {}
 
-  /** What a step sees of a part. */
+  /** Returns the view of a part for a step, or rejects the step if a gate forbids it. */
   static PartView view(Placement placement, Part part, StatedStep step) throws UnprovenException {
     Optional<Gate> at = placement.gateAt(part.name());
     if (step.rewrite().equals(BEHIND)) {
@@ -47,7 +48,7 @@ final class GatePosition {
     }
   }
 
-  /** Whether batches come to a part that takes arrivals of its own. */
+  /** Whether a part is behind an acknowledged gate, so that it takes both batches and arrivals. */
   static boolean isBehindAcknowledged(Placement placement, Part part) {
     return placement.acknowledgedGateTo(part.name()).isPresent();
   }

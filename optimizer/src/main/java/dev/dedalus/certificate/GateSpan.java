@@ -13,11 +13,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What a step lets go through a gate: a channel and a rule before the gate for each relation, and a
- * rule behind it for each that is derived; arrivals are read from their channels.
+ * The channels and rules that pass relations through a gate. Each relation gets a channel, and a
+ * rule before the gate that sends on it. Behind the gate, a generated rule copies the channel back
+ * into a derived relation. Readers of an arrival read its channel directly.
  *
- * @param channels by name
- * @param arrivals how they go, by the relation's name
+ * @param channels the gate's channels, by name
+ * @param arrivals the forwarding of each arrival, by the arrival's name
  */
 record GateSpan(
     SortedMap<String, Relation> channels,
@@ -26,11 +27,11 @@ record GateSpan(
     SortedMap<String, Forwarding> arrivals) {
 
   /**
-   * What goes through the gate of a step.
+   * Generates the channels and rules for the gate of a step.
    *
-   * @param into the part after which the channels are called
-   * @param arriving names of arrivals
-   * @param derived names of what is derived before the gate
+   * @param into the new part, after which the channels are named
+   * @param arriving the arrivals that pass the gate
+   * @param derived the derived relations that pass the gate
    */
   static GateSpan of(
       PartView view, StatedStep step, String into, Set<String> arriving, Set<String> derived)
@@ -59,9 +60,10 @@ record GateSpan(
   }
 
   /**
-   * The placement with the gate.
+   * Returns the placement with the gate.
    *
-   * @param parts of which the one behind does not read arrivals from their channels yet
+   * @param parts all parts. This method makes the part behind the gate read arrivals from the
+   *     gate's channels.
    */
   Placement placement(
       PartView view, List<Part> parts, String from, String to, Gate.Delivery delivery) {

@@ -16,11 +16,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * What a decoupling makes of a part: the rules that it names move, with what declarations imply for
- * them alone, such as carrying a table; the others stay. Rules that derive what never changes are
- * in neither half: each has those that it needs.
+ * The two halves into which a decoupling divides a part. The rules that the step names move, and
+ * the others stay. An implied rule, such as the rule that retains a table, moves if all rules that
+ * it serves move. EDB rules are in neither half: each part gets a copy of those that it needs.
  *
- * @param view the part before
+ * @param view the part before the decoupling
  */
 record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedRule> moves) {
   private static final String NAME = "[a-z][A-Za-z0-9_]*";
@@ -65,7 +65,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
     }
   }
 
-  /** No rule moves away from what it forwards for another part to carry. */
+  /** Rejects moving a rule that forwards rows for another part to retain. */
   private static void requireNoForwarder(PartView view, List<CheckedRule> moves)
       throws UnprovenException {
     Set<Integer> carrying = new TreeSet<>();
@@ -109,7 +109,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
   }
 
   /**
-   * One half reads nothing that the other derives, and no arrival that the other reads.
+   * Requires that C1 reads no relation that C2 derives, and no arrival that C2 reads.
    *
    * @param one C1
    * @param other C2
@@ -120,7 +120,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
   }
 
   /**
-   * One half reads nothing that the other derives.
+   * Requires that C1 reads no relation that C2 derives.
    *
    * @param one C1
    * @param other C2
@@ -130,7 +130,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
     requireUnread(one, heads(other), Set.of());
   }
 
-  /** No arrival stands in bodies of both halves. */
+  /** Requires that no arrival is read by both halves. */
   void requireOwnArrivals() throws UnprovenException {
     requireUnread(stays, Set.of(), redirected());
   }
@@ -151,7 +151,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
     }
   }
 
-  /** No message is sent by both halves, unless it answers a request (S1). */
+  /** Requires that no message is sent by both halves, unless it answers a request (S1). */
   void requireOwnMessages() throws UnprovenException {
     List<Request> requests = view.placement().program().requests();
     for (CheckedRule moved : moves) {
@@ -166,7 +166,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
     }
   }
 
-  /** What every decoupling has to state: which rules move, and which arrivals go with them. */
+  /** The evidence of every decoupling: the moved rules, and the arrivals that they read. */
   SortedMap<String, List<String>> evidence() {
     SortedMap<String, List<String>> evidence = new TreeMap<>();
     evidence.put("moved", moves.stream().map(CheckedRule::id).toList());
@@ -174,24 +174,24 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
     return evidence;
   }
 
-  /** Arrivals that go to the new part from now on. */
+  /** The arrivals that the moved rules read. */
   Set<String> redirected() {
     return read(moves, view::isArrival);
   }
 
-  /** Arrivals that both halves read. */
+  /** The arrivals that both halves read. */
   Set<String> shared() {
     Set<String> names = redirected();
     names.retainAll(read(stays, view::isArrival));
     return names;
   }
 
-  /** What staying rules derive and moved ones read. */
+  /** The relations that the remaining rules derive and the moved rules read. */
   Set<String> forwarded() {
     return crossing(stays, moves);
   }
 
-  /** What moved rules derive and staying ones read. */
+  /** The relations that the moved rules derive and the remaining rules read. */
   Set<String> returned() {
     return crossing(moves, stays);
   }
@@ -215,7 +215,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
     return names;
   }
 
-  /** The parts in the place of the one before; what stays may be nothing. */
+  /** All parts after the decoupling. The original part is left out if it has no rules left. */
   List<Part> parts(List<CheckedRule> addedToStays, List<CheckedRule> addedToMoves) {
     List<Part> parts = new ArrayList<>();
     for (Part part : view.placement().parts()) {

@@ -5,8 +5,10 @@ import dev.dedalus.semantics.CheckedRule;
 import java.util.List;
 
 /**
- * Mutually independent decoupling: neither half reads anything of the other, and no message can be
- * derived by both in a step without arrivals (S1).
+ * Checks a mutually independent decoupling (docs/rewrites.md#mutually-independent-decoupling). Each
+ * half must be independent of the other. The halves must not both be able to send the same relation
+ * in a step without arrivals, because the unoptimized node would send such a message only once
+ * (S1).
  */
 final class IndependentCheck implements StepCheck {
   @Override

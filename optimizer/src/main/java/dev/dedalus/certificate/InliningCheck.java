@@ -16,9 +16,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Inlining: a relation's rules stand in the place of its positive literals. Readers derive the same
- * in the same tick, if the relation holds for a row exactly where one of these bodies holds ({@link
- * Substitution}) and a reader's head does not depend on how often.
+ * Checks an inlining, which replaces each literal of a relation with the bodies of the relation's
+ * rules (docs/rewrites.md#inlining).
+ *
+ * <p>The relation has a row exactly when one of these bodies holds for it ({@link Substitution}).
+ * Every reader is positive and has no aggregate, so the number of derivations of a row does not
+ * matter. The readers therefore derive the same facts in the same tick.
  */
 final class InliningCheck implements StepCheck {
   private static final String CONDITION = "inline";
@@ -61,7 +64,10 @@ final class InliningCheck implements StepCheck {
     return new VerifiedStep(StepCheck.replace(view, view.part().withRules(rules)), evidence);
   }
 
-  /** These rules are written, and are all that derive a relation which no other part knows. */
+  /**
+   * Requires that the named rules are plain {@code :-} rules of the program, that no other rule
+   * derives the relation, and that no other part uses it.
+   */
   private static void requireAllOf(PartView view, String name, List<CheckedRule> named)
       throws UnprovenException {
     Optional<Relation> relation = view.relation(name);
@@ -99,7 +105,7 @@ final class InliningCheck implements StepCheck {
         .anyMatch(read -> GeneratedNames.shown(read.relation()).equals(name));
   }
 
-  /** Nothing that the rules read is derived from what they derive, within a tick. */
+  /** Requires that the relation does not depend on itself within a tick. */
   private static void requireAcyclic(PartView view, String name, List<CheckedRule> named)
       throws UnprovenException {
     Set<String> sources = new TreeSet<>();

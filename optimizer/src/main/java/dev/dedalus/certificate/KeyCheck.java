@@ -17,23 +17,29 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Co-hash partitioning: the keys that the step states are keys of all relations of the part, and
- * every rule agrees on them ({@link RuleKey}), given the dependencies that the evidence states and
- * {@link StatedDependencies} looks at. Messages that partitions may send in a node's first step
- * keep the key, all rules of one message in the same columns (S1). What has no key every partition
- * gets: it does nothing but permit rows to vanish ({@link #requirePermission}).
+ * Checks a co-hash partitioning (docs/rewrites.md#co-hash-partitioning).
+ *
+ * <ul>
+ *   <li>Every rule agrees on the keys that the step states ({@link RuleKey}). The agreement may
+ *       rest on the dependencies in the evidence, which {@link StatedDependencies} verifies.
+ *   <li>A message that can be sent without an arrival contains the key, in the same columns in all
+ *       rules that can send it in this way. Two partitions then never send the same such message
+ *       (S1).
+ *   <li>Every changing relation has a key, except for channels that only permit rows to be
+ *       forgotten ({@link #requirePermission}). Their messages go to every partition.
+ * </ul>
  */
 final class KeyCheck implements StepCheck {
   private static final String DEPENDENCIES = "dependencies";
 
   private final Set<String> sealed;
 
-  /** For a part that sends all its messages itself. */
+  /** Creates the check for a part that sends all its messages itself. */
   KeyCheck() {
     this(Set.of());
   }
 
-  /** For a part of which others put together what it sends on some channels. */
+  /** Creates the check for a part with sealed channels, whose sending rules need no key. */
   KeyCheck(Set<String> sealed) {
     this.sealed = sealed;
   }
@@ -112,8 +118,9 @@ final class KeyCheck implements StepCheck {
   }
 
   /**
-   * A message without key: a channel that the logical node reads in this part's {@code forget}
-   * rules only, each of which joins it with nothing else that changes but the rows that go.
+   * Requires that a relation without a key is a channel which the logical node reads only in {@code
+   * forget} rules of this part. Each such rule may join it with no changing relation other than the
+   * rows to forget (docs/rewrites.md#garbage-collection-messages).
    */
   private static void requirePermission(PartView view, String name) throws UnprovenException {
     for (Part part : view.placement().parts()) {
@@ -148,7 +155,10 @@ final class KeyCheck implements StepCheck {
         && others.equals(List.of(name));
   }
 
-  /** What the part's rules read and, unless they send it, derive. */
+  /**
+   * The relations that can have a key: the changing relations that the part reads or derives
+   * locally.
+   */
   private static Set<String> keyed(PartView view) {
     Set<String> names = new TreeSet<>();
     for (CheckedRule rule : view.rules()) {

@@ -3,8 +3,8 @@ package dev.dedalus.certificate;
 import dev.dedalus.semantics.CheckedRule;
 
 /**
- * The constructs that the checks of this package know: rules in plain terms. A part with any other
- * stays as written.
+ * Rejects a step on a part that uses a construct which the checker does not know. The checker knows
+ * only desugared rules, in which {@code new} and messages with rows have become ordinary relations.
  */
 final class KnownConstructs {
   private KnownConstructs() {}

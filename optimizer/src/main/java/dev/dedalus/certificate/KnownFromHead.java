@@ -11,8 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * The variables of a rule that have one value for each row of its head, location included: those
- * that the head shows, and what {@code =}, {@code ==} and functions give from known ones.
+ * Finds the variables of a rule that have only one value for each head fact, including its
+ * destination. These are the variables that the head contains outside any computation, and those
+ * that {@code =}, {@code ==} and functions compute from them.
  */
 final class KnownFromHead {
   private final Set<String> variables = new TreeSet<>();
@@ -56,7 +57,7 @@ final class KnownFromHead {
     }
   }
 
-  /** A value is known, so is what a term takes from it. */
+  /** Records that the value of a term is known, and with it the variables that the term binds. */
   private void match(Term term) {
     TermTree.binds(term).forEach(variable -> variables.add(variable.name()));
   }
@@ -77,7 +78,7 @@ final class KnownFromHead {
             });
   }
 
-  /** Whether a row of the head comes from one row of a literal. */
+  /** Whether each head fact comes from only one row of a literal. */
   boolean determines(BodyItem.Literal literal) {
     return literal.arguments().stream().allMatch(this::isKnown);
   }

@@ -13,14 +13,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Relations that hold for each key the greatest value that another one ever had, by three rules
- * that are the only ones to carry or read it:
+ * Recognizes the desugared form of a {@code keep max} register {@code r}:
  *
  * <pre>
  * best(k, max(v))       :- r(k, v, _).
  * top(k, v, choose(x))  :- r(k, v, x), best(k, v).
  * r(k, v, x)            :+ top(k, v, x).
  * </pre>
+ *
+ * No other rule may retain, forget or read {@code r}, so all readers use {@code top}. The retained
+ * row always has the greatest value so far, and takes part in the next tick's maximum. The value in
+ * {@code top} is therefore the greatest that was ever derived for its key, and only grows. The
+ * chosen columns, such as {@code x}, can change arbitrarily.
  */
 final class Maxima {
   private final PartView view;
@@ -28,20 +32,20 @@ final class Maxima {
   private final SortedMap<String, Maximum> byHeld = new TreeMap<>();
 
   /**
-   * One of them.
+   * One register.
    *
-   * @param register r
-   * @param value the column of v
-   * @param replaced columns such as that of x
+   * @param register the name of {@code r}
+   * @param value the index of the column {@code v}
+   * @param replaced the indexes of the chosen columns, such as {@code x}
    * @param holding the three rules
    */
   private record Maximum(
       String register, int value, Set<Integer> replaced, Set<CheckedRule> holding) {}
 
   /**
-   * Those that some rules hold.
+   * Finds the registers whose three rules are among the given rules.
    *
-   * @param foreign relations that other rules of the part derive, too
+   * @param foreign the relations that the part's other rules derive, which are never accepted
    */
   Maxima(PartView view, List<CheckedRule> rules, Set<String> foreign) {
     this.view = view;
@@ -138,7 +142,10 @@ final class Maxima {
         .toList();
   }
 
-  /** Nothing else carries, forgets or reads the register, and all three rules are there. */
+  /**
+   * Whether all three rules are in this half, and no other rule retains, forgets or reads the
+   * register.
+   */
   private boolean isOnlyHeld(CheckedRule carrying, CheckedRule top, CheckedRule best) {
     String register = carrying.rule().head().relation();
     List<CheckedRule> three = List.of(carrying, top, best);
@@ -163,7 +170,7 @@ final class Maxima {
                     && rule.rule().head().relation().equals(register));
   }
 
-  /** The registers, in order. */
+  /** The names of the registers, in order. */
   Set<String> registers() {
     Set<String> names = new TreeSet<>();
     byHeld.values().forEach(maximum -> names.add(maximum.register()));
@@ -175,12 +182,12 @@ final class Maxima {
     return byHeld.values().stream().anyMatch(maximum -> maximum.holding().contains(rule));
   }
 
-  /** The column that grows, of what bodies read of a register. */
+  /** The index of the growing column, if a relation is the {@code top} of a register. */
   Optional<Integer> value(String held) {
     return Optional.ofNullable(byHeld.get(held)).map(Maximum::value);
   }
 
-  /** The columns that other values may take the place of. */
+  /** The indexes of the chosen columns, if a relation is the {@code top} of a register. */
   Set<Integer> replaced(String held) {
     return Optional.ofNullable(byHeld.get(held)).map(Maximum::replaced).orElse(Set.of());
   }

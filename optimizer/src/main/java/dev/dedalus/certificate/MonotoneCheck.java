@@ -7,8 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * Monotone decoupling: what stays is independent of what moves; what moves, and what is forwarded
- * to it, holds for ever; and a crash takes all of it or nothing.
+ * Checks a monotone decoupling (docs/rewrites.md#monotone-decoupling). The remaining rules must be
+ * independent of the moved rules, and the moved rules must be monotone ({@link MonotoneRules}).
+ * Either all or none of the relations that the new part retains must be durable.
  */
 final class MonotoneCheck implements StepCheck {
   @Override

@@ -15,10 +15,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What some rules derive holds for ever: they read carried relations, what they derive themselves,
- * and arrivals, which only become rows of carried relations. None negates what changes. Of a {@code
- * count} or {@code max}, and of {@link Maxima}, they ask only whether it is at least, or more than,
- * something. What follows from {@link NewRowRules} holds for a tick.
+ * Checks that one half of a part is monotone: once it derives a fact, the fact holds from then on.
+ *
+ * <ul>
+ *   <li>No rule negates a changing relation, deletes rows or uses a timer.
+ *   <li>A rule reads only {@link CarriedRelations} and relations that this half alone derives. It
+ *       may read an arrival, or another relation of the other half, only to insert it into a
+ *       grow-only table or register.
+ *   <li>A rule uses a {@code count}, a {@code max} or a register ({@link Maxima}) only to test that
+ *       it is greater than, or at least, some other value. Such a test stays true.
+ * </ul>
+ *
+ * <p>The rules that depend on {@code new} are the exception. Their results hold for one tick, and
+ * {@link NewRowRules} checks them instead.
  */
 final class MonotoneRules {
   private final PartView view;
@@ -30,9 +39,9 @@ final class MonotoneRules {
   private final Set<String> grown = new TreeSet<>();
 
   /**
-   * Some rules of a part.
+   * Prepares the check of one half.
    *
-   * @param foreign relations that other rules of the part derive for these
+   * @param foreign the relations that this half reads and the other half derives
    */
   MonotoneRules(
       PartView view, List<CheckedRule> rules, CarriedRelations carried, Set<String> foreign) {
@@ -47,7 +56,7 @@ final class MonotoneRules {
         .forEach(rule -> grown.add(rule.rule().head().relation()));
   }
 
-  /** Looks at each rule. */
+  /** Requires that every rule of the half is monotone. */
   void require() throws UnprovenException {
     for (CheckedRule rule : rules) {
       requireKind(rule);
@@ -65,7 +74,7 @@ final class MonotoneRules {
     }
   }
 
-  /** The registers, and relations that hold an aggregate, in order. */
+  /** The names of the registers and of the relations that hold an aggregate, in order. */
   List<String> thresholds() {
     Set<String> names = new TreeSet<>(grown);
     names.addAll(maxima.registers());
@@ -73,10 +82,11 @@ final class MonotoneRules {
   }
 
   /**
-   * Why no two rows that are new together give one message, which would be two.
+   * Checks S1 for the messages that depend on {@code new}. Two rows that were new in one tick may
+   * now be new in different steps, which must not turn one message into two.
    *
-   * @param halves all rules that may be parted
-   * @return what the evidence has to list
+   * @param halves the monotone halves of the step
+   * @return the expected evidence
    */
   static SortedMap<String, List<String>> requireToldOnce(
       PartView view, List<MonotoneRules> halves, StatedStep step) throws UnprovenException {
@@ -166,7 +176,7 @@ final class MonotoneRules {
     }
   }
 
-  /** Whether every rule of the part that reads a relation makes rows of a carried one of it. */
+  /** Whether {@link #becomesRow} holds for every rule of the part that reads a relation. */
   private boolean onlyBecomesRows(String relation) {
     return GeneratedNames.isWritten(relation)
         && view.part().rules().stream()
@@ -174,7 +184,7 @@ final class MonotoneRules {
             .allMatch(this::becomesRow);
   }
 
-  /** Whether all that a rule does with its one literal is to make rows of a carried relation. */
+  /** Whether a rule only inserts its one changing literal into a grow-only table or register. */
   private boolean becomesRow(CheckedRule rule) {
     return rule.rule().kind() == Rule.Kind.NOW
         && aggregates(rule).isEmpty()
@@ -183,7 +193,10 @@ final class MonotoneRules {
             || maxima.registers().contains(rule.rule().head().relation()));
   }
 
-  /** An aggregate's value stands in one column and in comparisons that stay true as it grows. */
+  /**
+   * Requires that a rule ignores the chosen columns of registers, and uses a growing value only in
+   * comparisons that stay true as it grows.
+   */
   private void requireComparisons(CheckedRule rule) throws UnprovenException {
     for (BodyItem.Literal literal : rule.literals()) {
       for (int place : maxima.replaced(literal.relation())) {

@@ -19,9 +19,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Naming: literals that several rules join under other names are one rule, whose head all of them
- * read instead. Each derives the same in the same tick, if the head has every column that the rest
- * of some rule uses, and no rule counts what it joins.
+ * Checks a naming, which replaces a join that several rules share with a new relation
+ * (docs/rewrites.md#naming).
+ *
+ * <p>The new relation has every variable of the join that some rule uses elsewhere. No rule
+ * aggregates, so the number of matches does not matter. Each rule therefore derives the same facts
+ * in the same tick.
  */
 final class NamingCheck implements StepCheck {
   private static final String CONDITION = "common";
@@ -112,7 +115,7 @@ final class NamingCheck implements StepCheck {
         StepCheck.replace(view, view.part().withRules(rules), joined), evidence);
   }
 
-  /** What a rule's body has besides the literals that are like some of the first rule's. */
+  /** The items of a rule's body that are not part of the common join. */
   private static List<BodyItem> rest(Rule rule, List<Integer> places, LiteralMatching like) {
     Set<Integer> gone = new TreeSet<>();
     places.forEach(place -> gone.add(like.places().getOrDefault(place, -1)));
@@ -140,7 +143,7 @@ final class NamingCheck implements StepCheck {
     return new Rule(rule.kind(), rule.head(), body, rule.span());
   }
 
-  /** The variables of some literals, with the types of the columns that they are. */
+  /** The variables of the literals at the given positions, with the types of their columns. */
   private static List<Relation.Column> columns(PartView view, Rule rule, List<Integer> places) {
     SequencedMap<String, Relation.Column> found = new LinkedHashMap<>();
     for (int place : places) {

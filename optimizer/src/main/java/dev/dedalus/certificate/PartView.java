@@ -12,9 +12,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A part's rules, and what in them changes from tick to tick: arrivals, what {@code :+} derives,
- * what no rule of the part derives, and what {@code :-} derives from such. The rest is the same in
- * every tick of a logical node (EDB).
+ * The rules of a part, with its relations classified as changing or constant.
+ *
+ * <p>Built-in relations and functions are constant. The changing relations are the arrivals, the
+ * heads of all rules other than {@code :-} rules, the relations that no rule of the part derives,
+ * and every relation that depends on one of these. All others are the same in every tick of a
+ * logical node (EDB).
  */
 final class PartView {
   private final Placement placement;
@@ -26,9 +29,10 @@ final class PartView {
   }
 
   /**
-   * The view of one of several partitions, as each of which some relations are the same: so is what
-   * {@code :-} and {@code :+} derive from such alone, and in the steps of one partition all of
-   * these stand still.
+   * Creates the view of one partition behind an acknowledged gate. The replicated relations count
+   * as constant, and so do the relations that {@code :-} and {@code :+} rules derive from constant
+   * relations alone. They are the same on all partitions, and do not change in a partition's own
+   * steps.
    */
   PartView(Placement placement, Part part, Set<String> replicated) {
     this.placement = placement;
@@ -76,7 +80,7 @@ final class PartView {
     return placement;
   }
 
-  /** Whether a rule derives what never changes. */
+  /** Whether a rule derives a constant relation. */
   boolean isConstant(CheckedRule rule) {
     return isConstant(rule.rule().head().relation());
   }
@@ -85,12 +89,12 @@ final class PartView {
     return !changing.contains(relation);
   }
 
-  /** The part's rules that derive what changes, in order. */
+  /** The rules whose heads are changing relations, in the part's order. */
   List<CheckedRule> rules() {
     return part.rules().stream().filter(rule -> !isConstant(rule)).toList();
   }
 
-  /** The literals of a rule that change, in order. */
+  /** The literals of a rule that read changing relations, in body order. */
   List<BodyItem.Literal> changing(CheckedRule rule) {
     return rule.literals().stream()
         .filter(literal -> changing.contains(literal.relation()))
@@ -109,7 +113,7 @@ final class PartView {
     return placement.relation(part.component(), name);
   }
 
-  /** Whether a relation arrives from the clock, not for a row of its own. */
+  /** Whether a relation is a timer that waits for no rows of this part. */
   boolean isUnkeyedTimer(String relation) {
     return is(relation, Relation.Kind.TIMER)
         && part.rules().stream()
@@ -118,7 +122,7 @@ final class PartView {
                 rule -> rule.kind() == Rule.Kind.AFTER && rule.head().relation().equals(relation));
   }
 
-  /** Whether a part means a channel of the program by its name, and not a relation of its own. */
+  /** Whether a channel's name denotes that channel in a part, and not a local relation. */
   boolean means(Part other, Relation channel) {
     return placement
         .relation(other.component(), channel.name())
@@ -130,7 +134,7 @@ final class PartView {
     return relation(name).filter(Relation::isBuiltIn).isPresent();
   }
 
-  /** No rule depends on how often its node has started (S7). */
+  /** Requires that no given rule reads {@code incarnation}, directly or through EDB rules (S7). */
   void requireNoIncarnation(List<CheckedRule> rules) throws UnprovenException {
     Set<String> telling = new TreeSet<>();
     int before;
@@ -155,7 +159,7 @@ final class PartView {
         .anyMatch(name -> telling.contains(name) || is(name, Relation.Kind.INCARNATION));
   }
 
-  /** Every rule that sends or carries reads something that changes. */
+  /** Requires that every given rule, other than a {@code :-} rule, reads a changing relation. */
   void requireUnpinned(List<CheckedRule> rules) throws UnprovenException {
     for (CheckedRule rule : rules) {
       if (rule.rule().kind() != Rule.Kind.NOW && changing(rule).isEmpty()) {

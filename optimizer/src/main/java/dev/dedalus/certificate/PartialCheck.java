@@ -12,11 +12,16 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Partial partitioning: behind an acknowledged gate what comes through it, and what is derived from
- * such alone, is the same on all partitions; all else has keys, as in co-hash partitioning ({@link
- * KeyCheck}), and no rule derives it from the former alone, as each partition would. Each batch has
- * a step without arrivals, so what such a step sends keeps the key ({@link StartingFacts}). What is
- * sent on channels that the evidence says are sealed ({@link SealedSends}) needs no key.
+ * Checks a partial partitioning (docs/rewrites.md#partial-partitioning).
+ *
+ * <p>The relations that come through the acknowledged gate, and those derived from them and the EDB
+ * alone, are replicated. All other relations need keys as in co-hash partitioning ({@link
+ * KeyCheck}). No rule may derive such a relation or send a message from replicated relations alone,
+ * because every partition would fire it.
+ *
+ * <p>Every partition applies a batch in a step without arrivals, so the messages of that step must
+ * contain the key ({@link StartingFacts}). The channels that the evidence lists as sealed are
+ * exempt, and {@link SealedSends} checks them instead.
  */
 final class PartialCheck implements StepCheck {
   private static final String SEALED = "sealed";

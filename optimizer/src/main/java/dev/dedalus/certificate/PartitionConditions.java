@@ -7,11 +7,15 @@ import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.syntax.BodyItem;
 import java.util.List;
 
-/** What every partitioning needs, and what it makes of a part. */
+/** The conditions and the mechanism that the partitioning rewrites share. */
 final class PartitionConditions {
   private PartitionConditions() {}
 
-  /** No rule belongs to one node: it reads no timer, no incarnation, and something that changes. */
+  /**
+   * Requires a valid number of partitions, and that no rule must run on a single node. Such a rule
+   * reads {@code incarnation} or an unkeyed timer, or sends or retains facts without reading a
+   * changing relation.
+   */
   static void require(PartView view, StatedStep step) throws UnprovenException {
     if (step.partitions() < 1 || step.partitions() > CanonicalBytes.SLOTS) {
       throw UnprovenException.of(
@@ -30,7 +34,7 @@ final class PartitionConditions {
     }
   }
 
-  /** The part over the partitions of a step. */
+  /** Returns the part with the step's number of partitions and the given distribution. */
   static Part spread(PartView view, StatedStep step, Distribution distribution) {
     Part part = view.part();
     return new Part(part.name(), part.component(), part.rules(), step.partitions(), distribution);

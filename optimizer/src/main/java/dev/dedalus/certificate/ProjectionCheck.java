@@ -17,9 +17,12 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Projection: all rules that send or read a channel do so without some columns. The same follows if
- * in no reader a column that goes binds or asks for anything, and in no sender it could fail; and
- * if none of them counts rows.
+ * Checks a projection, which drops columns from a channel in all its senders and readers
+ * (docs/rewrites.md#projection).
+ *
+ * <p>The rules derive the same facts as before if three conditions hold. No reader uses a dropped
+ * column to bind or test anything. No sender computes a dropped column, because the computation
+ * could fail and suppress the message. No sender or reader aggregates.
  */
 final class ProjectionCheck implements StepCheck {
   @Override

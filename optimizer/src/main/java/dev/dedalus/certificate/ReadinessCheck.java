@@ -9,9 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * {@code component c ready r}: after every step the rules that derive r stand in one part, which is
- * on one node. So r holds there exactly when it would in the logical node, or once what that part
- * is told has arrived.
+ * Checks the readiness relation of {@code component c ready r} after every step. The rules that
+ * derive the relation must be in one part, and that part must be a single node. The relation then
+ * holds in that part when it would hold in the unoptimized node, or as soon as the rows that are
+ * forwarded to the part have arrived.
  */
 final class ReadinessCheck {
   private static final String CONDITION = "ready";
@@ -45,7 +46,10 @@ final class ReadinessCheck {
     }
   }
 
-  /** No rule that derives it moves to where facts stand for one tick only. */
+  /**
+   * Rejects moving a rule of the readiness relation into a functional part, where forwarded facts
+   * are present for only one tick.
+   */
   static void requireStays(PartView view, List<CheckedRule> moves) throws UnprovenException {
     Component component = view.placement().program().component(view.part().component());
     for (CheckedRule rule : moves) {

@@ -17,13 +17,17 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Whom a rule tells: of its body the items connected with the location by variables that are no
- * columns of the head. They are the same in every tick, and what else they use of the body is
- * columns that a changing literal elsewhere binds.
+ * The items of a sending rule's body that select its destinations. They are the items that are
+ * connected to the destination through variables other than the head's columns.
  *
- * @param items whether an item of the body belongs to it
- * @param described these items, columns as {@code #1}, the location as {@code @}, other variables
- *     as {@code v1}, by when they come first
+ * <p>These items must read no changing relation. They may share a variable with the rest of the
+ * body only if it is a column of the head, and a changing literal in the rest binds it. The
+ * destinations therefore depend on the sent row alone.
+ *
+ * @param items for each item of the body, whether it selects destinations
+ * @param described these items as text with canonical variable names: {@code #N} for column N of
+ *     the head, {@code @} for the destination, and {@code vN} for the others, in order of first
+ *     occurrence
  */
 record Receivers(List<Boolean> items, List<String> described) {
   static Receivers of(PartView view, CheckedRule rule) throws UnprovenException {
@@ -137,12 +141,12 @@ record Receivers(List<Boolean> items, List<String> described) {
         });
   }
 
-  /** The items of a body that say whom. */
+  /** The body items that select the destinations. */
   List<BodyItem> items(Rule rule) {
     return IntStream.range(0, items.size()).filter(items::get).mapToObj(rule.body()::get).toList();
   }
 
-  /** The other items. */
+  /** The other body items. */
   List<BodyItem> others(Rule rule) {
     return IntStream.range(0, items.size())
         .filter(i -> !items.get(i))
@@ -150,7 +154,7 @@ record Receivers(List<Boolean> items, List<String> described) {
         .toList();
   }
 
-  /** Names for the columns of a rule's message: its own where it has different ones. */
+  /** A distinct variable for each column of a rule's message, reusing the head's where possible. */
   List<Term> columns(PartView view, Rule rule) {
     List<Term> used = new ArrayList<>(TermTree.of(rule.head()));
     items(rule).forEach(item -> used.addAll(TermTree.of(item)));

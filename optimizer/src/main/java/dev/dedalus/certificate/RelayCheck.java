@@ -11,8 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A relay comes first: the part is its whole component and nothing in it was generated. Every
- * request that it reads goes through a channel to itself.
+ * Checks a relay, which passes every request that a part reads through a channel to the part itself
+ * (docs/rewrites.md#relay). The part must be the only part of its component, and must have no
+ * generated rules.
  */
 final class RelayCheck implements StepCheck {
   @Override

@@ -19,12 +19,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A sending rule's body in two. Whom it sends to is the second half: the items with the location's
- * variable, and with variables that the others share with these but do not bind. All of it is the
- * same in every tick. The rest is the first half.
+ * Divides the body of a sending rule into two halves for a factoring.
  *
- * @param second whether an item belongs to it, by place
- * @param columns the variables that the second half, or the head, has from the first
+ * <p>The second half selects the destinations, and must read no changing relation. It consists of
+ * the items that mention the destination, and of the items that share a variable which the first
+ * half would use without binding it. The first half is the rest.
+ *
+ * @param second for each item of the body, whether it belongs to the second half
+ * @param columns the variables that the first half binds and the second half or the head uses
  */
 record RuleHalves(List<Boolean> second, List<Relation.Column> columns) {
   static RuleHalves of(PartView view, CheckedRule rule) throws UnprovenException {
@@ -70,7 +72,10 @@ record RuleHalves(List<Boolean> second, List<Relation.Column> columns) {
     return TermTree.variables(terms).keySet();
   }
 
-  /** One more variable that the first half uses beside others and does not bind; none: empty. */
+  /**
+   * The next variable that the first half leaves unbound, although it also occurs in another item
+   * or in the head. The set is empty if there is none.
+   */
   private static Set<String> open(PartView view, Rule rule, boolean[] second, Set<String> before) {
     Set<String> bound = bound(view, rule, second);
     for (int i = 0; i < second.length; i++) {
@@ -87,7 +92,7 @@ record RuleHalves(List<Boolean> second, List<Relation.Column> columns) {
     return Set.of();
   }
 
-  /** What the first half gives values to. */
+  /** The variables that the first half binds. */
   private static Set<String> bound(PartView view, Rule rule, boolean[] second) {
     Set<String> bound = new TreeSet<>();
     int before;
@@ -202,7 +207,7 @@ record RuleHalves(List<Boolean> second, List<Relation.Column> columns) {
     return items;
   }
 
-  /** The relation between the halves, then the second half. */
+  /** The body of the sending rule: a literal of the new relation, followed by the second half. */
   List<BodyItem> second(Rule rule, String relation) {
     List<BodyItem> items = new ArrayList<>();
     items.add(new BodyItem.Literal(false, false, relation, variables(), List.of(), Span.NONE));

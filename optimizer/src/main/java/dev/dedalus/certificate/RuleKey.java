@@ -12,8 +12,8 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /**
- * The key of what a rule reads: what the key says of the columns of its first positive literal that
- * changes. It says which partition fires the rule.
+ * The partition key of a rule, which is the key of its first positive changing literal. It selects
+ * the partition that fires the rule.
  */
 record RuleKey(
     PartView view,
@@ -47,7 +47,10 @@ record RuleKey(
     return key.terms().stream().map(term -> values.term(term, columns)).toList();
   }
 
-  /** All literals that change have the key, negated ones too, and so has what stays in the part. */
+  /**
+   * Requires that all changing literals, including negated ones, have the rule's key. So must the
+   * head, unless it is a message.
+   */
   void requireAgreement() throws UnprovenException {
     boolean fixed = false;
     for (BodyItem.Literal literal : view.changing(rule)) {
@@ -67,7 +70,10 @@ record RuleKey(
     requireGroups();
   }
 
-  /** The key follows from whatever a rule groups by: index() has groups of its own. */
+  /**
+   * Requires that the group of each aggregate determines the key. {@code index(; g)} groups by
+   * {@code g}, and all other aggregates by the rest of the head.
+   */
   private void requireGroups() throws UnprovenException {
     List<Term> plain = new ArrayList<>(rule.rule().head().location().stream().toList());
     rule.rule().head().arguments().stream()
@@ -84,7 +90,10 @@ record RuleKey(
     }
   }
 
-  /** If another rule sends the same, one column of the message holds each column of both keys. */
+  /**
+   * If both rules send the same relation, requires that each term of the key is in a column that is
+   * the same in both heads. Equal messages then have equal keys, and come from one partition.
+   */
   void requireSameColumns(RuleKey other) throws UnprovenException {
     if (!rule.rule().head().relation().equals(other.rule.rule().head().relation())) {
       return;

@@ -10,9 +10,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Channels that are said to be sealed: nothing becomes a piece of their messages but together with
- * an arrival that a batch of the gate brings, so that pieces of one message are of one batch and of
- * the first tick of its step; and nothing but such pieces is sent.
+ * Checks the channels that the evidence lists as sealed (docs/rewrites.md#sealing).
+ *
+ * <p>The sending rules of such a channel may read only the generated relations that collect its
+ * messages and their rows. Every rule that derives one of these relations must be a {@code :-} rule
+ * with a positive literal of an arrival that comes through the gate. All rows of one message are
+ * then derived in the first tick of one batch's step.
  */
 final class SealedSends {
   private final PartView view;
@@ -23,7 +26,7 @@ final class SealedSends {
     this.gate = gate;
   }
 
-  /** Requires it of channels. */
+  /** Requires that each of the given channels can be sealed. */
   static void require(PartView view, Collection<String> channels) throws UnprovenException {
     for (String channel : channels) {
       Gate gate =

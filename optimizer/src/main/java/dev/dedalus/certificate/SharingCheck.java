@@ -13,9 +13,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Sharing: rules that send one message derive its rows instead, and one rule sends these. The same
- * is sent, in the same tick, if each rule's body is a product, over the columns of its row, of what
- * it wants to say and of whom it tells; and if all tell the same nodes ({@link Receivers}).
+ * Checks a sharing, in which several sending rules derive a new relation instead, and a single rule
+ * sends that relation (docs/rewrites.md#sharing).
+ *
+ * <p>Each body consists of a half that selects rows and a half that selects destinations, and the
+ * halves share only columns of the row ({@link Receivers}). The second half is the same in all
+ * rules. The node therefore sends the same messages in the same tick.
  */
 final class SharingCheck implements StepCheck {
   @Override

@@ -14,9 +14,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Splitting: some rules send by a channel of their own. Each message is of just one of the two, so
- * what a reader matched it still matches, if it reads that channel; one that may match messages of
- * both is two rules, which holds for what derives single rows by one such literal.
+ * Checks a splitting, which gives the messages of some rules their own channel
+ * (docs/rewrites.md#splitting).
+ *
+ * <p>Constants in the heads place each message on exactly one of the two channels. A literal that
+ * can match only one channel reads that channel, and a negated literal that can match both negates
+ * both. A positive literal that can match both turns its rule into one rule for each channel. These
+ * two rules derive the same facts as the original rule, provided that it has only one such literal
+ * and no aggregate.
  */
 final class SplittingCheck implements StepCheck {
   private static final String CONDITION = "split";
@@ -117,7 +122,7 @@ final class SplittingCheck implements StepCheck {
     }
   }
 
-  /** Whether a reader, which must be one that can be split, matches messages of both channels. */
+  /** Whether a reader must become two rules. Rejects a reader that cannot be rewritten. */
   private static boolean readsTwice(
       CheckedRule rule, String channel, List<CheckedRule> named, List<CheckedRule> rest)
       throws UnprovenException {
@@ -155,9 +160,9 @@ final class SplittingCheck implements StepCheck {
   }
 
   /**
-   * What rules call the two channels.
+   * Rewrites rules for the two channels.
    *
-   * @param own whether a literal that may match either means the new channel
+   * @param own whether a positive literal that can match both channels reads the new channel
    */
   private record Renaming(
       String channel,
@@ -166,7 +171,9 @@ final class SplittingCheck implements StepCheck {
       List<CheckedRule> named,
       List<CheckedRule> rest,
       boolean own) {
-    /** Whether no column has two different constants. */
+    /**
+     * Whether two lists of terms may denote the same row: no column has two different constants.
+     */
     static boolean meet(List<Term> columns, List<Term> others) {
       for (int i = 0; i < columns.size(); i++) {
         Optional<Object> one = value(columns.get(i));

@@ -9,10 +9,15 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Relations that may get rows in a node's first step, before anything arrives: from {@code init},
- * from what the component keeps over a crash when that is only a piece of what it carried, and from
- * EDB. In any later step without arrivals only repeats are derived; but behind an acknowledged gate
- * each batch has such a step, and meets all that the part carries.
+ * Finds the relations that may have rows in a step without arrivals, other than a step that derives
+ * only repeats. Condition S1 needs this, because the unoptimized node sends each message of such a
+ * step only once (docs/rewrites.md#s1-duplicate-messages).
+ *
+ * <p>A node's first step is such a step. It starts from the EDB, the rows of {@code init} and,
+ * after a crash, the durable relations. The durable relations count only if some retained relation
+ * is not durable, because the node otherwise recovers the quiet state that it had before. Behind an
+ * acknowledged gate, the step of every batch has no arrivals either, and can read all retained
+ * relations.
  */
 final class StartingFacts {
   private static final Set<Rule.Kind> DERIVING = Set.of(Rule.Kind.NOW, Rule.Kind.NEXT);
@@ -55,7 +60,7 @@ final class StartingFacts {
         .isPresent();
   }
 
-  /** Whether a rule may derive something in the first step. */
+  /** Whether a rule may fire in such a step. Negated literals are assumed to hold. */
   boolean mayFire(CheckedRule rule) {
     return view.changing(rule).stream()
         .allMatch(literal -> literal.negated() || relations.contains(literal.relation()));

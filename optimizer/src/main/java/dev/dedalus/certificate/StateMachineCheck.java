@@ -7,9 +7,14 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * State machine decoupling: what stays reads nothing that what moves derives, the halves have no
- * message in common that counts, and no row of what moves is waited for by a timer. A gate between
- * the parts takes everything that what moves reads of the other or of what arrives.
+ * Checks a state-machine decoupling (docs/rewrites.md#state-machine-decoupling).
+ *
+ * <p>The remaining rules must read no relation that the moved rules derive. The halves must not
+ * send the same relation, unless it answers a request. No timer may wait for rows of the moved
+ * rules.
+ *
+ * <p>The result has a gate from the original part to the new part. It passes all arrivals, and all
+ * relations of the remaining rules, that the moved rules read.
  */
 final class StateMachineCheck implements StepCheck {
   @Override

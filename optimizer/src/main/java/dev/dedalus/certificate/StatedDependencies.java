@@ -15,17 +15,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Dependencies that evidence states, {@code store.bucket: h = hash(k)}: in every fact of a relation
- * of a component, or of a channel, one column is what a computation makes of others. They hold if
- * the rows of {@code init} have them, and each rule whose literals have them gives them to what it
- * derives or sends: then so has every fact, one derivation after the other. Requests and what a
- * node starts with are no rule's.
+ * Verifies the functional dependencies that the evidence states
+ * (docs/rewrites.md#functional-dependencies). A dependency such as {@code store.bucket: h =
+ * hash(k)} claims that one column is a function of other columns in every fact of a component's
+ * relation, or of a channel.
+ *
+ * <p>Precondition: the rows of {@code init} satisfy the dependency. Every rule that derives or
+ * sends the relation establishes it, assuming the stated dependencies of the rule's positive
+ * literals.
+ *
+ * <p>Proof: by induction on the length of a derivation, every fact satisfies all stated
+ * dependencies. Requests, and the relations that record which rows are no longer {@code new}, can
+ * get rows without a rule. No dependency may be stated for them.
  */
 final class StatedDependencies {
   private final PartView view;
   private final List<Claim> claims = new ArrayList<>();
 
-  /** Component: empty for a channel. */
+  /** One stated dependency. The component is empty for a channel. */
   private record Claim(String component, Relation relation, int column, Computation by) {}
 
   private StatedDependencies(PartView view) {
@@ -33,9 +40,9 @@ final class StatedDependencies {
   }
 
   /**
-   * Reads dependencies and looks at each.
+   * Parses and verifies dependencies.
    *
-   * @throws UnprovenException with the first that does not follow
+   * @throws UnprovenException for the first dependency that is malformed or cannot be proven
    */
   static StatedDependencies of(PartView view, List<String> texts) throws UnprovenException {
     StatedDependencies dependencies = new StatedDependencies(view);
@@ -123,7 +130,7 @@ final class StatedDependencies {
     }
   }
 
-  /** Whether a relation, as a component's rules name it, is the one of a claim. */
+  /** Whether a name in the rules of a component denotes the relation of a claim. */
   private boolean isAbout(Claim claim, String component, String name) {
     boolean same = claim.relation().name().equals(name);
     if (!same || !claim.component().isEmpty()) {
@@ -135,7 +142,9 @@ final class StatedDependencies {
         .isPresent();
   }
 
-  /** What is the same in a rule of a component, given these dependencies of what it reads. */
+  /**
+   * The equalities among the terms of a rule, given these dependencies for its positive literals.
+   */
   TermEquivalence values(String component, CheckedRule rule) throws UnprovenException {
     TermEquivalence values = new TermEquivalence(rule, placement().program().functions());
     for (BodyItem.Literal literal : rule.literals()) {

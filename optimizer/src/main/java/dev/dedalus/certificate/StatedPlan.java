@@ -15,9 +15,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A plan as its JSON states it; nothing of it is believed.
+ * A plan as its JSON states it, before any of it has been verified.
  *
- * @param json the whole
+ * @param json the whole document
  */
 record StatedPlan(
     JsonNode json, String program, SortedMap<String, Value> parameters, List<StatedStep> steps) {
@@ -34,7 +34,7 @@ record StatedPlan(
     steps = List.copyOf(steps);
   }
 
-  /** Whether parts log what they keep. */
+  /** Whether the parts write their durable relations to a WAL. */
   boolean isLogged() {
     return json.path("durability").asText().equals("Log");
   }

@@ -9,12 +9,12 @@ import java.util.TreeMap;
 /**
  * A step as a plan states it.
  *
- * @param number from 1
+ * @param number its position in the plan, from 1
  * @param component the part that it changes
- * @param rules that move
- * @param into the part that they move to
- * @param keys columns by relation
- * @param evidence lists by claim
+ * @param rules the ids of the rules that move or change
+ * @param into the new part to which the rules move
+ * @param keys the columns that it lists for each relation
+ * @param evidence the entries of each claim
  */
 record StatedStep(
     int number,
@@ -32,12 +32,12 @@ record StatedStep(
     evidence = Collections.unmodifiableSortedMap(new TreeMap<>(evidence));
   }
 
-  /** What the evidence lists under a claim; nothing where it makes none. */
+  /** The entries of a claim, or an empty list if the evidence does not make that claim. */
   List<String> claimed(String claim) {
     return evidence.getOrDefault(claim, List.of());
   }
 
-  /** Whether a part is the one that it changes or moves rules to. */
+  /** Whether the step changes a part or moves rules to it. */
   boolean concerns(String part) {
     return shards != 1 || component.equals(part) || into.filter(part::equals).isPresent();
   }

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Any-partitioning: all rules of the part are functional, so that no two arrivals ever meet. */
+/**
+ * Checks an any-partitioning (docs/rewrites.md#any-partitioning). All rules of the part must be
+ * functional, so that no two arrivals ever meet.
+ */
 final class StatelessCheck implements StepCheck {
   @Override
   public VerifiedStep check(PartView view, StatedStep step) throws UnprovenException {

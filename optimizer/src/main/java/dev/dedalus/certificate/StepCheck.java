@@ -8,18 +8,18 @@ import dev.dedalus.semantics.Relation;
 import java.util.List;
 import java.util.Set;
 
-/** What makes a step of one rewrite hold. */
+/** Checks the steps of one rewrite. */
 interface StepCheck {
   /**
-   * Looks at every condition of a step.
+   * Checks every condition of a step, and applies it.
    *
-   * @param view the part that it changes, on one node
-   * @return what comes of it
-   * @throws UnprovenException with the first condition that does not hold
+   * @param view the part that the step changes, which is not partitioned
+   * @return the resulting placement and the expected evidence
+   * @throws UnprovenException for the first condition that does not hold
    */
   VerifiedStep check(PartView view, StatedStep step) throws UnprovenException;
 
-  /** The check of a rewrite's name. */
+  /** Returns the check for the rewrite with the given name. */
   static StepCheck of(String rewrite) throws UnprovenException {
     return switch (rewrite) {
       case "relay" -> new RelayCheck();
@@ -43,7 +43,8 @@ interface StepCheck {
   }
 
   /**
-   * The rules that a step names, in the order of the part: it has them all, and so many at least.
+   * Returns the rules that a step names, in the order of the part. The part must have all of them,
+   * and there must be at least {@code least}.
    */
   static List<CheckedRule> named(PartView view, StatedStep step, int least)
       throws UnprovenException {
@@ -63,7 +64,7 @@ interface StepCheck {
     return named;
   }
 
-  /** A part besides the one that a step is about may be changed by it. */
+  /** Requires that a part which a step also changes is neither partitioned nor at a gate. */
   static void requireWhole(PartView view, Part part) throws UnprovenException {
     if (part.partitions() != 1
         || !(part.distribution() instanceof Distribution.Single)
@@ -72,9 +73,7 @@ interface StepCheck {
     }
   }
 
-  /**
-   * The same placement with another part in the place of one of its name, and one more relation.
-   */
+  /** Returns the placement with one more relation, and with the part of the same name replaced. */
   static Placement replace(PartView view, Part by, Relation added) {
     return view.placement().with(added, parts(view, by));
   }
@@ -85,7 +84,7 @@ interface StepCheck {
         .toList();
   }
 
-  /** The same placement with another part in the place of one of its name. */
+  /** Returns the placement with the part of the same name replaced. */
   static Placement replace(PartView view, Part by) {
     return view.placement().with(view.placement().generated(), parts(view, by));
   }

@@ -14,9 +14,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * A literal replaced by the body of a rule for it. The rule's head has different variables, each of
- * which a positive literal of its body binds; so the body holds for some values of its other
- * variables exactly where the head's row does, whatever the literal's columns are called.
+ * Replaces a literal with the body of a rule that derives its relation.
+ *
+ * <p>The rule's head must consist of distinct variables, each of which is a column of a positive
+ * literal. The rule then derives a row exactly when its body holds for that row and for some values
+ * of its other variables. Renaming the head's variables to the literal's arguments, and all other
+ * variables to unused names, preserves this.
  */
 final class Substitution {
   private Substitution() {}
@@ -40,7 +43,7 @@ final class Substitution {
     }
   }
 
-  /** A rule with a body in the place of its literal of a relation. */
+  /** A copy of a rule in which the body of a definition replaces the literal of a relation. */
   static Rule in(PartView view, Rule rule, String relation, Rule definition) {
     List<BodyItem> body = new ArrayList<>();
     for (BodyItem item : rule.body()) {
@@ -63,7 +66,10 @@ final class Substitution {
     return new Rule(rule.kind(), rule.head(), body, rule.span());
   }
 
-  /** Where the rule has a name already, another one with a number; none is a constant's. */
+  /**
+   * Renames the variables of a definition. Head variables take the names in the literal. Any other
+   * variable gets a numeric suffix if the reader, a parameter or a constant already uses its name.
+   */
   private static SortedMap<String, String> names(
       PartView view, Rule rule, BodyItem.Literal read, Rule definition) {
     Set<String> used = variables(rule);
@@ -90,7 +96,7 @@ final class Substitution {
     return names;
   }
 
-  /** Head first, in the order in which they come. */
+  /** The variables of a rule in order of first occurrence, starting with the head. */
   private static Set<String> variables(Rule rule) {
     List<Term> terms = new ArrayList<>(TermTree.of(rule.head()));
     rule.body().forEach(item -> terms.addAll(TermTree.of(item)));

@@ -191,12 +191,12 @@ final class TermEquivalence {
     return same;
   }
 
-  /** Whether two lists have the same values, place by place. */
+  /** Whether two lists of terms are provably equal element by element. */
   boolean same(List<Term> one, List<Term> other) {
     return same(one, other, 0);
   }
 
-  /** Whether each of some terms follows from others: is one of them, or is computed from such. */
+  /** Whether each term is one of the other terms, or can be computed from them. */
   boolean contained(List<Term> terms, List<Term> others) {
     return terms.stream().allMatch(term -> follows(term, others, 0));
   }
@@ -238,7 +238,10 @@ final class TermEquivalence {
     };
   }
 
-  /** An element of a tuple, by its name where the rule takes it apart. */
+  /**
+   * An element of a tuple: the rule's own term if the rule destructures the tuple, or else a
+   * synthetic call.
+   */
   private Term element(Term tuple, int index) {
     if (tuple instanceof Term.Tuple(var elements, var _)) {
       return elements.get(index);

@@ -3,11 +3,14 @@ package dev.dedalus.rewrite;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 
-/** What a step refers to, once its precondition has been found to hold. */
+/**
+ * Repeats look-ups for a step whose precondition is known to hold. A refusal at this point is an
+ * internal error.
+ */
 final class Admissible {
   private Admissible() {}
 
-  /** What is found where nothing is refused. */
+  /** A look-up that can refuse a step. */
   interface Found<T> {
     T get() throws RefusedException;
   }

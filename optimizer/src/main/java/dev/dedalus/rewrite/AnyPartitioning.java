@@ -12,15 +12,21 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Spreads a part that remembers nothing over partitions, whatever arrives where.
+ * Spreads the arrivals of a stateless part over partitions, without a key.
  *
  * <pre>
  * before: sender                              after: sender 0 .. n - 1, each with some of the arrivals
  *           p2a@a(s, x) :~ chosen(s, x), ..
  * </pre>
  *
- * Precondition (docs/rewrites.md): the part is functional ({@link Functionality}), so that no two
- * arrivals ever meet. Mechanism: senders hash the whole of what they send.
+ * Precondition (docs/rewrites.md#any-partitioning): the part is functional ({@link Functionality}),
+ * and {@link Partitions#requirePartitionable} accepts it.
+ *
+ * <p>Proof: no two arrivals ever meet in a rule, and the part holds no state. Every partition
+ * therefore responds to an arrival exactly as the unpartitioned part would if it took that arrival
+ * in a separate step.
+ *
+ * <p>Mechanism: senders choose the partition by hashing the whole row.
  */
 final class AnyPartitioning implements Rewrite {
   @Override

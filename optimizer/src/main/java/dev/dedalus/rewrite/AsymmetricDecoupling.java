@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Moves rules that do not depend on the others before an acknowledged {@link Gate}: the others
- * follow them, and take arrivals of their own besides.
+ * Moves rules that do not depend on the other rules before an acknowledged {@link Gate}. The other
+ * rules follow them step by step, and also take their own arrivals.
  *
  * <pre>
  * before: replica                            after: eras
@@ -30,33 +30,45 @@ import java.util.TreeSet;
  *                                                     items(v, e) :- store(v), era(e).
  * </pre>
  *
- * U moves, D stays. Precondition (docs/rewrites.md; section on asymmetric decoupling of the
- * technical report, whose own form lets answers overtake what they follow from):
+ * The upstream half U moves, and the downstream half D stays. The technical report has an
+ * asymmetric decoupling too, but there a reply from U can reach a client before D has the facts
+ * behind it.
+ *
+ * <p>Precondition (docs/rewrites.md#asymmetric-decoupling):
  *
  * <ul>
- *   <li>U reads nothing that D derives ({@link Independence#dependence}), and D something of U's;
- *   <li>no timer of U's is read by D, and no timer of D's waits for rows of U's (S10);
- *   <li>no message is sent by both, unless it answers a request ({@link SharedMessage}, S1);
- *   <li>moved rules neither read {@code incarnation} (S7) nor lack a changing literal.
+ *   <li>U reads no relation that D derives ({@link Independence#dependence}), and D reads at least
+ *       one relation or arrival of U;
+ *   <li>D reads no timer of U, and no timer of D waits for rows of U (S10);
+ *   <li>no message is sent by both halves, unless it answers a request ({@link SharedMessage}, S1);
+ *   <li>every moved rule has a changing literal, and none reads {@code incarnation} (S7).
  * </ul>
  *
- * Mechanism: arrivals that U reads go to U, those that both read too. Each step of U hands over,
- * tick by tick, how these and the relations of U that D reads change: batch k. D takes batches in
- * order, at most one in a step, and none of its own arrivals in that step; before batch 0 it takes
- * nothing. It acknowledges a batch after its step. What U sends in a step waits until all batches
- * up to that step's are acknowledged.
+ * <p>Mechanism: every arrival that U reads goes to U, even if D also reads it. A step of U produces
+ * a numbered batch, which lists for each tick the changes of the arrivals and relations of U that D
+ * reads. D applies the batches in order, each in a separate step without arrivals of its own. It
+ * takes no arrivals before batch 0. D acknowledges a batch after the step that applies it. U holds
+ * the messages of a step until all batches up to and including that step's batch are acknowledged.
  *
- * <p>Why clients see nothing new: let the whole node take a step of U that makes batch k when D
- * takes batch k, a step of U that makes none right after the batch before it was acknowledged, and
- * a step of D with arrivals of its own when D takes it. This keeps the order of U's steps and that
- * of D's. In each of these steps U finds what it would in the whole node, as it depends on nothing
- * of D's; and D does, as in {@link StateMachineDecoupling}: in its own steps the rows of U stand
- * still, as U takes no arrival in that step of the whole node. Each step of the whole node lies
- * after its arrivals have come, for U takes them before it hands over; and before anything that it
- * sends has left, for D sends when it takes the batch, and U after that. So whoever has an answer
- * of U's finds D at least as far, and the order is one that real time allows. A step of D with two
- * batches might be none of the whole node: facts would meet that came apart. What waits when the
- * node crashes is lost, as messages may be.
+ * <p>Proof: construct a run of the unsplit node. It takes a step of U that produces batch k at the
+ * moment when D applies batch k. It takes a step of U that produces no batch as soon as the
+ * preceding batch is acknowledged. It takes a step with D's own arrivals when D takes it. This
+ * preserves the order of U's steps and the order of D's steps.
+ *
+ * <ol>
+ *   <li>U derives the same facts in both runs, because it depends on nothing in D.
+ *   <li>D derives the same facts in both runs. For the step of a batch, the argument is that of
+ *       {@link StateMachineDecoupling}. In a step with D's own arrivals, U has no arrivals, so its
+ *       rows do not change.
+ *   <li>Each step of the unsplit node comes after its arrivals, because U takes them before it
+ *       sends the batch. It also comes before any of its messages is sent, because D sends when it
+ *       applies the batch, and U sends later. The run is therefore consistent with real time: a
+ *       client that has a reply from U finds that D has applied the step behind it.
+ * </ol>
+ *
+ * <p>D must not apply two batches in one step, because facts from different steps of U would meet.
+ * The unsplit node might have no such step. Messages that U still holds at a crash are lost, as any
+ * message may be.
  */
 final class AsymmetricDecoupling implements Rewrite {
   @Override
@@ -90,7 +102,7 @@ final class AsymmetricDecoupling implements Rewrite {
     }
   }
 
-  /** A timer fires in one half, at the rows and for the readers of that half. */
+  /** Reports a timer whose rows and readers are not all in the same half. */
   private static Optional<Violation> timerOfBoth(Split split) {
     Set<String> upstream = new TreeSet<>();
     for (CheckedRule rule : split.moves()) {

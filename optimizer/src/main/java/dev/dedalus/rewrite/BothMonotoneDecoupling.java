@@ -16,7 +16,7 @@ import java.util.SequencedSet;
 import java.util.SortedMap;
 
 /**
- * Splits rules that only ever learn more, and learn from each other.
+ * Separates two monotone halves that read each other's results.
  *
  * <pre>
  * before: registry                   after: registry                       graph
@@ -26,17 +26,23 @@ import java.util.SortedMap;
  *                                                                            graph::known'back@me(b) :~ known(b), ..
  * </pre>
  *
- * Precondition (docs/rewrites.md):
+ * Precondition (docs/rewrites.md#both-monotone-decoupling):
  *
  * <ul>
- *   <li>no arrival stands in bodies of both halves;
- *   <li>each half is monotone over what persists ({@link Monotonicity});
- *   <li>S1 for what is sent when a row is {@code new}, as for {@link MonotoneDecoupling};
- *   <li>the component keeps all that the part carries over a crash, or nothing ({@link
+ *   <li>no arrival is read by both halves;
+ *   <li>each half is monotone over persistent state ({@link Monotonicity});
+ *   <li>S1 holds for the messages that are sent when a row is {@code new}, as in {@link
+ *       MonotoneDecoupling};
+ *   <li>either all or none of the relations that the part retains are durable ({@link
  *       UniformDurability}).
  * </ul>
  *
- * Mechanism: what either half reads and the other derives is forwarded, and both carry it.
+ * <p>Proof: the argument of {@link MonotoneDecoupling} applies in both directions. Each half learns
+ * the other half's rows later than it would in the unoptimized node. A monotone half derives no
+ * additional facts from fewer rows, so neither part ever has a row that the unoptimized node lacks.
+ *
+ * <p>Mechanism: each half forwards the relations that it derives and the other half reads. Both
+ * parts retain them.
  */
 final class BothMonotoneDecoupling implements Rewrite {
   @Override

@@ -6,7 +6,8 @@ import dev.dedalus.analysis.KeyAgreement;
 import dev.dedalus.placement.Placement;
 
 /**
- * Splits a part's data over partitions, so that facts that meet in a rule are in one partition.
+ * Divides a part's facts among partitions by a key, so that facts that meet in a rule are in the
+ * same partition.
  *
  * <pre>
  * before: collector                    after: collector 0 .. n - 1, each with the facts whose
@@ -14,19 +15,34 @@ import dev.dedalus.placement.Placement;
  *           done(id) :- votes(..
  * </pre>
  *
- * Precondition (docs/rewrites.md): one key for each relation of the part such that in every rule
- * all changing literals and the head, unless it is a message, agree on it ({@link KeyAgreement}),
- * given which columns follow from which ({@link FunctionalDependencies}; section 4.2 of the
- * publication): a key is of columns, {@code id}, or of what follows from them, {@code hash(k)}; no
- * rule reads an unkeyed timer (S10) or {@code incarnation} (S7), or sends or carries without
- * reading what changes. Mechanism: senders hash the key of what they send; what only says which
- * rows may be forgotten, of several keys, they send to every partition ({@link ForgetBounds}).
+ * Precondition (docs/rewrites.md#co-hash-partitioning):
  *
- * <p>A part before an acknowledged gate is partitioned likewise, if one node is behind: each
- * partition numbers batches of its own. A row has one partition, by its key, so none that is handed
- * over comes from two, and the rows of one go on standing when another's go. The whole node takes
- * the partitions' steps one after another, as the node behind takes their batches, but for the
- * first: the first step of each is one step of the node, and so is what comes of it behind.
+ * <ul>
+ *   <li>Each changing relation has one key, on which all rules agree ({@link KeyAgreement}). A key
+ *       consists of columns, such as {@code id}, or of values computed from columns, such as {@code
+ *       hash(k)}. The agreement may rest on {@link FunctionalDependencies} (section 4.2 of the
+ *       paper).
+ *   <li>No rule reads an unkeyed timer (S10) or {@code incarnation} (S7), and no rule sends or
+ *       retains facts without reading a changing relation.
+ * </ul>
+ *
+ * <p>Proof: every derivation uses facts of one key and yields a fact of that key or a message. An
+ * arrival therefore affects only the facts of its own key, and a partition derives exactly the
+ * facts that the unpartitioned node derives for the partition's keys. Let that node take the steps
+ * of all partitions one after another, each when its partition takes it. Only the first steps of
+ * the partitions merge into one step, and {@link KeyAgreement} ensures that they send no message
+ * twice.
+ *
+ * <p>Mechanism: senders hash the key of each message. A message without a key that only permits
+ * rows to be forgotten goes to every partition ({@link ForgetBounds}).
+ *
+ * <p>A part before an acknowledged gate can be partitioned in the same way, if a single node is
+ * behind the gate (docs/rewrites.md#partitioning-before-a-gate). Each partition numbers its own
+ * batches. A row belongs to one partition, so no row passes the gate from two partitions, and a
+ * deletion by one partition cannot remove a row of another. The unsplit node takes the partitions'
+ * steps in the order in which the node behind the gate applies their batches. The first batches of
+ * all partitions are applied in one step, because together they are the first step of the unsplit
+ * node.
  */
 final class CoHashPartitioning implements Rewrite {
   @Override

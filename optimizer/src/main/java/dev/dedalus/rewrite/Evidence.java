@@ -7,10 +7,11 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /**
- * Why a step is admissible, for people and for a checker that derives it again.
+ * The reasons why a step's precondition holds. People can read them in the plan, and the
+ * certificate checker derives them again.
  *
- * @param claims what was found, by condition: {@code redirected} to the relations that go to the
- *     new part, {@code keys} to one entry for each relation, and so on
+ * @param claims the findings by name (docs/plans.md#certificate). For example, {@code redirected}
+ *     lists the arrivals that go to the new part.
  */
 public record Evidence(SequencedMap<String, List<String>> claims) implements Verdict {
   public Evidence {

@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Takes a rule that joins and sends to many apart, so that the sending can move.
+ * Separates a join from the broadcast of its result, so that the broadcast can move.
  *
  * <pre>
  * before: p2a@a(b, s, x) :~ leads(b), slot(s, x), acceptor(a).
@@ -24,10 +24,16 @@ import java.util.SequencedMap;
  *         p2a@a(b, s, x) :~ p2a's1(b, s, x), acceptor(a).
  * </pre>
  *
- * Precondition: the rule reads at least two literals that change, aggregates nothing, and its
- * location comes from what does not change ({@link Factorization}). The new relation holds in the
- * tick in which the body held, so the same is sent in the same step. Mechanism: the rule keeps its
- * id and may move; the rule of the new relation is generated.
+ * Precondition (docs/rewrites.md#factoring): the rule has at least two changing literals and no
+ * aggregate, and the items that select its destinations read no changing relation ({@link
+ * Factorization}).
+ *
+ * <p>Proof: the new relation holds in exactly the ticks in which its half of the body held, and it
+ * has every variable that the rest of the rule uses. The node therefore sends the same messages in
+ * the same step.
+ *
+ * <p>Mechanism: the sending rule keeps its id, so that a later step can move it. The rule of the
+ * new relation is generated.
  */
 final class Factoring implements Rewrite {
   @Override

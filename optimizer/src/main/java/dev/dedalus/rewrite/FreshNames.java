@@ -8,14 +8,17 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Names for more variables of a rule: none that it has, and none of a parameter or constant. */
+/**
+ * Chooses names for new variables of a rule. They differ from the rule's variables, and from the
+ * program's parameters and constants.
+ */
 final class FreshNames {
   private final Set<String> taken;
 
   /**
-   * Names besides some.
+   * Creates a source of unused names.
    *
-   * @param terms whose variables have their names
+   * @param terms the terms whose variable names are taken
    */
   FreshNames(Placement placement, Collection<? extends Term> terms) {
     taken = new HashSet<>(TermTree.variables(terms).keySet());
@@ -27,7 +30,9 @@ final class FreshNames {
     }
   }
 
-  /** This name, or, if it is taken, with the least number from 2 with which it is not. */
+  /**
+   * Reserves the given name or, if it is taken, the name with the smallest free suffix from 2 up.
+   */
   String take(String name) {
     String free = name;
     for (int i = 2; !taken.add(free); i++) {

@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Moves rules that only pass on, fact by fact, what the others derive.
+ * Moves rules that process one fact at a time, such as broadcasts.
  *
  * <pre>
  * before: leader                         after: leader                  sender
@@ -26,18 +26,24 @@ import java.util.TreeMap;
  *                                                      self(me).
  * </pre>
  *
- * Precondition (docs/rewrites.md):
+ * Precondition (docs/rewrites.md#functional-decoupling):
  *
  * <ul>
  *   <li>C1, which stays, is independent of C2 ({@link Independence});
- *   <li>C2 is functional ({@link Functionality}): each rule has exactly one changing literal;
- *   <li>S1: no two forwarded facts give one message ({@link DuplicateTolerance});
+ *   <li>C2 is functional ({@link Functionality}), so each rule has exactly one changing literal;
+ *   <li>S1 holds for every message that depends on a forwarded relation ({@link
+ *       DuplicateTolerance});
  *   <li>no rule of C2 reads a timer that waits for rows of C1 ({@link TimerReaders}, S10);
- *   <li>C2 does not say when a node is ready ({@link Readiness}).
+ *   <li>C2 does not derive the component's readiness relation ({@link Readiness}).
  * </ul>
  *
- * Mechanism: senders of arrivals that C2 reads send to the new part; relations of C1 that C2 reads
- * are forwarded. No state moves.
+ * <p>Proof: C1 reads nothing from C2, so it behaves as before. Each message of C2 follows from a
+ * single input fact and the EDB, so C2 derives the same messages whenever that fact reaches it.
+ * They leave later, which looks like network delay. Facts can be grouped into steps differently,
+ * which changes only the number of equal messages, and S1 ensures that clients cannot notice that.
+ *
+ * <p>Mechanism: the senders of the arrivals that C2 reads send them to the new part. C1 forwards
+ * those of its relations that C2 reads. No state moves.
  */
 final class FunctionalDecoupling implements Rewrite {
   @Override

@@ -14,20 +14,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The halves of a decoupling as two parts with a {@link Gate} between them: a channel {@code
- * into::relation} and a rule before the gate for each relation that goes through, and a rule behind
- * it for each that is derived; arrivals are read from their channels.
+ * Builds the two parts of a decoupling with a {@link Gate} between them.
+ *
+ * <p>Each relation that passes the gate gets a channel {@code into::relation}, and a rule before
+ * the gate that sends on it. Behind the gate, a generated rule copies the channel back into a
+ * derived relation. Readers of an arrival read its channel directly.
  */
 final class GatedParts {
   private GatedParts() {}
 
   /**
-   * The placement after a step.
+   * Returns the placement after a step.
    *
-   * @param number of the step
-   * @param behind the part behind the gate: the one that the step names, or the one that stays
-   * @param arrivals that go through the gate
-   * @param derived relations of the half before the gate that go through it
+   * @param number the number of the step
+   * @param behind the name of the part behind the gate, which is the new part or the original part
+   * @param arrivals the arrivals that pass the gate
+   * @param derived the derived relations that pass the gate
    */
   static Placement of(
       Placement placement,

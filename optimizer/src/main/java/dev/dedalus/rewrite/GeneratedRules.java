@@ -55,13 +55,17 @@ final class GeneratedRules {
         List.of(literal(relation.name(), columns(relation))));
   }
 
-  /** A part whose rules read {@code prefix::relation} in the place of each of some relations. */
+  /**
+   * A copy of a part that reads {@code prefix::relation} instead of each of the given relations.
+   */
   static Part reading(Part part, Set<String> relations, String prefix) {
     return part.withRules(
         part.rules().stream().map(rule -> reading(rule, relations, prefix)).toList());
   }
 
-  /** A rule that reads {@code prefix::relation} in the place of each of some relations. */
+  /**
+   * A copy of a rule that reads {@code prefix::relation} instead of each of the given relations.
+   */
   static CheckedRule reading(CheckedRule rule, Set<String> relations, String prefix) {
     return rule.changed(rule.id(), form -> reading(form, relations, prefix));
   }

@@ -18,19 +18,24 @@ import java.util.SequencedMap;
 import java.util.stream.IntStream;
 
 /**
- * Puts what a relation is for in its place where it is read, so that what it has lost on the way,
- * such as a key, is known there.
+ * Replaces a relation with its definition in every reader. This exposes the columns that the
+ * relation had dropped, such as a partition key.
  *
  * <pre>
  * before: known(x) :- item(x, k), wanted(k).      done@c(x) :~ ask(c, x, k), known(x).
  * after:                                          done@c(x) :~ ask(c, x, k), item(x, k2), wanted(k2).
  * </pre>
  *
- * Precondition: {@link InlinableRelation}. A reader holds for a row exactly where one of the rules
- * that derive the row holds, and with it as many readers take its place as there are such rules;
- * they derive and send the same in the same tick, since equal rows of a tick are one. Mechanism:
- * the first that takes a reader's place keeps its id; the relation and its rules go. Of the
- * publication's normalising rewrites (section 3 of its technical report).
+ * Precondition (docs/rewrites.md#inlining): see {@link InlinableRelation}.
+ *
+ * <p>Proof: the relation has a row exactly when the body of one of its rules holds for that row.
+ * Each reader becomes one rule for each of these bodies, so the new rules together derive and send
+ * the same facts in the same tick. A fact may now have more derivations, but equal facts within a
+ * tick are one fact.
+ *
+ * <p>Mechanism: the first replacement of a reader keeps the reader's id. The relation and its rules
+ * are removed. This is one of the normalizing rewrites in section 3 of the paper's technical
+ * report.
  */
 final class Inlining implements Rewrite {
   @Override
@@ -108,7 +113,10 @@ final class Inlining implements Rewrite {
         : leaf;
   }
 
-  /** What the variables of a definition are called where it is read. */
+  /**
+   * Renames the variables of a definition for use in a reader. Head variables take the reader's
+   * names, and all others get unused names.
+   */
   private static Map<String, String> names(
       Placement placement, Rule reader, Rule definition, BodyItem.Literal literal) {
     Map<String, String> names = new HashMap<>();

@@ -16,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * Moves rules that only ever learn more.
+ * Moves rules whose results only grow, such as vote counts.
  *
  * <pre>
  * before: leader                          after: leader                  collector
@@ -27,25 +27,31 @@ import java.util.TreeSet;
  *                           n >= 2, slot(s, x).                             done@c(s, x) :~ ..
  * </pre>
  *
- * Precondition (docs/rewrites.md):
+ * Precondition (docs/rewrites.md#monotone-decoupling):
  *
  * <ul>
  *   <li>C1, which stays, is independent of C2 ({@link Independence});
- *   <li>C2 is monotone over what persists ({@link Monotonicity});
- *   <li>S1 for what it sends when a row is {@code new}: no two such rows give one message ({@link
- *       DuplicateTolerance});
- *   <li>of what C2 carries and what is forwarded the component keeps all over a crash or nothing
+ *   <li>C2 is monotone over persistent state ({@link Monotonicity});
+ *   <li>S1 holds for the messages that C2 sends when a row is {@code new}: no two rows give the
+ *       same message, or a duplicate has no effect ({@link DuplicateTolerance});
+ *   <li>either all or none of the relations that C2 retains or that are forwarded to it are durable
  *       ({@link UniformDurability}).
  * </ul>
  *
- * <p>Proof: let the node as written take the steps of both parts, each when that part takes it. At
- * any time it has all the rows that they have, as what is forwarded comes later. So all that C2
- * sends because of what persists follows there, too, and is a repeat once it was sent: S1 asks for
- * nothing. What it sends when a row is new was sent there as well, when the row came, which was no
- * later, and once, as no other row gives it; so it may have been under way since.
+ * <p>Proof: let the unoptimized node take each step of either part at the moment when that part
+ * takes it. At any time, the node then has all rows that the parts have, because forwarded rows
+ * only arrive later.
  *
- * <p>Mechanism: senders of arrivals that C2 reads send to the new part; relations of C1 that C2
- * reads are forwarded, and both parts carry them.
+ * <ul>
+ *   <li>A message that C2 derives from persistent rows is therefore derivable in the node too. Once
+ *       it has been sent, any further copy is a repeat, so S1 requires nothing.
+ *   <li>A message that C2 sends when a row is new was also sent by the node when the row appeared
+ *       there, which was no later. The message could have been in flight since then. S1 ensures
+ *       that C2 sends no additional copy that has an effect.
+ * </ul>
+ *
+ * <p>Mechanism: the senders of the arrivals that C2 reads send them to the new part. C1 forwards
+ * those of its relations that C2 reads, and both parts retain them.
  */
 final class MonotoneDecoupling implements Rewrite {
   @Override
@@ -81,7 +87,7 @@ final class MonotoneDecoupling implements Rewrite {
     }
   }
 
-  /** What C2 carries afterwards. */
+  /** The relations that the new part retains: the forwarded relations and those that C2 retains. */
   private static Set<String> remembered(Split split) {
     Set<String> names = new TreeSet<>(split.forwarded());
     split.moves().stream()

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Moves rules that have nothing to do with those that stay.
+ * Moves rules that share no changing relation with the rules that stay.
  *
  * <pre>
  * before: leader                       after: leader           collector
@@ -17,16 +17,20 @@ import java.util.Optional;
  *           votes(c) :- vote(c).
  * </pre>
  *
- * Precondition (docs/rewrites.md):
+ * Precondition (docs/rewrites.md#mutually-independent-decoupling):
  *
  * <ul>
  *   <li>each half is independent of the other ({@link Independence});
- *   <li>no message is derived by both halves without an arrival: both would send it in a node's
- *       first step, where the program as written sends it once (S1);
- *   <li>moved rules neither read {@code incarnation} (S7) nor lack a changing literal.
+ *   <li>the halves do not both send the same relation without an arrival ({@link ArrivalFree}, S1);
+ *   <li>every moved rule has a changing literal, and none reads {@code incarnation} (S7).
  * </ul>
  *
- * Mechanism: senders of what the moved rules read send to the new part.
+ * <p>Proof: an arrival affects only the half that reads it. The unoptimized node can therefore take
+ * the steps of both parts one after another, with the same results. Only the first steps of the two
+ * parts merge into one step, which would send a common message once instead of twice. The second
+ * condition excludes such a message.
+ *
+ * <p>Mechanism: the senders of the arrivals that the moved rules read send them to the new part.
  */
 final class MutuallyIndependentDecoupling implements Rewrite {
   @Override

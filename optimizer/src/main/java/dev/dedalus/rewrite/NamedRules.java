@@ -6,15 +6,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The rules that a step names: the part has them, and no declaration implies them. */
+/**
+ * Looks up the rules that a step names. They must be in the part, and must not be implied rules.
+ */
 final class NamedRules {
   private NamedRules() {}
 
   /**
-   * These rules, in the order of the part.
+   * Returns the named rules, in the order of the part.
    *
-   * @param least how many there must be
-   * @param hint what to name, where there are fewer
+   * @param least the minimum number of rules
+   * @param hint the message of the refusal if the step names fewer
    */
   static List<CheckedRule> of(Part part, Step step, int least, String hint)
       throws RefusedException {

@@ -16,7 +16,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Gives what several rules join alike a name, so that the rest of them can move.
+ * Extracts a join that several rules share into a new relation, so that the rest of these rules can
+ * move.
  *
  * <pre>
  * before: kept(k, x) :- item(k, x), wanted(k).
@@ -26,12 +27,16 @@ import java.util.SequencedMap;
  *         done@c(id) :~ kept's1(j, y), asked(c, id, y).
  * </pre>
  *
- * Precondition: the rules have at least two literals in common that change ({@link CommonBody}),
- * and aggregate nothing: of the joined rows the new relation has only the columns that some rule
- * needs besides, so there may be fewer. It holds in the tick in which the literals hold together,
- * so each rule derives and sends the same in the same tick. Mechanism: the rules keep their ids and
- * may move; the rule of the new relation is generated. Of the publication's normalising rewrites
- * (section 3 of its technical report).
+ * Precondition (docs/rewrites.md#naming): the rules have at least two changing literals in common
+ * ({@link CommonBody}). No rule aggregates, because the new relation has only the columns that some
+ * rule uses elsewhere, and can have fewer rows than the join.
+ *
+ * <p>Proof: the new relation holds in exactly the ticks in which the common literals hold together.
+ * Each rule therefore derives or sends the same facts in the same tick.
+ *
+ * <p>Mechanism: the rules keep their ids, so that a later step can move them. The rule of the new
+ * relation is generated. This is one of the normalizing rewrites in section 3 of the paper's
+ * technical report.
  */
 final class Naming implements Rewrite {
   @Override
@@ -89,7 +94,7 @@ final class Naming implements Rewrite {
     return new Rule(Rule.Kind.NOW, head, body, rule.span());
   }
 
-  /** The name stands first, then what is left. */
+  /** Rewrites a rule to read the new relation, followed by the rest of its body. */
   private static Rule reading(Rule rule, String name, CommonBody.Use use) {
     List<BodyItem> body = new ArrayList<>();
     body.add(new BodyItem.Literal(false, false, name, use.variables(), List.of(), Span.NONE));

@@ -16,8 +16,8 @@ import java.util.SequencedMap;
 import java.util.SortedSet;
 
 /**
- * Splits the data of a part behind an acknowledged gate by a key; what comes through the gate every
- * partition has.
+ * Divides the facts of a part behind an acknowledged gate by a key, and replicates the facts that
+ * come through the gate to every partition.
  *
  * <pre>
  * before: replica, behind the gate of eras   after: replica 0 .. n - 1, each with every era, and
@@ -25,39 +25,47 @@ import java.util.SortedSet;
  *           items(v, e) :- store(v), era(e).
  * </pre>
  *
- * What comes through the gate, and what rules derive from such and EDB alone, by {@code :+} too, is
- * <i>replicated</i>. Precondition (docs/rewrites.md; section on partial partitioning of the
- * technical report):
+ * A relation is <i>replicated</i> if it comes through the gate, or if {@code :-} and {@code :+}
+ * rules derive it from replicated relations and the EDB alone.
+ *
+ * <p>Precondition (docs/rewrites.md#partial-partitioning):
  *
  * <ul>
- *   <li>co-hashing's, where replicated literals need no key and count as EDB ({@link KeyAgreement},
- *       {@link EdbRelations#ofPartitions}); a batch is no arrival of one partition, so a message
- *       that can be derived without one keeps the key (S1);
- *   <li>no rule sends, or derives what is not replicated, from replicated relations alone: each
- *       partition would;
- *   <li>messages with rows, of which each partition has its own, are sent on {@link
- *       SealedChannels};
- *   <li>one node is before the gate.
+ *   <li>The precondition of co-hash partitioning holds, with replicated relations counted as EDB
+ *       ({@link KeyAgreement}, {@link EdbRelations#ofPartitions}). Every partition applies each
+ *       batch, so a message that can be derived without a partition's own arrival must contain the
+ *       key (S1).
+ *   <li>No rule sends a message, or derives a partitioned relation, from replicated relations
+ *       alone. Every partition would fire such a rule.
+ *   <li>A message whose rows come from several partitions is sent on one of the {@link
+ *       SealedChannels}.
+ *   <li>The part before the gate is a single node.
  * </ul>
  *
- * Mechanism: each batch goes to every partition. One that has taken batch k acknowledges it, keeps
- * back what that step sends, and is frozen: it takes batches and nothing else. When all have
- * acknowledged k, the part before the gate sends what waits for it there, and releases k; then a
- * partition sends what it has kept back of k. What it would send on a sealed channel goes to the
- * part before the gate ahead of the acknowledgement, and that part sends the rows of all partitions
- * as one message (sealing). It goes on when all that it took is released.
+ * <p>Mechanism: each batch goes to every partition. A partition that has applied batch k
+ * acknowledges it, holds the messages of that step, and is frozen: it takes only further batches.
+ * When all partitions have acknowledged k, the node before the gate sends its own held messages and
+ * releases k. Each partition then sends the messages that it held for k, and resumes once all
+ * batches that it has applied are released. A partition sends its rows for a sealed channel to the
+ * node before the gate, ahead of its acknowledgement, and that node sends the rows of all
+ * partitions as one message. In the terms of the paper's proxy, the acknowledgements are the votes
+ * and the release is the commit.
  *
- * <p>Why clients see nothing new: let the whole node take batch k when the last partition takes it,
- * and a step of a partition's own when it is taken. A partition takes none between its own taking
- * of k and the release of k, which is later than the last taking; so all its steps before its k are
- * before the node's, and all after are after it, and each partition has the same replicated rows in
- * them as the node. Its step k finds the partitioned rows that the node has of its keys then, as
- * those change in its own steps only. Together the partitions' steps k derive what the node's does,
- * each row and message in one of them, by the key. And nobody has seen anything of step k before:
- * all that it sends waits for the last acknowledgement, which follows the node's step. Steps of
- * different partitions with arrivals of their own are steps of the node one after another, as in
- * co-hashing. The votes of the publication's proxy are the acknowledgements, its commit is the
- * release.
+ * <p>Proof: let the unsplit node apply batch k at the moment when the last partition applies it.
+ * Let it take each of a partition's own steps when the partition takes it, one after another as in
+ * co-hash partitioning.
+ *
+ * <ol>
+ *   <li>A partition takes no step of its own between applying k and the release of k, and the
+ *       release comes after the node has applied k. Each of its own steps is therefore on the same
+ *       side of k as the node's corresponding step, and sees the same replicated rows.
+ *   <li>For the same reason, a partition applies k to the same partitioned rows that the node has
+ *       for the partition's keys at that point.
+ *   <li>Together, the partitions' steps for k derive the same facts as the node's step. The key
+ *       places each partitioned row and each message in exactly one partition.
+ *   <li>No effect of k is visible before the node's step, because all its messages wait for the
+ *       last acknowledgement.
+ * </ol>
  */
 final class PartialPartitioning implements Rewrite {
   @Override
@@ -93,7 +101,7 @@ final class PartialPartitioning implements Rewrite {
     }
   }
 
-  /** Refuses what every partition would derive, or send, on sealed channels too. */
+  /** Refuses a rule that every partition would fire, even if it sends on a sealed channel. */
   private static void requireOwners(Part part, EdbRelations edb, Step step)
       throws RefusedException {
     for (CheckedRule rule : part.rules()) {

@@ -11,11 +11,15 @@ import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import java.util.List;
 
-/** What all partitionings have in common. */
+/** The checks and the mechanism that the partitioning rewrites share. */
 final class Partitions {
   private Partitions() {}
 
-  /** Refuses rules that run on one node only, and numbers of partitions that cannot be. */
+  /**
+   * Refuses an invalid number of partitions, and rules that must run on a single node. Such a rule
+   * reads {@code incarnation} or an unkeyed timer, or sends or retains facts without reading a
+   * changing relation.
+   */
   static void requirePartitionable(Placement placement, Part part, Step step)
       throws RefusedException {
     if (step.partitions() < 1 || step.partitions() > CanonicalBytes.SLOTS) {

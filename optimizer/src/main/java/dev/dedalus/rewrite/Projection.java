@@ -19,22 +19,26 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * Leaves out columns of a channel that no reader needs, so that what differs in these alone is one
- * message.
+ * Drops the columns of a channel that no reader needs, so that messages which differ only in these
+ * columns become one message.
  *
  * <pre>
  * before: heard@p(s, x) :~ slot(s, x), peer(p).      seen(x) :- heard(_, x).
  * after:  heard's1@p(x) :~ slot(s, x), peer(p).      seen(x) :- heard's1(x).
  * </pre>
  *
- * Precondition: {@link NeededColumns}; no part that sends or reads the channel is partitioned or at
- * a gate. Messages that one step sends and that become one could have arrived in one step, or been
- * lost, together; of one step a reader sees the same rows but for columns that it does not look at.
- * Mechanism: all senders and readers change and keep their ids; the channel goes. Of the
- * publication's normalising rewrites (section 3 of its technical report).
+ * Precondition (docs/rewrites.md#projection): the channel keeps all {@link NeededColumns}, and no
+ * part that sends or reads it is partitioned or at a gate.
+ *
+ * <p>Proof: only messages from one step to one receiver are merged. The original messages could
+ * have arrived in one step, or been lost together. In that step, each reader sees the same rows as
+ * before, except for columns that it ignores.
+ *
+ * <p>Mechanism: all senders and readers switch to a new channel, and keep their ids. This is one of
+ * the normalizing rewrites in section 3 of the paper's technical report.
  */
 final class Projection implements Rewrite {
-  /** What a step says: a channel, and indexes of the columns that stay. */
+  /** The arguments of a step: a channel, and the indexes of the columns that it keeps. */
   private record Stated(Relation channel, List<Integer> kept) {}
 
   @Override
@@ -42,7 +46,7 @@ final class Projection implements Rewrite {
     return "projection";
   }
 
-  /** A channel with no columns to keep: keeps those that are needed, one at least. */
+  /** If the step lists no columns, fills in the needed columns, or the first if none is needed. */
   @Override
   public Step complete(Placement placement, Step step) {
     if (step.keys().size() != 1 || !step.keys().firstEntry().getValue().isEmpty()) {

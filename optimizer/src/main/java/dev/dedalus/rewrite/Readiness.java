@@ -11,15 +11,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a step leaves of {@code component c ready r}: one part derives r from all that r follows
- * from, on one node. Nobody reads r in the program, so no other condition looks after it.
+ * Checks that a step preserves the readiness relation of {@code component c ready r}. Exactly one
+ * part must derive the relation, and that part must be a single node, so that it has all facts from
+ * which the relation follows.
+ *
+ * <p>The runtime reads this relation, and no rule needs to. The other preconditions consider only
+ * what rules read, so they do not protect it.
  */
 final class Readiness {
   private static final String CONDITION = "ready";
 
   private Readiness() {}
 
-  /** Why nodes would be ready at another time than as written; empty if they would not. */
+  /**
+   * Says why nodes could become ready at a different time than in the unoptimized program. The
+   * result is empty if they cannot.
+   */
   static Optional<Violation> check(Placement after) {
     return after.program().components().stream()
         .flatMap(component ->
@@ -60,9 +67,10 @@ final class Readiness {
   }
 
   /**
-   * Refuses to move what says that a node is ready into a part that only passes on.
+   * Refuses to move a rule of the readiness relation into a functional part. Forwarded facts are
+   * present there for only one tick, and readiness is checked at the end of a step.
    *
-   * @param moves rules of the new part
+   * @param moves the rules of the new part
    */
   static void requireNotPassedOn(Split split, Step step, List<CheckedRule> moves)
       throws RefusedException {

@@ -3,7 +3,7 @@ package dev.dedalus.rewrite;
 import dev.dedalus.analysis.AnalysisResult;
 import dev.dedalus.analysis.Violation;
 
-/** A precondition that does not hold, on its way to the verdict. */
+/** Passes a {@link Refusal} from the check that fails up to {@link Rewrite#precondition}. */
 final class RefusedException extends Exception {
   private static final long serialVersionUID = 1;
 
@@ -14,19 +14,19 @@ final class RefusedException extends Exception {
     this.refusal = refusal;
   }
 
-  /** The step itself makes no sense. */
+  /** Refuses a step whose own fields are invalid. */
   static RefusedException wrongStep(Step step, String message) {
     return of(step, "step", message);
   }
 
-  /** A condition that concerns no single rule is violated. */
+  /** Refuses a step because of a condition that concerns no single rule. */
   static RefusedException of(Step step, String condition, String message) {
     return new RefusedException(
         new Refusal(
             step.rewrite(), step.component(), step.rules(), condition, "", 0, message, false));
   }
 
-  /** What was found, or why it was not. */
+  /** Returns the result of an analysis, or refuses the step with the analysis's violation. */
   static <T> T unlessFound(Step step, AnalysisResult<T> finding) throws RefusedException {
     return switch (finding) {
       case AnalysisResult.Found<T>(T value) -> value;
@@ -34,7 +34,7 @@ final class RefusedException extends Exception {
     };
   }
 
-  /** A condition is violated. */
+  /** Refuses a step because of a violation. */
   static RefusedException of(Step step, Violation violation) {
     return new RefusedException(
         new Refusal(

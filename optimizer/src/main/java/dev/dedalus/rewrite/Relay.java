@@ -15,18 +15,22 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Puts an identity forwarder in front of a component: what clients send to it is passed on to
- * itself, so that the rules that read it can move elsewhere.
+ * Makes a component forward its requests to itself, so that the rules that read them can move.
  *
  * <pre>
  * before: ask@p(c, id) :~ command(c, id), ..     after: relay::command@me(c, id) :~ command(c, id), self(me).
  *                                                       ask@p(c, id) :~ relay::command(c, id), ..
  * </pre>
  *
- * Precondition: the part reads a request and has not been changed yet. A rule that passes a request
- * on needs no S1: requests that come in one step may as well come in several. Mechanism: one
- * generated rule and channel for each request. Asked for by {@code entry: Relay} only; routers are
- * the same forwarder without the additional hop.
+ * Precondition (docs/rewrites.md#relay): the part reads a request, its component has not been
+ * split, and it has no generated rules.
+ *
+ * <p>Proof: the relay only delays requests and regroups them into steps, as the network could have
+ * done. It needs no S1, because requests that arrived in one step could also have arrived in
+ * several.
+ *
+ * <p>Mechanism: each request gets one generated channel and rule. The planner uses a relay only for
+ * {@code entry: Relay}, because routers do the same job without the additional hop.
  */
 final class Relay implements Rewrite {
   private static final String PREFIX = "relay";

@@ -2,26 +2,30 @@ package dev.dedalus.rewrite;
 
 import dev.dedalus.placement.Placement;
 
-/** A change of a placement after which clients observe nothing that they could not before. */
+/**
+ * A transformation of a placement that gives clients no new behavior to observe
+ * (docs/rewrites.md#correctness-guarantee).
+ */
 public interface Rewrite {
-  /** Its name in plans, {@code co-hash-partitioning}. */
+  /** The name of the rewrite in plans, such as {@code co-hash-partitioning}. */
   String name();
 
   /**
-   * The step with what it leaves open filled in, as far as that follows from the placement; plans
-   * list steps so.
+   * Fills in the fields that a step omits, as far as the placement determines them. Plans list the
+   * completed steps.
    */
   default Step complete(Placement placement, Step step) {
     return step;
   }
 
-  /** Whether a step of this rewrite is admissible on a placement. */
+  /** Checks whether a step of this rewrite may be applied to a placement. */
   Verdict precondition(Placement placement, Step step);
 
   /**
-   * The placement after an admissible step.
+   * Applies a step whose precondition holds.
    *
-   * @param number of the step in its plan, from 1: generated rules are {@code sNUMBER.N}
+   * @param number the number of the step in its plan, from 1. Generated rules get the ids {@code
+   *     sNUMBER.N}.
    */
   Placement rewrite(Placement placement, Step step, int number);
 }

@@ -4,7 +4,7 @@ import dev.dedalus.placement.Placement;
 import java.util.List;
 import java.util.Optional;
 
-/** All rewrites on one page. */
+/** Lists all rewrites, and applies a step with the rewrite that it names. */
 public final class RewriteCatalogue {
   private static final List<Rewrite> ALL =
       List.of(
@@ -34,16 +34,15 @@ public final class RewriteCatalogue {
     return ALL;
   }
 
-  /** The rewrite of this name. */
+  /** Finds a rewrite by its name. */
   public static Optional<Rewrite> find(String name) {
     return ALL.stream().filter(rewrite -> rewrite.name().equals(name)).findFirst();
   }
 
   /**
-   * Tries a step. What the step leaves open (keys that follow from others) is filled in where it
-   * applies.
+   * Completes a step, for example with inferred keys, and applies it if its precondition holds.
    *
-   * @param number of the step in its plan, from 1
+   * @param number the number of the step in its plan, from 1
    */
   public static RewriteResult apply(Placement placement, Step step, int number) {
     Optional<Rewrite> rewrite = find(step.rewrite());

@@ -10,13 +10,16 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * What one step of a part sends once, the halves of it would send twice (S1), where a gate lets
- * both take the same step. Of the replies to a request the first counts: they may.
+ * Checks condition S1 for a decoupling with a gate: the two halves must not send the same relation.
+ *
+ * <p>Both parts replay the same step of the unsplit node. If each derived the same message in it,
+ * the parts would send two copies where the node sends one. Replies to requests are exempt, because
+ * only the first reply counts.
  */
 final class SharedMessage {
   private SharedMessage() {}
 
-  /** The first message that a rule of each half sends, and that answers no request. */
+  /** Reports the first moved rule whose message the other half also sends. */
   static Optional<Violation> of(Split split) {
     Set<String> sent = new TreeSet<>();
     sending(split.stays()).forEach(rule -> sent.add(rule.rule().head().relation()));

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Lets several rules that send one message to the same nodes share one broadcast, so that it can
- * move.
+ * Merges the broadcasts of rules that send the same message to the same nodes, so that the
+ * broadcast can move. It is {@link Factoring} for several rules.
  *
  * <pre>
  * before: p2a@a(b, s, x) :~ leads(b), fresh(s, x), acceptor(a).
@@ -28,13 +28,18 @@ import java.util.SequencedMap;
  *         p2a@a(b, s, x) :~ p2a's1(b, s, x), acceptor(a).
  * </pre>
  *
- * Precondition: the rules send the same message, and the halves of their bodies that say to whom
- * are alike ({@link FanOut}); these read nothing that changes. Then the rows that are sent are
- * those that some rule's other half gives, each to the nodes that the common half gives for it: the
- * same messages in the same tick. Message by message there is one rule now, as S1 (i) asks.
- * Mechanism: the first rule keeps its id and may move; the others' halves are generated. Of the
- * publication's normalising rewrites (section 3 of its technical report): factoring, for several
- * rules.
+ * Precondition (docs/rewrites.md#sharing): the rules send the same relation. The halves of their
+ * bodies that select the destinations are equal up to variable names, and read no changing relation
+ * ({@link FanOut}).
+ *
+ * <p>Proof: the new relation is the union of the rows that the rules select. The destinations of a
+ * row depend only on the row, and are the same in every rule. The node therefore sends the same
+ * messages in the same tick. A single rule now sends them, as case (i) of S1 requires for a later
+ * decoupling.
+ *
+ * <p>Mechanism: the broadcast keeps the id of the first rule, so that a later step can move it. The
+ * rules of the new relation are generated. This is one of the normalizing rewrites in section 3 of
+ * the paper's technical report.
  */
 final class Sharing implements Rewrite {
   @Override
@@ -56,7 +61,7 @@ final class Sharing implements Rewrite {
     }
   }
 
-  /** The rules in the order of the part, each taken apart. */
+  /** The named rules in the order of the part, each with its two halves. */
   private static SequencedMap<CheckedRule, FanOut> rules(Placement placement, Part part, Step step)
       throws RefusedException {
     List<CheckedRule> named =
@@ -107,7 +112,7 @@ final class Sharing implements Rewrite {
     return new Rule(Rule.Kind.NOW, head, FanOut.items(rule, fanOut.local()), rule.span());
   }
 
-  /** The first rule's broadcast; columns of its head that are no variables get names. */
+  /** Builds the shared broadcast from the first rule, with a distinct variable in each column. */
   private static Rule broadcast(Placement placement, Rule rule, String name, FanOut fanOut) {
     Rule.Head head = rule.head();
     List<BodyItem> sending = FanOut.items(rule, fanOut.sending());

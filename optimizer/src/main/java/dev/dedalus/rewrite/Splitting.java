@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Gives the messages of some rules a channel of their own, so that who reads these has arrivals of
- * its own.
+ * Gives the messages of some rules their own channel. Their readers then no longer share an arrival
+ * with the other readers, and can be separated from them.
  *
  * <pre>
  * before: note@l(1, x) :~ opened(x), log(l).     opens(x) :- note(1, x).
@@ -25,12 +25,17 @@ import java.util.SequencedMap;
  *                                                all(n, x) :- note's1(n, x).
  * </pre>
  *
- * Precondition: {@link ChannelSplit}; no part that sends or reads the channel is partitioned or at
- * a gate. No message is of both channels, so to each message of the program as written there is
- * just one now, which may arrive when that may; a reader of both is two rules, or negates both.
- * Mechanism: rules keep their ids; where a reader becomes two, the second is generated. Of the
- * publication's normalising rewrites (section 3 of its technical report): a log-like output, split
- * by the rule that feeds it.
+ * Precondition (docs/rewrites.md#splitting): see {@link ChannelSplit}. In addition, no part that
+ * sends or reads the channel is partitioned or at a gate.
+ *
+ * <p>Proof: no message belongs to both channels. Each message of the original program therefore
+ * corresponds to exactly one message now, which can arrive at the same times. The original channel
+ * is the union of the two channels, and each reader reads the same rows from that union: a positive
+ * literal through one rule for each channel, and a negated literal by negating both.
+ *
+ * <p>Mechanism: rules keep their ids. If a reader becomes two rules, the second is generated. This
+ * is one of the normalizing rewrites in section 3 of the paper's technical report, where a log-like
+ * output is split by the rule that feeds it.
  */
 final class Splitting implements Rewrite {
   @Override
@@ -106,7 +111,7 @@ final class Splitting implements Rewrite {
         new Relation(name, Relation.Kind.CHANNEL, old.columns(), Optional.empty()), parts);
   }
 
-  /** The two channels, and who sends which. */
+  /** The names of the original and the new channel, and the senders of each. */
   private record Channels(
       String old, String name, List<CheckedRule> own, List<CheckedRule> others) {
     boolean areBothReadBy(CheckedRule rule) {
@@ -118,7 +123,10 @@ final class Splitting implements Rewrite {
                   && ChannelSplit.mayBe(read, others));
     }
 
-    /** A rule with the channels that it means; where it reads either, the new one if second. */
+    /**
+     * Rewrites a rule for the two channels. A positive literal that can match both reads the new
+     * channel if {@code second} is true, and the original channel otherwise.
+     */
     CheckedRule in(CheckedRule rule, String id, boolean second) {
       String sent = own.contains(rule) ? name : rule.rule().head().relation();
       return rule.changed(id, form -> in(form, sent, second));

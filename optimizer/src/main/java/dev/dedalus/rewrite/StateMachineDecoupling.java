@@ -10,7 +10,8 @@ import java.util.Optional;
 import java.util.SequencedMap;
 
 /**
- * Moves rules of any kind that the others do not depend on, behind a {@link Gate}.
+ * Moves rules on which the other rules do not depend behind a {@link Gate}. The moved rules may be
+ * of any kind, because they follow the other rules step by step.
  *
  * <pre>
  * before: bank                               after: bank
@@ -24,29 +25,36 @@ import java.util.SequencedMap;
  *                                                     open(x1) :- ledger::open(x1).
  * </pre>
  *
- * Precondition (docs/rewrites.md):
+ * Precondition (docs/rewrites.md#state-machine-decoupling):
  *
  * <ul>
- *   <li>C1, which stays, reads nothing that C2 derives ({@link Independence#dependence});
- *   <li>no message is sent by both, unless it answers a request: one step sends it once (S1);
- *   <li>no keyed timer waits for rows that C2 derives: it would arrive at C2 and not in C1's order
- *       (S10);
- *   <li>moved rules neither read {@code incarnation} (S7) nor lack a changing literal.
+ *   <li>C1, which stays, reads no relation that C2 derives ({@link Independence#dependence});
+ *   <li>no message is sent by both halves, unless it answers a request ({@link SharedMessage}, S1);
+ *   <li>no keyed timer waits for rows that C2 derives, because it would fire at C2, outside the
+ *       order of C1's steps (S10);
+ *   <li>every moved rule has a changing literal, and none reads {@code incarnation} (S7).
  * </ul>
  *
- * Mechanism: all arrivals that C2 reads go to C1's part. The gate hands over, tick by tick, how
- * these and the relations of C1 that C2 reads change in each step of C1.
+ * <p>Mechanism: all arrivals that C2 reads go to C1's part. For each step of C1, the gate passes on
+ * a batch. It lists, for each tick, the changes of these arrivals and of the relations of C1 that
+ * C2 reads.
  *
- * <p>Why no more is needed. C1's rules read arrivals of tick 0, what C1 carries, and what never
- * changes; so C1 alone runs through the same ticks as within the whole node, and once it leaves
- * what it carries as it found it, all of its relations stand still, however long C2 goes on. C2
- * begins a step with what it carries after the one before; by the batch it finds in each tick the
- * rows that C1's relations and the arrivals have in that tick of the whole node, then for ever
- * those of C1's last tick. By induction over steps and ticks C2 has in each tick what the whole
- * node's C2 has. So facts that met in a step of the whole node meet here, in the same tick, none is
- * spread, and S1 has nothing to ask of what C2 sends. An arrival may be read by both halves, as
- * both find it in the same step. Steps whose batch would be empty change nothing for C2, and what
- * they would send are repeats. That C2 is late delays its messages, as a network may.
+ * <p>Proof, by induction over steps and ticks:
+ *
+ * <ol>
+ *   <li>C1 reads only the arrivals of the step's first tick, its own relations and the EDB. It
+ *       therefore runs through the same ticks alone as in the unsplit node. Once C1 is quiet, its
+ *       relations stay the same, however many more ticks C2 needs.
+ *   <li>C2 starts a step with the rows that it retained from the previous step. In each tick, the
+ *       batch gives it the arrivals and the rows of C1 that the unsplit node has in that tick.
+ *       After C1's last tick, the rows of that tick stay present.
+ *   <li>C2 therefore derives the same facts in each tick as in the unsplit node. Facts that met in
+ *       one step still meet, in the same tick, so S1 requires nothing for messages that only C2
+ *       sends. For the same reason, both halves may read the same arrival.
+ * </ol>
+ *
+ * <p>A step of C1 whose batch would be empty changes nothing for C2, which could only send repeats
+ * in it. C2 runs later than C1, which delays its messages as the network could have done.
  */
 final class StateMachineDecoupling implements Rewrite {
   @Override

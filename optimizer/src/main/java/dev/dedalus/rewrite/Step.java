@@ -7,15 +7,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * One rewrite of one part, as a plan and {@code --steps} list it.
+ * One application of a rewrite, as a plan or a {@code --steps} file lists it.
  *
- * @param rewrite a name of the {@link RewriteCatalogue}
- * @param component the part that it changes; empty for sharding, which changes all parts
- * @param rules ids of the rules that move or are changed; empty where none are
- * @param into the name of the part that they move to
- * @param keys key columns by relation, for a partitioning by key; all relations or some: the others
- *     follow
- * @param partitions how many there are afterwards; 1 where the step does not partition
+ * @param rewrite a name from the {@link RewriteCatalogue}
+ * @param component the part that the step changes; empty for sharding, which changes all parts
+ * @param rules the ids of the rules that move or change; may be empty
+ * @param into the name of the new part to which the rules move
+ * @param keys the partition keys of some or all relations. The other keys are inferred.
+ * @param partitions the number of partitions afterwards; 1 if the step does not partition
  * @param shards the number of shards that a sharding step creates; 1 for all other steps
  */
 public record Step(
@@ -63,12 +62,12 @@ public record Step(
     return new Step(rewrite, component, List.of(), Optional.empty(), new TreeMap<>(), 1);
   }
 
-  /** A step that changes one rule in its place. */
+  /** A step that changes one rule without moving it. */
   public static Step changing(String rewrite, String component, String rule) {
     return changing(rewrite, component, List.of(rule));
   }
 
-  /** A step that changes several rules in their place. */
+  /** A step that changes several rules without moving them. */
   public static Step changing(String rewrite, String component, List<String> rules) {
     return new Step(rewrite, component, rules, Optional.empty(), new TreeMap<>(), 1);
   }
@@ -84,12 +83,12 @@ public record Step(
     return new Step(rewrite, component, List.of(), Optional.empty(), keys, partitions);
   }
 
-  /** The same with other keys. */
+  /** Returns a copy with other keys. */
   public Step withKeys(SortedMap<String, List<String>> columns) {
     return new Step(rewrite, component, rules, into, columns, partitions, shards);
   }
 
-  /** The same with another number of partitions. */
+  /** Returns a copy with another number of partitions. */
   public Step withPartitions(int number) {
     return new Step(rewrite, component, rules, into, keys, number, shards);
   }

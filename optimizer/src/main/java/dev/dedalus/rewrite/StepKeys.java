@@ -20,14 +20,14 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** The keys of a step that partitions by key: what it leaves open, and whether rules agree. */
+/** Infers and checks the keys of a step that partitions by key. */
 final class StepKeys {
   private StepKeys() {}
 
   /**
-   * The step with keys for all relations that need one.
+   * Returns the step with a key for every relation that needs one.
    *
-   * @throws RefusedException if there are none
+   * @throws RefusedException if no such keys are found
    */
   static Step complete(Placement placement, Part part, Step step) throws RefusedException {
     Partitions.requirePartitionable(placement, part, step); // Much sooner found out than keys.
@@ -40,10 +40,10 @@ final class StepKeys {
   }
 
   /**
-   * Which rules agree on the step's keys, what is told to all partitions, and by which
-   * dependencies.
+   * Returns the evidence: the rules that agree on the step's keys, the channels that go to every
+   * partition, and the functional dependencies on which the agreement rests.
    *
-   * @throws RefusedException if a rule does not, or runs on one node only
+   * @throws RefusedException if a rule does not agree, or must run on a single node
    */
   static SequencedMap<String, List<String>> claims(Placement placement, Part part, Step step)
       throws RefusedException {
@@ -72,13 +72,13 @@ final class StepKeys {
     return claims;
   }
 
-  /** The placement with the part spread by the step's keys. */
+  /** Returns the placement with the part partitioned by the step's keys. */
   static Placement spread(Placement placement, Part part, Step step) throws RefusedException {
     SortedMap<String, Key> keys = keys(placement, part, step, () -> FunctionalDependencies.NONE);
     return Partitions.of(placement, part, step, new Distribution.ByKey(keys));
   }
 
-  /** The dependencies by which the rules agree; none where they do anyway. */
+  /** The dependencies that the rules need in order to agree on the keys, which may be none. */
   private static FunctionalDependencies dependencies(
       Placement placement, Part part, SortedMap<String, Key> keys, Step step)
       throws RefusedException {
@@ -94,10 +94,10 @@ final class StepKeys {
   }
 
   /**
-   * The step's keys.
+   * Parses the step's keys, and infers those that it omits.
    *
-   * @param dependencies by which keys that it leaves open may follow: asked for in {@link
-   *     #complete}, after which it leaves none open, or there are none
+   * @param dependencies the dependencies that inference may use. Only {@link #complete} supplies
+   *     any, because a completed step omits no key unless inference has failed.
    */
   private static SortedMap<String, Key> keys(
       Placement placement, Part part, Step step, Supplier<FunctionalDependencies> dependencies)

@@ -8,11 +8,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The part that a step changes: it exists and is not partitioned yet. */
+/**
+ * Looks up the part that a step changes, and refuses the step if the part does not exist or is
+ * already partitioned.
+ */
 final class WholePart {
   private WholePart() {}
 
-  /** A part at no gate. */
+  /** Returns the part, which must not be at a gate. */
   static Part of(Placement placement, Step step) throws RefusedException {
     Part part = whole(placement, step);
     if (placement.gateAt(part.name()).isPresent()) {
@@ -21,7 +24,10 @@ final class WholePart {
     return part;
   }
 
-  /** A part at no gate, or before an acknowledged one behind which is one node. */
+  /**
+   * Returns the part, which may be at a gate only if it is before an acknowledged gate with a
+   * single node behind it.
+   */
   static Part before(Placement placement, Step step) throws RefusedException {
     Part part = whole(placement, step);
     Optional<Gate> gate = placement.gateAt(part.name());
@@ -37,7 +43,7 @@ final class WholePart {
         && placement.part(gate.to()).partitions() == 1;
   }
 
-  /** A part behind an acknowledged gate before which is one node. */
+  /** Returns the part, which must be behind an acknowledged gate with a single node before it. */
   static Part behind(Placement placement, Step step) throws RefusedException {
     Part part = whole(placement, step);
     Optional<Gate> gate = placement.acknowledgedGateTo(part.name());
@@ -67,7 +73,7 @@ final class WholePart {
             + " make the step that adds the gate the last one");
   }
 
-  /** Other parts that a step changes: they are not partitioned either, and at no gate. */
+  /** Refuses the step if any of the given parts is partitioned or at a gate. */
   static void require(Placement placement, Step step, List<Part> parts) throws RefusedException {
     for (Part part : parts) {
       requireWhole(step, part);
@@ -102,7 +108,7 @@ final class WholePart {
     }
   }
 
-  /** The placement with other parts in the place of one. */
+  /** Returns the parts of a placement, with one part replaced by the given parts. */
   static List<Part> replaced(Placement placement, Part old, List<Part> by) {
     List<Part> parts = new ArrayList<>();
     for (Part part : placement.parts()) {
