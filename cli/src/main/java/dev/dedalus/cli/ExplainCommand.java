@@ -1,5 +1,6 @@
 package dev.dedalus.cli;
 
+import dev.dedalus.cli.table.ExplanationOptions;
 import dev.dedalus.advice.Advice;
 import dev.dedalus.cli.table.Explanation;
 import dev.dedalus.cli.terminal.CommandException;
@@ -12,16 +13,16 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 
 /** {@code dedalus explain}. */
 @Command(
     name = "explain",
-    description = "Shows why the planner applied or refused each rewrite.",
+    description = "Shows a plan, its speed-up and its bottleneck, and explains why.",
     footer = {
       "",
       "Examples:",
       "  dedalus explain crds/samples/voting-small.yaml",
+      "  dedalus explain --details crds/samples/voting-small.yaml",
       "  dedalus explain --output html crds/samples/voting-small.yaml > plan.html",
       "  dedalus explain --steps crds/samples/steps/voting-relay-steps.json"
           + " crds/samples/voting-relay.yaml",
@@ -34,13 +35,7 @@ final class ExplainCommand implements Callable<Integer> {
   @Mixin private SourceArguments source = new SourceArguments();
   @ArgGroup private PlanOptions choice = new PlanOptions();
 
-  @Option(
-      names = "--output",
-      paramLabel = "FORMAT",
-      description =
-          "Output format: text (default), html (a page with diagrams), svg (the diagram "
-              + "only) or json (the plan).")
-  private Explanation.Format output = Explanation.Format.text;
+  @Mixin private ExplanationOptions output = new ExplanationOptions();
 
   ExplainCommand(Terminal terminal) {
     this.terminal = terminal;
@@ -49,9 +44,9 @@ final class ExplainCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     Optional<ProgramLoader.Prepared> prepared =
-        new ProgramLoader(terminal, source, output.ofErrors()).explainable(choice);
+        new ProgramLoader(terminal, source, output.format().ofErrors()).explainable(choice);
     boolean enough = prepared.filter(ProgramLoader.Prepared::isEnough).isPresent();
-    if (prepared.isPresent() && (enough || output != Explanation.Format.json)) {
+    if (prepared.isPresent() && (enough || output.format() != Explanation.Format.json)) {
       ProgramLoader.Prepared found = prepared.get();
       if (!found.plan().predicted().isEstimated()) {
         throw CommandException.input(

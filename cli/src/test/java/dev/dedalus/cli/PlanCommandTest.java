@@ -44,7 +44,7 @@ class PlanCommandTest {
     Golden.check("plan/small.txt", done("plan", "--output", "text", SMALL));
     String plan = done("plan", SMALL);
     assertEquals(plan, done("plan", SMALL), "a plan is the same every time");
-    assertTrue(done("explain", SMALL).length() > 0);
+    Golden.check("plan/small-summary.txt", done("explain", SMALL));
     assertEquals(plan, done("explain", "--output", "json", SMALL));
   }
 
@@ -52,6 +52,7 @@ class PlanCommandTest {
   void showsShardsAndWhatTheyRestOn() throws IOException {
     String file = FOLDER.resolve("sharded.yaml").toString();
     Golden.check("plan/sharded.txt", done("plan", "--output", "text", file));
+    Golden.check("plan/sharded-summary.txt", done("explain", file));
     for (String format : List.of("html", "svg")) {
       String drawn = done("explain", "--output", format, file);
       for (String words : List.of(" shards", "which the planner cannot prove", "never falls")) {
@@ -79,7 +80,7 @@ class PlanCommandTest {
   @Test
   void explainsTheBestPlanWhereGoalsAreOutOfReach() {
     String file = FOLDER + "/impossible-goal.yaml";
-    Outcome text = Outcome.of("explain", file);
+    Outcome text = Outcome.of("explain", "--details", file);
     assertEquals(1, text.status());
     assertTrue(text.errors().contains("DED-0701"), text.errors());
     assertTrue(text.out().contains("CPU time per request on one node"), text.out());

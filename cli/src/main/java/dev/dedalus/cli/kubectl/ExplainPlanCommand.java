@@ -1,5 +1,6 @@
 package dev.dedalus.cli.kubectl;
 
+import dev.dedalus.cli.table.ExplanationOptions;
 import dev.dedalus.cli.table.Explanation;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "explain",
     description = {
-      "Shows why the planner applied or refused each rewrite.",
+      "Shows a plan, its speed-up and its bottleneck, and explains why.",
       "The command explains the plan that awaits approval or, if there is none, the active "
           + "plan. The output has the same form as that of 'dedalus explain'."
     },
@@ -42,13 +43,7 @@ final class ExplainPlanCommand implements Callable<Integer> {
       description = "Explain this DedalusPlan of the protocol instead.")
   private Optional<String> plan = Optional.empty();
 
-  @Option(
-      names = "--output",
-      paramLabel = "FORMAT",
-      description =
-          "Output format: text (default), html (a page with diagrams), svg (the diagram "
-              + "only) or json (the plan).")
-  private Explanation.Format output = Explanation.Format.text;
+  @Mixin private ExplanationOptions output = new ExplanationOptions();
 
   ExplainPlanCommand(Terminal terminal) {
     this.terminal = terminal;

@@ -20,6 +20,9 @@ import java.util.function.Supplier;
 
 /** Why a plan is as it is, what would help, and what of it will be slow. */
 public final class Explanation {
+  private static final String DETAILS_HINT =
+      "\nAdd --details for the dataflow, the costs of each part, and the rewrites.\n";
+
   private Explanation() {}
 
   /** How it is printed. */
@@ -47,11 +50,11 @@ public final class Explanation {
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
    */
   public static String of(
-      Plan plan, MachineProfile profile, Optional<List<Advice>> known, Format format) {
+      Plan plan, MachineProfile profile, Optional<List<Advice>> known, ExplanationOptions output) {
     Supplier<List<Advice>> advice =
         () -> known.orElseGet(() -> Adviser.of(plan, profile, CancellationToken.NONE));
-    return switch (format) {
-      case text -> text(plan, profile, advice.get());
+    return switch (output.format()) {
+      case text -> text(ExplainedPlan.of(plan, profile), advice.get(), output.details());
       case json -> PlanJson.write(plan);
       case html ->
           ExplanationPage.of(ExplainedPlan.of(plan, profile), interpreted(plan), advice.get());
@@ -63,11 +66,13 @@ public final class Explanation {
     return InterpreterFallback.parts(plan.placement());
   }
 
-  private static String text(Plan plan, MachineProfile profile, List<Advice> found) {
-    StringBuilder text = new StringBuilder(ExplanationText.of(ExplainedPlan.of(plan, profile)));
+  private static String text(ExplainedPlan plan, List<Advice> found, boolean details) {
+    StringBuilder text =
+        new StringBuilder(
+            details ? ExplanationText.of(plan) : ExplanationText.summary(plan) + DETAILS_HINT);
     String advice = AdviceText.of(found);
     text.append(advice.isEmpty() ? "" : "\n" + advice);
-    interpreted(plan)
+    interpreted(plan.plan())
         .forEach((part, why) ->
             text.append("\nThe rules of ")
                 .append(part)

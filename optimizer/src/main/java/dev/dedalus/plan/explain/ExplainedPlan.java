@@ -8,7 +8,7 @@ import dev.dedalus.plan.Route;
 import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.plan.search.GoalBounds;
 import dev.dedalus.plan.search.PlanningProblem;
-import dev.dedalus.plan.search.UnusedPodsDiagnosis;
+import dev.dedalus.plan.search.LimitDiagnosis;
 import java.util.List;
 import java.util.Optional;
 
@@ -80,7 +80,7 @@ public record ExplainedPlan(
 
   /** Explains why the plan has fewer pods than its budget, if it does. This takes a simulation. */
   public Optional<String> unusedPods() {
-    return UnusedPodsDiagnosis.of(plan, profile);
+    return LimitDiagnosis.unusedPods(plan, profile);
   }
 
   /**

@@ -2,13 +2,11 @@ package dev.dedalus.plan.explain;
 
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.plan.Prediction;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
-/** A plan for people, in lines of at most 100 columns. */
+/** The explanation of a plan as text, in lines of at most 100 columns. */
 public final class ExplanationText {
   private final ExplainedPlan plan;
   private final List<String> lines = new ArrayList<>();
@@ -17,14 +15,19 @@ public final class ExplanationText {
     this.plan = plan;
   }
 
+  /** Returns the plan, its speed-up, its bottleneck, and what would make it faster. */
+  public static String summary(ExplainedPlan plan) {
+    return String.join("\n", PlanSummary.of(plan)) + "\n";
+  }
+
   /**
-   * The dataflow before and after, the load of each part with its cost terms, the rewrites, and
-   * what was tried and refused.
+   * Returns the summary, followed by the dataflow before and after, the load of each part with its
+   * cost terms, the rewrites, and the refusals.
    */
   public static String of(ExplainedPlan plan) {
     ExplanationText text = new ExplanationText(plan);
     text.explain();
-    return String.join("\n", text.lines) + "\n";
+    return summary(plan) + "\n" + String.join("\n", text.lines) + "\n";
   }
 
   private void explain() {
@@ -35,9 +38,6 @@ public final class ExplanationText {
     section(
         "CPU time per request on one node, in µs, and utilization at peak throughput",
         LoadTable.of(plan));
-    plan.unusedPods().ifPresent(limit -> section("Unused pods", Paragraph.of("  ", limit)));
-    plan.outlook()
-        .ifPresent(found -> section("Predicted throughput with more pods", outlook(found)));
     section("Rewrites", StepLines.of(plan.steps()));
     section("Shards", shards(plan.plan().placement()));
     section("Refused (* would have helped)", RefusalLines.of(plan.obstacles()));
@@ -68,20 +68,5 @@ public final class ExplanationText {
       }
     }
     return lines;
-  }
-
-  private static List<String> outlook(List<Prediction> predictions) {
-    return predictions.isEmpty()
-        ? List.of("  no gain: the busiest part cannot be split")
-        : predictions.stream().map(ExplanationText::line).toList();
-  }
-
-  private static String line(Prediction prediction) {
-    return String.format(
-        Locale.ROOT,
-        "  %4d pods  %,12.0f requests/s, bottleneck: %s",
-        prediction.pods(),
-        prediction.throughputPerSecond(),
-        prediction.busiest());
   }
 }

@@ -1,5 +1,6 @@
 package dev.dedalus.plan.search;
 
+import dev.dedalus.plan.PlanResult;
 import static dev.dedalus.plan.search.ShardCoefficients.GAIN_MIN;
 import static dev.dedalus.plan.search.ShardCoefficients.LOAD_TOLERANCE;
 
@@ -19,10 +20,10 @@ import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 
 /**
- * Explains why a plan has fewer pods than its budget, by lifting one limit after another. It varies
- * only the numbers of shards, partitions and routers, and searches for no further rewrites.
+ * Finds what limits the throughput of a plan, by lifting one limit after another. It first varies
+ * the numbers of shards, partitions and routers, and only then searches for further rewrites.
  */
-public final class UnusedPodsDiagnosis {
+public final class LimitDiagnosis {
   private static final double MICROS_PER_SECOND = 1e6;
 
   private final Plan plan;
@@ -35,7 +36,7 @@ public final class UnusedPodsDiagnosis {
   /** Another size of the plan, with its throughput relative to the plan's. */
   private record Resized(long pods, int routers, int shards, double gain) {}
 
-  private UnusedPodsDiagnosis(Plan plan, MachineProfile profile, int budget) {
+  private LimitDiagnosis(Plan plan, MachineProfile profile, int budget) {
     this.plan = plan;
     this.goals = plan.goals();
     this.profile = profile;
@@ -59,18 +60,28 @@ public final class UnusedPodsDiagnosis {
    *
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
    */
-  public static Optional<String> of(Plan plan, MachineProfile profile) {
+  public static Optional<String> unusedPods(Plan plan, MachineProfile profile) {
     int pods = plan.predicted().pods();
     int budget = plan.goals().maxPods().orElse(0);
-    if (pods >= budget) {
-      return Optional.empty();
-    }
+    return pods >= budget
+        ? Optional.empty()
+        : Optional.of(
+            "The plan uses %d of %d pods. %s".formatted(pods, budget, remedy(plan, profile)));
+  }
+
+  /**
+   * Says what would make a plan faster, or why nothing would.
+   *
+   * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
+   */
+  public static String remedy(Plan plan, MachineProfile profile) {
+    Goals goals = plan.goals();
     double promised = GoalBounds.UTILISATION * plan.predicted().throughputPerSecond();
-    String limit =
-        promised >= plan.goals().throughputPerSecond().orElse(Double.POSITIVE_INFINITY)
-            ? "It needs no more to meet its throughput goal."
-            : new UnusedPodsDiagnosis(plan, profile, budget).limit();
-    return Optional.of("The plan uses " + pods + " of " + budget + " pods. " + limit);
+    if (promised >= goals.throughputPerSecond().orElse(Double.POSITIVE_INFINITY)) {
+      return "The plan needs no more pods to meet its throughput goal.";
+    }
+    long budget = GoalBounds.isAny(goals) ? GoalBounds.of(goals).pods() : plan.predicted().pods();
+    return new LimitDiagnosis(plan, profile, Math.toIntExact(budget)).limit();
   }
 
   private String limit() {
@@ -82,15 +93,31 @@ public final class UnusedPodsDiagnosis {
     }
     Goals anyRouters = goals.withRoutersAsNeeded();
     ShardBounds uncapped = ShardBounds.atLeast(goals.shards().min());
-    return "The bottleneck is "
-        + plan.predicted().busiest()
-        + ". "
-        + faster(anyRouters, budget)
-            .or(() -> faster(goals.withShards(uncapped), budget))
-            .or(() -> nextFaster(goals))
-            .or(() -> nextFaster(anyRouters.withShards(uncapped)))
-            .flatMap(this::exceededLimits)
-            .orElseGet(this::beyondAnyBudget);
+    return faster(anyRouters, budget)
+        .or(() -> faster(goals.withShards(uncapped), budget))
+        .or(() -> nextFaster(goals))
+        .or(() -> nextFaster(anyRouters.withShards(uncapped)))
+        .or(this::withFurtherRewrites)
+        .flatMap(this::exceededLimits)
+        .orElseGet(this::beyondAnyBudget);
+  }
+
+  /** Searches again with twice the pods, if the budget may have prevented further rewrites. */
+  private Optional<Resized> withFurtherRewrites() {
+    int pods = 2 * plan.predicted().pods();
+    if (isSharded() || pods <= budget) {
+      return Optional.empty();
+    }
+    Goals larger = goals.within(OptionalDouble.empty(), pods);
+    PlanResult result =
+        Planner.plan(plan.program(), plan.workload(), larger, profile, CancellationToken.NONE);
+    if (!(result instanceof PlanResult.Planned(Plan next))) {
+      return Optional.empty();
+    }
+    double gain = next.predicted().throughputPerSecond() / plan.predicted().throughputPerSecond();
+    return Optional.of(
+            new Resized(next.predicted().pods(), next.routers(), next.placement().shards(), gain))
+        .filter(_ -> gain >= LOAD_TOLERANCE);
   }
 
   private Optional<String> exceededLimits(Resized next) {

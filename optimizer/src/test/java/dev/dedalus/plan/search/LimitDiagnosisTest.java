@@ -1,5 +1,6 @@
 package dev.dedalus.plan.search;
 
+import java.util.List;
 import static dev.dedalus.plan.ShardedPrograms.STORE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -19,7 +20,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-class UnusedPodsDiagnosisTest {
+class LimitDiagnosisTest {
   private static final CheckedProgram VOTING = Programs.library("benchmark/voting");
 
   @Test
@@ -33,6 +34,19 @@ class UnusedPodsDiagnosisTest {
     assertMorePodsHelp(Programs.library("chain"), 6);
     assertMorePodsHelp(Programs.library("chain"), 9);
     assertMorePodsHelp(Programs.library("quorum-write"), 7);
+  }
+
+  @Test
+  void namesALargerBudgetForAPlanThatUsesAllItsPods() {
+    // Voting needs more partitions, and Paxos needs further rewrites.
+    for (Plan plan :
+        List.of(
+            planned(VOTING, Aims.pods(8)),
+            planned(Programs.library("benchmark/paxos"), Aims.pods(8)))) {
+      assertEquals(Optional.empty(), diagnosis(plan));
+      String remedy = LimitDiagnosis.remedy(plan, MachineProfile.SHIPPED);
+      assertFaster(planned(plan.program(), Aims.pods(number(remedy, "needs (\\d+) pods"))), plan);
+    }
   }
 
   @Test
@@ -87,14 +101,17 @@ class UnusedPodsDiagnosisTest {
   }
 
   private static int number(Plan plan, String pattern) {
-    String text = diagnosis(plan).orElseThrow();
+    return number(diagnosis(plan).orElseThrow(), pattern);
+  }
+
+  private static int number(String text, String pattern) {
     Matcher matcher = Pattern.compile(pattern).matcher(text);
     assertTrue(matcher.find(), text);
     return Integer.parseInt(matcher.group(1));
   }
 
   private static Optional<String> diagnosis(Plan plan) {
-    return UnusedPodsDiagnosis.of(plan, MachineProfile.SHIPPED);
+    return LimitDiagnosis.unusedPods(plan, MachineProfile.SHIPPED);
   }
 
   private static Plan planned(CheckedProgram program, Goals goals) {
