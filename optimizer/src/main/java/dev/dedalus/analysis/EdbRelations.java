@@ -1,5 +1,7 @@
 package dev.dedalus.analysis;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
@@ -8,12 +10,9 @@ import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 
 /**
  * Classifies the relations of a part as constant (EDB) or changing (IDB).
@@ -30,8 +29,9 @@ public final class EdbRelations {
   private final Component component;
   private final Set<String> replicated;
   private final Set<String> sealed;
-  private final SortedSet<String> names;
-  private final SortedSet<String> ofIncarnation;
+  // The planner classifies a part for every candidate step. These sets are never iterated.
+  private final Set<String> names = new HashSet<>();
+  private final Set<String> ofIncarnation = new HashSet<>();
 
   private EdbRelations(Placement placement, Part part, Set<String> replicated, Set<String> sealed) {
     this.placement = placement;
@@ -39,8 +39,14 @@ public final class EdbRelations {
     this.component = placement.program().component(part.component());
     this.replicated = replicated;
     this.sealed = sealed;
-    this.names = constant();
-    this.ofIncarnation = ofIncarnation();
+    names.addAll(placement.program().functions().keySet());
+    names.addAll(replicated);
+    Set<String> derived = new HashSet<>();
+    part.rules().forEach(rule -> derived.add(rule.rule().head().relation()));
+    addBuiltIns(derived);
+    List<CheckedRule> constantRules = retainConstant(derived);
+    names.addAll(derived);
+    addReadersOfIncarnation(constantRules);
   }
 
   /** Classifies the relations of a part. */
@@ -84,89 +90,94 @@ public final class EdbRelations {
 
   /** The literals of a rule that read changing relations, in body order. */
   public List<BodyItem.Literal> changing(CheckedRule rule) {
-    return rule.literals().stream().filter(literal -> !isConstant(literal.relation())).toList();
+    List<BodyItem.Literal> changing = new ArrayList<>();
+    for (BodyItem item : rule.rule().body()) {
+      if (item instanceof BodyItem.Literal literal && !isConstant(literal.relation())) {
+        changing.add(literal);
+      }
+    }
+    return changing;
   }
 
   /** Whether a relation is an arrival: a channel, a request or a timer. */
   public boolean isArrival(String relation) {
-    return kind(
-        relation, Set.of(Relation.Kind.CHANNEL, Relation.Kind.REQUEST, Relation.Kind.TIMER));
+    return relation(relation).filter(Relation::isArrival).isPresent();
   }
 
   /** Whether a relation is a timer without a key. */
   public boolean isUnkeyedTimer(String relation) {
-    return kind(relation, Set.of(Relation.Kind.TIMER)) && !part.hasKeyedTimer(relation);
+    return hasKind(relation, Relation.Kind.TIMER) && !part.hasKeyedTimer(relation);
   }
 
   /** Whether a rule reads {@code incarnation}, directly or through EDB rules. */
   public boolean readsIncarnation(CheckedRule rule) {
-    return rule.literals().stream().anyMatch(literal -> ofIncarnation.contains(literal.relation()));
+    return !ofIncarnation.isEmpty()
+        && rule.literals().stream().anyMatch(literal -> ofIncarnation.contains(literal.relation()));
   }
 
-  private boolean kind(String relation, Set<Relation.Kind> kinds) {
-    return relation(relation).filter(known -> kinds.contains(known.kind())).isPresent();
+  private boolean hasKind(String relation, Relation.Kind kind) {
+    return relation(relation).filter(known -> known.kind() == kind).isPresent();
   }
 
   private Optional<Relation> relation(String name) {
     return placement.relation(component, name);
   }
 
-  private SortedSet<String> constant() {
-    SortedSet<String> found = new TreeSet<>(placement.program().functions().keySet());
-    found.addAll(replicated);
-    SortedSet<String> derived = new TreeSet<>();
+  private void addBuiltIns(Set<String> derived) {
+    Set<String> seen = new HashSet<>(derived);
     for (CheckedRule rule : part.rules()) {
-      if (kind(rule.rule().head().relation(), Set.of(Relation.Kind.LOCAL))) {
-        derived.add(rule.rule().head().relation());
-      }
-      for (BodyItem.Literal literal : rule.literals()) {
-        relation(literal.relation())
-            .filter(Relation::isBuiltIn)
-            .ifPresent(known -> found.add(known.name()));
-      }
-    }
-    boolean removed = true;
-    while (removed) {
-      removed = false;
-      for (CheckedRule rule : part.rules()) {
-        String head = rule.rule().head().relation();
-        if (derived.contains(head) && !isConstantRule(rule, found, derived)) {
-          derived.remove(head);
-          removed = true;
+      for (BodyItem item : rule.rule().body()) {
+        if (item instanceof BodyItem.Literal literal && seen.add(literal.relation())) {
+          relation(literal.relation()).filter(Relation::isBuiltIn).ifPresent(this::addBuiltIn);
         }
       }
     }
-    found.addAll(derived);
-    return Collections.unmodifiableSortedSet(found);
   }
 
-  private boolean isConstantRule(CheckedRule rule, Set<String> builtIn, Set<String> derived) {
+  private void addBuiltIn(Relation relation) {
+    names.add(relation.name());
+    if (relation.kind() == Relation.Kind.INCARNATION) {
+      ofIncarnation.add(relation.name());
+    }
+  }
+
+  /** Removes the changing relations from the derived ones, and returns the rules of the others. */
+  private List<CheckedRule> retainConstant(Set<String> derived) {
+    List<CheckedRule> rules = new ArrayList<>(part.rules());
+    do {
+      for (CheckedRule rule : rules) {
+        if (!isConstantRule(rule, derived)) {
+          derived.remove(rule.rule().head().relation());
+        }
+      }
+    } while (rules.removeIf(rule -> !derived.contains(rule.rule().head().relation())));
+    return rules;
+  }
+
+  private boolean isConstantRule(CheckedRule rule, Set<String> derived) {
     Rule.Kind kind = rule.rule().kind();
-    return (kind == Rule.Kind.NOW || (kind == Rule.Kind.NEXT && !replicated.isEmpty()))
-        && rule.literals().stream()
-            .map(BodyItem.Literal::relation)
-            .allMatch(read -> builtIn.contains(read) || derived.contains(read));
-  }
-
-  private SortedSet<String> ofIncarnation() {
-    SortedSet<String> found = new TreeSet<>();
-    for (CheckedRule rule : part.rules()) {
-      for (BodyItem.Literal literal : rule.literals()) {
-        if (kind(literal.relation(), Set.of(Relation.Kind.INCARNATION))) {
-          found.add(literal.relation());
-        }
+    if (kind != Rule.Kind.NOW && (kind != Rule.Kind.NEXT || replicated.isEmpty())) {
+      return false;
+    }
+    for (BodyItem item : rule.rule().body()) {
+      if (item instanceof BodyItem.Literal literal
+          && !names.contains(literal.relation())
+          && !derived.contains(literal.relation())) {
+        return false;
       }
     }
-    boolean grown = !found.isEmpty();
+    return hasKind(rule.rule().head().relation(), Relation.Kind.LOCAL);
+  }
+
+  private void addReadersOfIncarnation(List<CheckedRule> constantRules) {
+    boolean grown = !ofIncarnation.isEmpty();
     while (grown) {
       grown = false;
-      for (CheckedRule rule : part.rules()) {
-        if (isEdbRule(rule)
-            && rule.literals().stream().anyMatch(read -> found.contains(read.relation()))) {
-          grown |= found.add(rule.rule().head().relation());
+      for (CheckedRule rule : constantRules) {
+        if (readsIncarnation(rule)) {
+          grown |= ofIncarnation.add(rule.rule().head().relation());
         }
       }
     }
-    return found;
   }
 }

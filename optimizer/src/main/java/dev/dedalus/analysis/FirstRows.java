@@ -67,15 +67,16 @@ final class FirstRows {
 
   private SortedSet<String> told() {
     SortedSet<String> names = new TreeSet<>(found);
-    boolean grown = true;
+    boolean grown = !names.isEmpty();
     while (grown) {
       grown = false;
       for (CheckedRule rule : rules) {
         String head = rule.rule().head().relation();
         if (rule.rule().kind() == Rule.Kind.NOW
-            && !carried.test(head)
+            && !names.contains(head)
             && !registers.contains(head)
-            && rule.literals().stream().anyMatch(read -> names.contains(read.relation()))) {
+            && rule.literals().stream().anyMatch(read -> names.contains(read.relation()))
+            && !carried.test(head)) {
           grown |= names.add(head);
         }
       }

@@ -34,10 +34,10 @@ final class GrowingRegisters {
   GrowingRegisters(Placement placement, Part part, List<CheckedRule> rules, Set<String> foreign) {
     for (CheckedRule rule : rules) {
       String name = rule.rule().head().relation();
-      if (rule.rule().kind() == Rule.Kind.NEXT
-          && !foreign.contains(name)
-          && Persistence.isRemembered(placement, part, name, CheckedRule::copiesItself)) {
-        register(placement, part, name).ifPresent(register -> registers.put(name, register));
+      if (rule.rule().kind() == Rule.Kind.NEXT && !foreign.contains(name)) {
+        register(placement, part, name)
+            .filter(_ -> Persistence.isRemembered(placement, part, name, CheckedRule::copiesItself))
+            .ifPresent(register -> registers.put(name, register));
       }
     }
   }

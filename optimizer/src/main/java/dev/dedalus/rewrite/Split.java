@@ -1,5 +1,9 @@
 package dev.dedalus.rewrite;
 
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.function.Predicate;
 import dev.dedalus.analysis.EdbRelations;
 import dev.dedalus.analysis.Violation;
 import dev.dedalus.placement.Distribution;
@@ -46,10 +50,8 @@ record Split(
     Part part = WholePart.of(placement, step);
     requireName(placement, step);
     EdbRelations edb = EdbRelations.of(placement, part);
-    Set<String> ids = new TreeSet<>(step.rules());
-    for (String id : step.rules()) {
-      requireMovable(part, edb, step, id);
-    }
+    Set<String> ids = new HashSet<>(step.rules());
+    requireMovable(part, edb, step);
     if (ids.isEmpty()) {
       throw RefusedException.wrongStep(step, "a decoupling must name the rules to move");
     }
@@ -97,14 +99,26 @@ record Split(
     }
   }
 
-  private static void requireMovable(Part part, EdbRelations edb, Step step, String id)
+  private static void requireMovable(Part part, EdbRelations edb, Step step)
       throws RefusedException {
-    CheckedRule rule =
-        part.rules().stream()
-            .filter(candidate -> candidate.id().equals(id) && !candidate.implied())
-            .findFirst()
-            .orElseThrow(() ->
-                RefusedException.wrongStep(step, "part \"" + part.name() + "\" has no rule " + id));
+    Map<String, CheckedRule> written = new HashMap<>();
+    for (CheckedRule rule : part.rules()) {
+      if (!rule.implied()) {
+        written.putIfAbsent(rule.id(), rule);
+      }
+    }
+    for (String id : step.rules()) {
+      CheckedRule rule = written.get(id);
+      if (rule == null) {
+        throw RefusedException.wrongStep(step, "part \"" + part.name() + "\" has no rule " + id);
+      }
+      requireMovable(rule, edb, step);
+    }
+  }
+
+  private static void requireMovable(CheckedRule rule, EdbRelations edb, Step step)
+      throws RefusedException {
+    String id = rule.id();
     if (edb.isEdbRule(rule)) {
       throw RefusedException.wrongStep(
           step, id + " derives a constant relation and cannot move: every part has its own copy");
@@ -143,7 +157,7 @@ record Split(
   }
 
   private static boolean isRemembered(Placement placement, CheckedRule forwarder) {
-    return placement.parts().stream()
+    return forwarder.generatingStep() > 0 && placement.parts().stream()
         .flatMap(part -> part.rules().stream())
         .anyMatch(
             other -> other.rule().kind() == Rule.Kind.NEXT && forwarder.isGeneratedWith(other));
@@ -158,10 +172,10 @@ record Split(
         (ids.contains(rule.id()) ? moving : staying).add(rule);
       }
     }
+    Predicate<CheckedRule> servesMoving = CheckedRule.servingAnyOf(moving);
+    Predicate<CheckedRule> servesStaying = CheckedRule.servingAnyOf(staying);
     for (CheckedRule implied : part.rules()) {
-      if (implied.implied()
-          && moving.stream().anyMatch(implied::serves)
-          && staying.stream().noneMatch(implied::serves)) {
+      if (implied.implied() && servesMoving.test(implied) && !servesStaying.test(implied)) {
         ids.add(implied.id());
       }
     }

@@ -7,7 +7,6 @@ import dev.dedalus.value.Value.NodeValue;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 
 /**
  * A program without errors, with its parameters bound.
@@ -98,10 +97,13 @@ public record CheckedProgram(
 
   /** Whether a file is included under this prefix: {@code e} where there is {@code e::r}. */
   public boolean includes(String prefix) {
-    return Stream.concat(
-            globals.keySet().stream(),
-            components.stream().flatMap(component -> component.relations().keySet().stream()))
-        .anyMatch(name -> name.startsWith(prefix + "::"));
+    return hasPrefix(globals, prefix + "::")
+        || components.stream().anyMatch(one -> hasPrefix(one.relations(), prefix + "::"));
+  }
+
+  private static boolean hasPrefix(SortedMap<String, Relation> relations, String prefix) {
+    SortedMap<String, Relation> later = relations.tailMap(prefix);
+    return !later.isEmpty() && later.firstKey().startsWith(prefix);
   }
 
   /** The relation that a name denotes inside a component: its own before the globals. */

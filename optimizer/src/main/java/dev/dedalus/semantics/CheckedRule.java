@@ -1,5 +1,8 @@
 package dev.dedalus.semantics;
 
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Predicate;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
@@ -40,8 +43,8 @@ public record CheckedRule(String id, Rule rule, Optional<Rule> written, boolean 
 
   /** The step of a plan that generated it, from 1; 0 for rules of the program. */
   public int generatingStep() {
-    int dot = id.indexOf('.');
-    return id.startsWith("s") && dot > 1 ? Integer.parseInt(id.substring(1, dot)) : 0;
+    int dot = id.startsWith("s") ? id.indexOf('.') : -1;
+    return dot > 1 ? Integer.parseInt(id.substring(1, dot)) : 0;
   }
 
   /** Whether one step of a plan generated both. */
@@ -109,18 +112,33 @@ public record CheckedRule(String id, Rule rule, Optional<Rule> written, boolean 
    * forgets what that one derives, sends or takes apart its messages, or waits for its rows.
    */
   public boolean serves(CheckedRule other) {
-    String name = rule.head().relation();
-    if (rule.kind() == Rule.Kind.AFTER) {
-      return other.derives(GeneratedNames.shown(literals().getFirst().relation()));
-    }
-    return GeneratedNames.takesApart(name)
-        ? other.literals().stream()
-            .anyMatch(
-                read -> GeneratedNames.shown(read.relation()).equals(GeneratedNames.shown(name)))
-        : other.derives(GeneratedNames.shown(name));
+    return servingAnyOf(List.of(other)).test(this);
   }
 
-  private boolean derives(String relation) {
-    return shown().head().relation().equals(relation);
+  /** Returns a test whether an implied rule {@link #serves} at least one of the given rules. */
+  public static Predicate<CheckedRule> servingAnyOf(List<CheckedRule> rules) {
+    Set<String> derived = new HashSet<>();
+    rules.forEach(rule -> derived.add(rule.shown().head().relation()));
+    return implied -> {
+      String head = implied.rule().head().relation();
+      if (implied.rule().kind() == Rule.Kind.AFTER) {
+        return derived.contains(GeneratedNames.shown(implied.literals().getFirst().relation()));
+      }
+      String served = GeneratedNames.shown(head);
+      return GeneratedNames.takesApart(head)
+          ? rules.stream().anyMatch(rule -> rule.readsFormOf(served))
+          : derived.contains(served);
+    };
+  }
+
+  /** Whether the body reads a relation, or a relation that was generated for it. */
+  private boolean readsFormOf(String relation) {
+    for (BodyItem item : rule.body()) {
+      if (item instanceof BodyItem.Literal literal
+          && GeneratedNames.shown(literal.relation()).equals(relation)) {
+        return true;
+      }
+    }
+    return false;
   }
 }
