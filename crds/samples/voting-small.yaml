@@ -1,4 +1,4 @@
-# Voting with three participants on eight pods, one of them the router.
+# Voting with three participants on eight pods, including two routers.
 apiVersion: dedalus.dev/v1alpha1
 kind: DedalusProtocol
 metadata: {name: voting-small}

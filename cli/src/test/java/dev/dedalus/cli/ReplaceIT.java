@@ -45,7 +45,7 @@ class ReplaceIT {
     String all = objects();
 
     assertRefused("has no node router-0", "router-0");
-    assertRefused("first bring back replica-1-0", "replica-0-0", "--allow-ready");
+    assertRefused("first recover replica-1-0", "replica-0-0", "--allow-ready");
     assertEquals(
         "quorum-write: would delete the claim old-1 and the pod p-replica-1-0\n",
         replace("replica-1-0", "--dry-run").out());
@@ -69,7 +69,7 @@ class ReplaceIT {
         "--type=merge",
         "--patch={\"metadata\":{\"finalizers\":[\"example.com/held\"]}}");
     kubectl("delete", "pvc/old-2", "--wait=false");
-    assertRefused("first bring back replica-2-0", "replica-1-0", "--allow-ready");
+    assertRefused("first recover replica-2-0", "replica-1-0", "--allow-ready");
   }
 
   private void assertRefused(String expected, String... arguments) {

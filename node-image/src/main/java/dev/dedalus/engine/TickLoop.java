@@ -111,7 +111,9 @@ final class TickLoop {
               : switch (stores.owner(store)) {
                 case CountedRelation rows -> rows.endTick();
                 case TransientRelation relation -> relation.endTick();
-                case null, default -> throw new IllegalStateException("no rows end: " + store);
+                case null, default ->
+                    throw new IllegalStateException(
+                        "no relation ends the tick for this store: " + store);
               };
       if (last && changes) {
         changing.add(store);

@@ -66,7 +66,8 @@ final class DownstreamGateEnd implements GateEnd {
   public void arrived(String from, Fact fact) {
     GateBatchAssembler reader = readers.get(from);
     if (reader == null) {
-      throw new IllegalStateException("gate: " + fact.relation() + " comes from " + from);
+      throw new IllegalStateException(
+          "gate: received " + fact.relation() + " from the unexpected sender " + from);
     }
     if (fact.relation().equals(release)) {
       released.add(GateRows.integer(fact, 0));

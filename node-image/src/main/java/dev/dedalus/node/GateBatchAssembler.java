@@ -41,13 +41,18 @@ final class GateBatchAssembler {
     long number = GateRows.integer(fact, 0);
     if (number != coming) {
       throw new IllegalStateException(
-          "gate: batch " + coming + " is next, and " + fact.relation() + " is of " + number);
+          "gate: expected batch "
+              + coming
+              + ", but received "
+              + fact.relation()
+              + " of batch "
+              + number);
     }
     if (fact.relation().equals(end)) {
       long rows = GateRows.integer(fact, 1);
       if (rows != entries.size()) {
         throw new IllegalStateException(
-            "gate: batch " + coming + " has " + rows + " rows, and " + entries.size() + " came");
+            "gate: batch " + coming + " has " + rows + " rows, but " + entries.size() + " arrived");
       }
       batches.add(new StepBatch(entries));
       entries = new ArrayList<>();

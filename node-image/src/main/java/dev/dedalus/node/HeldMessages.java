@@ -69,7 +69,8 @@ final class HeldMessages {
     Batch oldest = batches.peek();
     if (oldest == null || oldest.number != number) {
       String next = oldest == null ? "none" : "batch " + oldest.number;
-      throw new IllegalStateException("gate: batch " + number + " is settled, and next is " + next);
+      throw new IllegalStateException(
+          "gate: batch " + number + " was settled, but the oldest outstanding is " + next);
     }
     batches.remove();
     messages -= oldest.messages.size() + oldest.unsent;

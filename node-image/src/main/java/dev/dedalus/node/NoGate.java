@@ -16,7 +16,8 @@ final class NoGate implements GateEnd {
 
   @Override
   public void arrived(String from, Fact fact) {
-    throw new IllegalStateException("gate: " + fact.relation() + " comes from " + from);
+    throw new IllegalStateException(
+        "gate: received " + fact.relation() + " from the unexpected sender " + from);
   }
 
   @Override

@@ -109,7 +109,7 @@ final class NodeLifecycle {
   /** Describes an I/O error. The message of some exceptions is only a file name. */
   static String sentence(IOException exception) {
     return exception instanceof AccessDeniedException denied
-        ? "no permission for " + denied.getFile()
+        ? "permission denied: " + denied.getFile()
         : String.valueOf(exception.getMessage());
   }
 

@@ -81,7 +81,12 @@ final class UpstreamGateEnd implements GateEnd {
     long next = takenBy.getOrDefault(taken.from(), -1L);
     if (taken.number() != next || next == number) {
       throw new IllegalStateException(
-          "gate: " + taken.from() + " has taken batch " + taken.number() + ", and next is " + next);
+          "gate: "
+              + taken.from()
+              + " acknowledged batch "
+              + taken.number()
+              + ", but the next is "
+              + next);
     }
     takenBy.put(taken.from(), next + 1);
     if (takenBy.values().stream().allMatch(each -> each > settled)) {

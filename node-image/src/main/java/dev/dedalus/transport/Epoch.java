@@ -52,7 +52,8 @@ public record Epoch(long startMillis, long random) implements Comparable<Epoch> 
   static Epoch read(ByteBuf in) throws MalformedFrameException {
     long startMillis = in.readLongLE();
     if (startMillis == Long.MAX_VALUE) {
-      throw new MalformedFrameException("an epoch that nothing can be later than");
+      throw new MalformedFrameException(
+          "an epoch has the maximum start time, so no later epoch could follow it");
     }
     return new Epoch(startMillis, in.readLongLE());
   }

@@ -161,7 +161,7 @@ final class Outbox {
   void confirm(long taken) throws MalformedFrameException {
     if (taken < 0 || taken >= next) {
       throw new MalformedFrameException(
-          "message " + taken + " is confirmed, " + (next - 1) + " were sent");
+          "message " + taken + " was acknowledged, but the last message sent is " + (next - 1));
     }
     if (taken > confirmed) {
       confirmed = taken;

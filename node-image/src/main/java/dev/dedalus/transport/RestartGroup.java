@@ -89,7 +89,7 @@ final class RestartGroup {
   void stated(String part, List<Epoch> stated) throws MalformedFrameException {
     if (stated.size() != lives.size()) {
       throw new MalformedFrameException(
-          stated.size() + " lives of a group of " + lives.size() + " parts");
+          stated.size() + " epochs were received for a group of " + lives.size() + " parts");
     }
     statements.put(part, List.copyOf(stated));
     agree();

@@ -124,7 +124,7 @@ public final class WireRelations {
   public int number(String relation) {
     Integer number = numbers.get(relation);
     if (number == null) {
-      throw new IllegalArgumentException("relation " + relation + " does not travel");
+      throw new IllegalArgumentException("relation " + relation + " is not sent under this plan");
     }
     return number;
   }
@@ -181,7 +181,7 @@ public final class WireRelations {
           relations[number].kind() == Kind.REPLY ? Optional.of(client.read(in)) : Optional.empty();
       return new WireMessage(relations[number], to, rows[number].read(in), shardOf(tag));
     } catch (IndexOutOfBoundsException end) {
-      throw new MalformedFrameException("a message ends too soon");
+      throw new MalformedFrameException("a message is truncated");
     }
   }
 

@@ -73,7 +73,7 @@ class OutboxTest {
     outbox.seal();
     MalformedFrameException wrong =
         assertThrows(MalformedFrameException.class, () -> outbox.confirm(2));
-    assertEquals("message 2 is confirmed, 1 were sent", wrong.getMessage());
+    assertEquals("message 2 was acknowledged, but the last message sent is 1", wrong.getMessage());
   }
 
   @Test

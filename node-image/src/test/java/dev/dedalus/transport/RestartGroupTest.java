@@ -65,7 +65,7 @@ class RestartGroupTest {
     RestartGroup group = new RestartGroup("a", A1, Set.of("b"));
     MalformedFrameException refused =
         assertThrows(MalformedFrameException.class, () -> group.stated("b", List.of(B1)));
-    assertEquals("1 lives of a group of 2 parts", refused.getMessage());
+    assertEquals("1 epochs were received for a group of 2 parts", refused.getMessage());
   }
 
   @Test

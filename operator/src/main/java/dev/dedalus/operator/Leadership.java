@@ -27,12 +27,13 @@ final class Leadership {
 
   /** For the election. The SDK 5.3.2 goes on after a loss, whatever its builder's name says. */
   LeaderCallbacks callbacks() {
-    return new LeaderCallbacks(() -> LOG.info("this operator leads"), this::lost, leader -> {});
+    return new LeaderCallbacks(
+        () -> LOG.info("this operator is now the leader"), this::lost, leader -> {});
   }
 
   private void lost() {
     if (!stopping) {
-      LOG.error("the lease is lost: another operator may lead, so this one ends at once");
+      LOG.error("the lease is lost; exiting, because another operator may be the leader now");
       Runtime.getRuntime().halt(LOST);
     }
   }

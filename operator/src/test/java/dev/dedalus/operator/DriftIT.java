@@ -72,7 +72,7 @@ class DriftIT {
             .build();
     fixture.client.resource(theirs).fieldManager("gitops").forceConflicts().serverSideApply();
     Condition degraded = fixture.await("echo", ConditionType.Degraded, Reason.FieldConflict);
-    assertEquals("Service/echo: .spec.type, which gitops applies as well", degraded.message());
+    assertEquals("Service/echo: .spec.type, which gitops also sets", degraded.message());
     int before = fixture.writes().size();
     fixture.awaitReconcile(() -> fixture.touch("echo-peers"));
     assertEquals(List.of(), fixture.writes().subList(before, fixture.writes().size()));

@@ -23,14 +23,16 @@ import java.util.TreeSet;
  *
  * <p>Precondition: every rule of the logical node that reads the channel is a {@code forget} rule
  * of this part. Its only changing literals are the rows to forget and one positive literal of the
- * channel.
+ * channel. The message must have no other effect, because two partitions can receive two such
+ * messages in opposite orders, which a single node cannot.
  *
  * <p>Proof: the partitions receive the message at different times. Let the unoptimized node receive
- * it when the first partition does. A permission to forget never expires, so the node may drop each
- * row at the moment when that row's partition drops it.
+ * it when the first partition does. A permission to forget a row lasts until the row is gone, so
+ * the node may drop each row at the moment when that row's partition drops it.
  *
- * <p>The message must have no other effect, because two partitions can receive two such messages in
- * opposite orders, which a single node cannot.
+ * <p>The proof covers the rows that exist when the first partition receives the message. A
+ * partition that receives it later can also drop a matching row that was inserted in between. No
+ * analysis checks that the program tolerates this.
  */
 public final class ForgetBounds {
   private ForgetBounds() {}

@@ -111,7 +111,7 @@ public final class NodeState {
    */
   public List<Row> rows(String relation) {
     if (engine == null) {
-      throw new IllegalStateException("the rows of an older state are gone");
+      throw new IllegalStateException("the rows of an older state are no longer available");
     }
     return engine.rows(relation);
   }

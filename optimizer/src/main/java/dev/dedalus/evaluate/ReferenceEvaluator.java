@@ -290,7 +290,8 @@ final class ReferenceEvaluator {
         follow(number, store, cell, -1);
         store.remove(cell);
       } else if (cell.count < 0) {
-        throw new IllegalStateException("fewer than no derivations: " + store.shape + cell.row);
+        throw new IllegalStateException(
+            "negative number of derivations: " + store.shape + cell.row);
       }
       store.drop(cell);
     }

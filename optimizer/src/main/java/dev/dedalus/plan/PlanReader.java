@@ -155,7 +155,8 @@ public final class PlanReader {
     if (!expected.equals(json.node().path(PlanTree.SHARDING))) {
       throw new PlanFormatException(
           PlanTree.SHARDING,
-          "program and steps give " + (expected.isMissingNode() ? "no shards" : expected));
+          "the program and the steps produce "
+              + (expected.isMissingNode() ? "no shards" : expected));
     }
   }
 

@@ -47,7 +47,7 @@ final class PlanTree {
     }
     JsonCursor stated = json.field(DURABILITY);
     if (!stated.text().equals(LOG)) {
-      throw stated.wrong("only \"" + LOG + "\" is known");
+      throw stated.wrong("expected \"" + LOG + "\"");
     }
     return program.logged();
   }

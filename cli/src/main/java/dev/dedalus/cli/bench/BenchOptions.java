@@ -64,7 +64,7 @@ public record BenchOptions(
       throw new IllegalArgumentException("there must be at least one request per connection");
     }
     if (ratePerSecond.isPresent() && ratePerSecond.getAsInt() < 1) {
-      throw new IllegalArgumentException("there must be at least one request a second");
+      throw new IllegalArgumentException("there must be at least one request per second");
     }
   }
 

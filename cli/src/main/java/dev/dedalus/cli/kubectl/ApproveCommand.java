@@ -57,9 +57,9 @@ final class ApproveCommand implements Callable<Integer> {
       if (plan.isPresent() && !plan.get().equals(proposed)) {
         throw CommandException.input(
             plan.get()
-                + " does not wait for approval, "
+                + " is not waiting for approval; the proposed plan is "
                 + proposed
-                + " does: see kubectl dedalus diff "
+                + ": see kubectl dedalus diff "
                 + name);
       }
       connected.approve(proposed);

@@ -49,12 +49,12 @@ final class BackupPodsCommand implements Callable<Integer> {
     try (Cluster connected = cluster.connect()) {
       String active = connected.protocol(name).getStatus().activePlan();
       if (active == null) {
-        throw CommandException.input(name + " does not run: see kubectl dedalus status " + name);
+        throw CommandException.input(name + " is not running: see kubectl dedalus status " + name);
       }
       Plan plan = connected.wholePlan(active);
       List<String> nodes = Backup.nodes(plan).stream().map(PhysicalNode::name).toList();
       if (nodes.isEmpty()) {
-        throw CommandException.input(name + " has no durable state, so there is no backup");
+        throw CommandException.input(name + " has no durable state to back up");
       }
       return target.take(name, plan, connected.transferPorts(active, nodes), terminal);
     }

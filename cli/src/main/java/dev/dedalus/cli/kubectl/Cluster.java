@@ -206,7 +206,8 @@ final class Cluster implements AutoCloseable {
   SortedMap<String, String> pods(String plan, List<String> nodes) throws CommandException {
     SortedMap<String, String> pods = configMap(plan).map(PlanPods::of).orElse(new TreeMap<>());
     if (!pods.keySet().containsAll(nodes)) {
-      throw CommandException.input("the ConfigMap " + plan + " does not say where all pods are");
+      throw CommandException.input(
+          "the ConfigMap " + plan + " does not list the pods of all nodes");
     }
     return pods;
   }
@@ -276,10 +277,10 @@ final class Cluster implements AutoCloseable {
 
   private String sentence(String kind, KubernetesClientException e) {
     if (e.getCode() == NOT_FOUND) {
-      return "the cluster does not know " + kind + ": install the chart dedalus-crds";
+      return "the cluster has no resource type " + kind + ": install the chart dedalus-crds";
     }
     if (e.getStatus() != null && e.getStatus().getMessage() != null) {
-      return "the API server says: " + e.getStatus().getMessage();
+      return "the API server returned an error: " + e.getStatus().getMessage();
     }
     Throwable cause = e;
     while (cause.getCause() != null) {

@@ -37,7 +37,7 @@ final class ComparePodsCommand implements Callable<Integer> {
     try (Cluster connected = cluster.connect()) {
       String active = connected.protocol(name).getStatus().activePlan();
       if (active == null) {
-        throw CommandException.failed(name + " does not run: see kubectl dedalus status " + name);
+        throw CommandException.failed(name + " is not running: see kubectl dedalus status " + name);
       }
       Plan plan = connected.wholePlan(active);
       List<String> nodes = List.copyOf(Backup.hosts(plan.placement()).keySet());

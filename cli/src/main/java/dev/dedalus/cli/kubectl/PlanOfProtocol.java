@@ -19,7 +19,7 @@ final class PlanOfProtocol {
     ProtocolResource found = cluster.protocol(protocol);
     if (asked.isPresent()) {
       if (!cluster.plan(asked.get()).getSpec().protocol().equals(protocol)) {
-        throw CommandException.input(asked.get() + " is no plan of " + protocol);
+        throw CommandException.input(asked.get() + " is not a plan of " + protocol);
       }
       return asked.get();
     }

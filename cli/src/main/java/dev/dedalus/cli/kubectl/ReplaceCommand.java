@@ -70,7 +70,7 @@ final class ReplaceCommand implements Callable<Integer> {
       ProtocolStatus status = connected.protocol(name).getStatus();
       String active = status.activePlan();
       if (active == null) {
-        throw CommandException.input(name + " does not run: see kubectl dedalus status " + name);
+        throw CommandException.input(name + " is not running: see kubectl dedalus status " + name);
       }
       Replacement.requireStablePlan(name, status);
       Placement placement = connected.wholePlan(active).placement();

@@ -87,7 +87,7 @@ final class Replacement {
                   survives,
                   down.isEmpty()
                       ? ""
-                      : "; first bring back "
+                      : "; first recover "
                           + names
                           + ", or see docs/operations.md#loss-of-a-quorum"));
     }

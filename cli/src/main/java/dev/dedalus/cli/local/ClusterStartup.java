@@ -106,7 +106,7 @@ final class ClusterStartup {
         probe.setReuseAddress(true);
       } catch (IOException e) {
         throw new LocalClusterException(
-            "port " + port + " is in use; choose another, or none to have a free one chosen", e);
+            "port " + port + " is in use; choose another, or omit --port to use a free port", e);
       }
     }
   }

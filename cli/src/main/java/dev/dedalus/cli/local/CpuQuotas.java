@@ -167,7 +167,7 @@ public final class CpuQuotas implements AutoCloseable {
       }
       groups.threads(folder).forEach(this::moveBack);
     } catch (IOException e) {
-      System.err.println("some control groups are left in " + folder + ": " + e.getMessage());
+      System.err.println("cannot remove all control groups in " + folder + ": " + e.getMessage());
     }
   }
 
@@ -220,7 +220,7 @@ public final class CpuQuotas implements AutoCloseable {
       try {
         Files.deleteIfExists(folder);
       } catch (IOException e) {
-        System.err.println("a control group is left: " + e.getMessage());
+        System.err.println("cannot remove a control group: " + e.getMessage());
       }
     }
     removed = true;

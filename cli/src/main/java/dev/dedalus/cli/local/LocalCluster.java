@@ -198,7 +198,7 @@ public final class LocalCluster implements AutoCloseable {
     try {
       directory.delete();
     } catch (IOException e) {
-      System.err.println("some files are left in " + directory.root() + ": " + e.getMessage());
+      System.err.println("cannot delete all files in " + directory.root() + ": " + e.getMessage());
     }
     if (interrupted) {
       Thread.currentThread().interrupt();

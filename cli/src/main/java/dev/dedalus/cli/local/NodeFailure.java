@@ -22,6 +22,6 @@ public record NodeFailure(String name, int exitStatus, Path log, List<String> la
   public String sentence() {
     return exitStatus > SIGNALS
         ? name + " was killed (signal " + (exitStatus - SIGNALS) + ")"
-        : name + " ended with exit status " + exitStatus;
+        : name + " exited with status " + exitStatus;
   }
 }

@@ -108,7 +108,8 @@ public final class LoadRun {
               .anyMatch(replies -> !replies.isEmpty());
       if (!answered) {
         throw CommandException.input(
-            load.name() + " is never answered: leave it out of the workload to drive the others");
+            load.name()
+                + " declares no reply; remove it from the workload to measure the other requests");
       }
     }
     CheckedProgram program = inputs.program();
@@ -145,7 +146,7 @@ public final class LoadRun {
         .errors()
         .println(
             report.plan()
-                + ": not every request got exactly one right reply: "
+                + ": not every request got exactly one correct reply: "
                 + requests.lost()
                 + " lost, "
                 + requests.duplicated()

@@ -167,7 +167,7 @@ public final class MigratableProtocol implements AutoCloseable {
     try {
       data.delete(logs);
     } catch (IOException left) {
-      terminal.errors().println("some files are left in " + logs + ": " + left.getMessage());
+      terminal.errors().println("cannot delete all files in " + logs + ": " + left.getMessage());
     }
   }
 

@@ -32,7 +32,7 @@ class ReplacementTest {
     assertEquals(ALLOWED, replace(store, "store-0-0", "store-1-0"));
     assertEquals(
         "replacing store-0-0 would leave 3 of the logical nodes of store down, but it survives 2;"
-            + " first bring back store-1-0, store-4-0, or see docs/operations.md#loss-of-a-quorum",
+            + " first recover store-1-0, store-4-0, or see docs/operations.md#loss-of-a-quorum",
         replace(store, "store-1-0", "store-4-0"));
   }
 
@@ -41,7 +41,7 @@ class ReplacementTest {
     Placement chain = plan("store[3]", "recovers from peers;", "{}");
     assertEquals(ALLOWED, replace(chain, "store-0-0"));
     assertTrue(replace(chain).endsWith("but it survives 0"));
-    assertTrue(replace(chain, "store-0-0", "store-2-0").contains("first bring back store-2-0"));
+    assertTrue(replace(chain, "store-0-0", "store-2-0").contains("first recover store-2-0"));
     Placement single = plan("store[1]", "recovers from peers;", "{}");
     assertTrue(replace(single, "store-0-0").endsWith("but it survives 0"));
   }
@@ -57,7 +57,7 @@ class ReplacementTest {
     Placement sharded = plan("store[3] survives 1", "recovers from peers;", "{maxPods: 8}");
     assertEquals(6, sharded.nodes().size());
     assertEquals(ALLOWED, replace(sharded, "store-1-1", "store-2-1"));
-    assertTrue(replace(sharded, "store-1-0").contains("first bring back store-1-0"));
+    assertTrue(replace(sharded, "store-1-0").contains("first recover store-1-0"));
   }
 
   @Test

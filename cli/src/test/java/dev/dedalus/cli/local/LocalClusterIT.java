@@ -116,7 +116,7 @@ class LocalClusterIT {
     try (LocalCluster cluster = LocalCluster.start(options(once).restarting(), listener)) {
       assertTrue(cluster.handle("a-0-0").destroyForcibly());
       NodeFailure failure = failures.poll(50, TimeUnit.SECONDS);
-      assertEquals("a-0-0 ended with exit status 5", failure == null ? "" : failure.sentence());
+      assertEquals("a-0-0 exited with status 5", failure == null ? "" : failure.sentence());
       assertEquals(LocalOptions.RESTARTS_MAX, restarts.size());
       assertEquals(1, cluster.failures().size());
     }
@@ -129,7 +129,7 @@ class LocalClusterIT {
             LocalClusterException.class,
             () -> LocalCluster.start(options(node("a-0-0"), node("b-0-0", "--fail")), listener));
     assertEquals(
-        "b-0-0 ended with exit status 5 while starting\nits last output:\n  something is missing",
+        "b-0-0 exited with status 5 while starting\nits last output:\n  something is missing",
         e.getMessage());
     assertEquals(0, ProcessHandle.current().children().filter(ProcessHandle::isAlive).count());
   }
@@ -167,7 +167,7 @@ class LocalClusterIT {
       LocalClusterException e =
           assertThrows(LocalClusterException.class, () -> LocalCluster.start(options, listener));
       assertEquals(
-          "port " + port + " is in use; choose another, or none to have a free one chosen",
+          "port " + port + " is in use; choose another, or omit --port to use a free port",
           e.getMessage());
       assertEquals(List.of(), progress);
     }

@@ -149,7 +149,7 @@ class RunIT {
       assertEquals(
           "dedalus: port "
               + port
-              + " is in use; choose another, or none to have a free one chosen\n",
+              + " is in use; choose another, or omit --port to use a free port\n",
           command.errors());
     }
     assertEquals(List.of(), CliProcess.files(temporary));

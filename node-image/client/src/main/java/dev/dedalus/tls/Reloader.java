@@ -147,7 +147,7 @@ public final class Reloader<T> implements AutoCloseable {
   private void reject(List<FileContent> files, @Nullable String reason) {
     if (error.isEmpty() || !files.equals(rejected)) {
       failures.incrementAndGet();
-      warn.accept("not reloaded: " + reason + "; the previous version stays in force");
+      warn.accept("not reloaded: " + reason + "; the previous version stays in use");
     }
     rejected = files;
     error = Optional.of(String.valueOf(reason));

@@ -42,7 +42,7 @@ final class AggregateInput implements HeadSink, MemoryOwner {
 
   @Override
   public void derive() {
-    throw new IllegalStateException("a momentary rule derives what stands");
+    throw new IllegalStateException("a transient rule derived a row of a retained aggregate input");
   }
 
   @Override

@@ -60,7 +60,7 @@ public final class RecursiveRelation implements HeadSink, MemoryOwner {
 
   @Override
   public void support(int sign) {
-    throw new IllegalStateException("rows of a cycle are derived anew, not taken back");
+    throw new IllegalStateException("rows of a recursive relation are recomputed, never retracted");
   }
 
   /** Records a changed row of the input. */

@@ -32,7 +32,7 @@ final class StreamedAggregateInput implements HeadSink {
 
   @Override
   public void derive() {
-    throw new IllegalStateException("a momentary rule derives what stands");
+    throw new IllegalStateException("a transient rule derived a row of a retained aggregate input");
   }
 
   @Override

@@ -65,7 +65,7 @@ final class TransientOutput implements HeadSink, MemoryOwner {
 
   @Override
   public void support(int sign) {
-    throw new IllegalStateException("a standing rule derives what is sent in single ticks only");
+    throw new IllegalStateException("an incremental rule derived a row of a transient output");
   }
 
   /** Removes the messages after they were sent. */

@@ -129,7 +129,7 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
 
   @Override
   public void support(int sign) {
-    throw new IllegalStateException("a standing rule derives what stands for a tick only");
+    throw new IllegalStateException("an incremental rule derived a row of a transient relation");
   }
 
   @Override

@@ -44,7 +44,10 @@ public final class ApiErrors {
       case FORBIDDEN ->
           new Applied.Held(
               Reason.WaitingForCluster,
-              "the API server forbids " + key + " (a quota, or missing rights?): " + message);
+              "the API server forbids "
+                  + key
+                  + " (check resource quotas and RBAC permissions): "
+                  + message);
       default -> throw refusal;
     };
   }

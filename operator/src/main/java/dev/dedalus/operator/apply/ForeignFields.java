@@ -30,7 +30,7 @@ final class ForeignFields {
   }
 
   /**
-   * A phrase for each, {@code .spec.type, which gitops applies as well}.
+   * A phrase for each, {@code .spec.type, which gitops also sets}.
    *
    * @param managed who has written which fields
    * @param desired what is ours to say, and nothing else
@@ -59,7 +59,7 @@ final class ForeignFields {
     }
     if (fields.isEmpty()) {
       if (!desired.equals(actual)) {
-        found.add(path + ", which " + manager + " applies as well");
+        found.add(path + ", which " + manager + " also sets");
       }
       return;
     }
@@ -94,7 +94,7 @@ final class ForeignFields {
     try {
       return MAPPER.readTree(key);
     } catch (JsonProcessingException e) {
-      throw new IllegalArgumentException("the API server writes keys as JSON: " + key, e);
+      throw new IllegalArgumentException("a key in managedFields is not valid JSON: " + key, e);
     }
   }
 }

@@ -53,7 +53,7 @@ public final class PlanConfigMap {
     try (GZIPOutputStream gzip = new GZIPOutputStream(bytes)) {
       gzip.write(json.getBytes(StandardCharsets.UTF_8));
     } catch (IOException e) {
-      throw new UncheckedIOException("memory can be written to", e);
+      throw new UncheckedIOException("cannot compress the plan in memory", e);
     }
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
   }

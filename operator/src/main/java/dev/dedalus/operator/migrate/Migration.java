@@ -145,7 +145,7 @@ public final class Migration {
           "router pod "
               + stuck.get()
               + " does not terminate, and a cutover is unsafe while it may still acknowledge"
-              + " writes; if its host is down for certain, run kubectl delete pod --force "
+              + " writes; if you are sure that its host is down, run kubectl delete pod --force "
               + stuck.get();
       return Optional.of(serving(Stage.WaitingForOldPods, message, true));
     }

@@ -121,8 +121,8 @@ public final class PortForwardStateTransfer implements StateTransfer {
   public void transferDelta(Blueprint to) throws IOException {
     Preparation preparation =
         preparation(to)
-            .orElseThrow(
-                () -> new IOException("nodes of " + to.planName() + " have to be prepared again"));
+            .orElseThrow(() ->
+                new IOException("the bulk copy to plan " + to.planName() + " must be repeated"));
     try {
       preparation.handover().follow();
     } catch (IOException | RuntimeException failed) {

@@ -131,7 +131,7 @@ public final class AsyncPlanner {
         Reason.PlanningTooLong,
         "no plan was found in "
             + budget.toSeconds()
-            + " s: lower spec.goals, or switch off rewrites with spec.plan.rewrites.disabled");
+            + " s: lower spec.goals, or disable rewrites with spec.plan.rewrites.disabled");
   }
 
   private static PlanOutcome defect(Throwable defect) {

@@ -77,9 +77,9 @@ public final class ProtocolPlanner {
               + plan.hash()
               + ", step "
               + fails.step()
-              + ", does not hold: "
+              + ", failed the certificate check: "
               + fails.sentence()
-              + ": report it");
+              + "; please report this internal error");
     }
     String packed = PlanConfigMap.pack(text);
     PlanContent content = PlanContents.of(plan, text, nodeImage);
@@ -89,7 +89,7 @@ public final class ProtocolPlanner {
           Reason.PlanTooLarge,
           "the plan has "
               + bytes
-              + " bytes packed, with its nodes' addresses; a ConfigMap holds "
+              + " bytes when compressed, including its node addresses, but a ConfigMap holds "
               + PlanConfigMap.BYTES_MAX
               + ": make the program smaller");
     }

@@ -140,7 +140,7 @@ public final class Autoscaler {
   private static String why(PodLoad load) {
     return String.format(
         Locale.ROOT,
-        "%s used %.0f %% of what it may at %,.0f replies/s%s",
+        "%s used %.0f %% of its available CPU at %,.0f replies/s%s",
         load.busiest(),
         load.share() * 100,
         load.repliesPerSecond(),

@@ -1,12 +1,12 @@
 package dev.dedalus.operator.scale;
 
 /**
- * What the pods of a protocol did for a while.
+ * The load on the pods of a protocol during one interval.
  *
- * @param busiest the name of the pod that used most of what it may use
- * @param share of what it may use, a whole core where it has no limit; 1 is all
- * @param repliesPerSecond of all routers
- * @param overloaded whether routers refused requests, or waited in vain for replies
+ * @param busiest the name of the pod with the highest {@code share}
+ * @param share that pod's CPU use as a fraction of its limit, or of one core if it has no limit
+ * @param repliesPerSecond the total of all routers
+ * @param overloaded whether routers rejected requests, or requests timed out
  * @param fullness the highest fraction of a storage quota that any pod uses
  */
 public record PodLoad(

@@ -70,8 +70,11 @@ final class AffinityCheck {
           manifest.problem(
               ManifestCode.NOT_ALLOWED,
               path,
-              path + " is none of Kubernetes: " + (where.isEmpty() ? "it" : where) + " is wrong",
-              "it must be as in a pod: kubectl explain pod.spec.affinity --recursive"));
+              path
+                  + " is not a valid Kubernetes affinity: "
+                  + (where.isEmpty() ? "its value" : where)
+                  + " is wrong",
+              "write it as in a pod; see kubectl explain pod.spec.affinity --recursive"));
     }
   }
 

@@ -16,7 +16,7 @@ class ForeignFieldsTest {
   @Test
   void aFieldThatSomeoneElseAppliesOtherwise() throws JsonProcessingException {
     assertEquals(
-        List.of(".spec.type, which gitops applies as well"),
+        List.of(".spec.type, which gitops also sets"),
         of("gitops", "Apply", TYPE, "{\"spec\": {\"type\": \"NodePort\"}}"));
   }
 
@@ -58,8 +58,7 @@ class ForeignFieldsTest {
                             {"port": 8080, "protocol": "TCP", "name": "web"}]}}
         """;
     assertEquals(
-        List.of(
-            ".spec.ports[{\"port\":8080,\"protocol\":\"TCP\"}].name, which gitops applies as well"),
+        List.of(".spec.ports[{\"port\":8080,\"protocol\":\"TCP\"}].name, which gitops also sets"),
         of("gitops", "Apply", fields, actual));
   }
 

@@ -52,8 +52,8 @@ class ProtocolPlannerTest {
             Reason.NotCertified,
             "plan "
                 + plan.hash()
-                + ", step 1, does not hold: the head of r2 has another key (votes(s, c, id, v)):"
-                + " report it"),
+                + ", step 1, failed the certificate check: the head of r2 has another key (votes(s, c, id, v));"
+                + " please report this internal error"),
         ProtocolPlanner.outcome(plan, wrong, IMAGE));
   }
 }

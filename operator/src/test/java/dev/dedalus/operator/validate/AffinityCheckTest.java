@@ -19,7 +19,7 @@ class AffinityCheckTest {
     ManifestProblem problem = check("requiredDuringScheduling: []").getFirst();
     assertEquals("spec.pods.podTemplate.affinity.podAffinity", problem.path());
     assertEquals(
-        "spec.pods.podTemplate.affinity.podAffinity is none of Kubernetes:"
+        "spec.pods.podTemplate.affinity.podAffinity is not a valid Kubernetes affinity:"
             + " .requiredDuringScheduling is wrong",
         problem.message());
   }
