@@ -71,7 +71,8 @@ class PlanCommandTest {
   /** The documentation shows this picture. */
   @Test
   void drawsPlans() throws IOException {
-    Golden.check(Path.of("../docs/voting-small.svg"), done("explain", "--output", "svg", SMALL));
+    Golden.check(
+        Path.of("../docs/internals/voting-small.svg"), done("explain", "--output", "svg", SMALL));
     String page = done("explain", "--output", "html", SMALL);
     assertTrue(page.startsWith("<!doctype html>\n"), page);
   }
