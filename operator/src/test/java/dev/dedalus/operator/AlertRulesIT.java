@@ -36,9 +36,9 @@ class AlertRulesIT {
   @Test
   void everyAlertIsTestedAndDocumentedAndLinksToItsSection(TestCluster cluster) throws IOException {
     String tests = Files.readString(TESTS);
-    String page = Files.readString(Path.of("../docs/monitoring.md"));
+    String page = Files.readString(Path.of("../docs/operate/monitoring.md"));
     List<String> links =
-        Files.readAllLines(Path.of("../docs/troubleshooting.md")).stream()
+        Files.readAllLines(Path.of("../docs/operate/troubleshooting.md")).stream()
             .filter(line -> line.startsWith("## "))
             .map(line -> line.substring(3).toLowerCase(Locale.ROOT).replace(' ', '-'))
             .map(anchor -> "https://example.com/help#" + anchor)

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands and programs of docs/authentication.md against routers with TLS and rules. */
+/** Runs the examples of docs/operate/authentication.md against routers with TLS and rules. */
 @Timeout(600)
 @Tag("slow-docs")
 class AuthenticationPageIT {
@@ -141,7 +141,7 @@ class AuthenticationPageIT {
   /** Runs the first code block after a heading, and returns its output. */
   private String example(String heading, String name, String url, String... command)
       throws IOException, InterruptedException {
-    String page = Files.readString(CliProcess.ROOT.resolve("docs/authentication.md"));
+    String page = Files.readString(CliProcess.ROOT.resolve("docs/operate/authentication.md"));
     int start = page.indexOf('\n', page.indexOf("```", page.indexOf(heading + "\n"))) + 1;
     Files.writeString(directory.resolve(name), page.substring(start, page.indexOf("```", start)));
     List<String> words = new ArrayList<>(List.of(command));
