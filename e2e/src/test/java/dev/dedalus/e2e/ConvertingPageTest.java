@@ -11,9 +11,9 @@ import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Each text in a dialect of docs/converting.md becomes the program behind it. */
+/** Each text in a dialect of docs/write/converting.md becomes the program behind it. */
 class ConvertingPageTest {
-  private static final Path FILE = Path.of("docs/converting.md");
+  private static final Path FILE = Path.of("docs/write/converting.md");
 
   @Test
   void textsBecomeTheProgramsBehindThem() {

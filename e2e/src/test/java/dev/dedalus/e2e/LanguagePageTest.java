@@ -22,10 +22,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The examples of docs/language.md are correct. */
+/** The examples of docs/write/language.md are correct. */
 class LanguagePageTest {
   private static List<MarkdownPage.Block> examples() {
-    return Stream.of("docs/language.md", "docs/testing.md")
+    return Stream.of("docs/write/language.md", "docs/write/testing.md")
         .flatMap(page -> MarkdownPage.read(Path.of(page)).blocks("ded").stream())
         .toList();
   }

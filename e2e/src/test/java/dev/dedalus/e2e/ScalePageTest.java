@@ -23,9 +23,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The examples of docs/writing-for-scale.md are spread over as many nodes as it says. */
+/** The examples of docs/write/scaling.md are spread over as many nodes as it says. */
 class ScalePageTest {
-  private static final Path PAGE = Path.of("docs/writing-for-scale.md");
+  private static final Path PAGE = Path.of("docs/write/scaling.md");
+  private static final String ADVICE = "optimizer/src/test/resources/dev/dedalus/advice";
   private static final int PODS = 12;
 
   @Test
@@ -38,11 +39,12 @@ class ScalePageTest {
   @Test
   void theTableSaysWhatTheAdviceBrings() {
     String page = String.join("\n", Repository.lines(PAGE));
-    Pattern row = Pattern.compile("\\| \\[(\\w+)]\\((\\S+)\\.ded\\) .* ([0-9.]+ x) \\|");
+    assertTrue(page.contains("`" + ADVICE + "`"));
+    Pattern row = Pattern.compile("\\| `(\\w+)` .* ([0-9.]+ x) \\|");
     List<String> protocols = new ArrayList<>();
     for (Matcher found = row.matcher(page); found.find(); ) {
-      Path advice = PAGE.resolveSibling(found.group(2) + ".txt").normalize();
-      String gain = "  " + found.group(3) + "  ";
+      Path advice = Path.of(ADVICE, found.group(1) + ".txt");
+      String gain = "  " + found.group(2) + "  ";
       assertTrue(
           Repository.lines(advice).stream().anyMatch(line -> line.startsWith(gain)), found.group());
       protocols.add(found.group(1));

@@ -11,13 +11,13 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import javax.tools.ToolProvider;
 
-/** Builds a jar with the example function of docs/functions.md, or with a variant of it. */
+/** Builds a jar with the example function of docs/write/functions.md, or with a variant of it. */
 final class FunctionJar {
   private FunctionJar() {}
 
   /** Returns the page's first code block in a language. */
   static String example(String language) throws IOException {
-    String page = Files.readString(CliProcess.ROOT.resolve("docs/functions.md"));
+    String page = Files.readString(CliProcess.ROOT.resolve("docs/write/functions.md"));
     int start = page.indexOf("```" + language + "\n") + language.length() + 4;
     return page.substring(start, page.indexOf("```", start));
   }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The function of docs/functions.md in a jar, and the program there with and without it. */
+/** The function of docs/write/functions.md in a jar, and the program there with and without it. */
 @Timeout(300)
 class FunctionsPageIT {
   @TempDir private Path temporary = Path.of("");
