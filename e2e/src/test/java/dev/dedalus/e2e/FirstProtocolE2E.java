@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /** Executes the Kubernetes quickstart from top to bottom, and compares the output that it shows. */
 @NeedsCluster(nodes = 3)
 class FirstProtocolE2E {
-  private static final Path PAGE = Path.of("docs/first-protocol.md");
+  private static final Path PAGE = Path.of("docs/start/quickstart.md");
   private static final String PROMPT = "    $ ";
   private static final String NAMESPACE = "first";
 
