@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -18,33 +19,34 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Executes docs/tutorial.md from top to bottom: writes its files, runs its commands, and compares
- * their output with the page. A code block names its file after the language, followed by {@code
- * append} if it extends the file. In the output, a line of two dots matches any omitted lines.
+ * Executes docs/start/tutorial.md from top to bottom: edits its files, runs its commands, and
+ * compares their output with the page. The title of a code block names a file. A {@code diff} block
+ * edits the file, a title that begins with "end of" extends it, and any other block replaces it. In
+ * the output, a line of two dots matches any omitted lines.
  */
 @Timeout(600)
 class TutorialIT {
-  private static final Pattern FILE = Pattern.compile("```\\w+ (\\S+)( append)?");
+  private static final Pattern FILE = Pattern.compile("```(\\w+) title=\"(end of )?(\\S+)\"");
   private static final Pattern FAILURE = Pattern.compile(": (error |failed)");
+  private static final String FENCE = "```";
   private static final String COMMAND = "    ./dedalus ";
 
   @TempDir private Path temporary = Path.of("");
   @TempDir private Path folder = Path.of("");
 
   private final List<CliProcess> running = new ArrayList<>();
-  private int files;
+  private int edits;
   private int commands;
 
   @Test
   void everyFileAndEveryCommandIsAsThePageSays() throws Exception {
     Deque<String> lines =
-        new ArrayDeque<>(Files.readAllLines(CliProcess.ROOT.resolve("docs/tutorial.md")));
+        new ArrayDeque<>(Files.readAllLines(CliProcess.ROOT.resolve("docs/start/tutorial.md")));
     try {
       while (!lines.isEmpty()) {
         String line = lines.pop();
-        Matcher file = FILE.matcher(line);
-        if (file.matches()) {
-          write(file.group(1), file.group(2) != null, lines);
+        if (line.startsWith(FENCE)) {
+          edit(line, block(lines));
         } else if (line.startsWith(COMMAND)) {
           execute(line.substring(COMMAND.length()), output(lines));
         }
@@ -56,18 +58,52 @@ class TutorialIT {
     } finally {
       running.forEach(CliProcess::close);
     }
-    assertTrue(files >= 8 && commands >= 14, files + " files, " + commands + " commands");
+    assertTrue(edits >= 11 && commands >= 14, edits + " edits, " + commands + " commands");
   }
 
-  private void write(String name, boolean append, Deque<String> lines) throws Exception {
-    files++;
-    Path file = folder.resolve(name);
-    assertTrue(Files.exists(file), "dedalus init has not created " + name);
-    List<String> text = new ArrayList<>(append ? Files.readAllLines(file) : List.of());
-    while (!lines.getFirst().equals("```")) {
-      text.add(lines.pop());
+  /** Reads a code block, including its closing fence. */
+  private static List<String> block(Deque<String> lines) {
+    List<String> block = new ArrayList<>();
+    for (String line = lines.pop(); !line.equals(FENCE); line = lines.pop()) {
+      block.add(line);
+    }
+    return block;
+  }
+
+  private void edit(String fence, List<String> block) throws Exception {
+    edits++;
+    Matcher title = FILE.matcher(fence);
+    assertTrue(title.matches(), "the code block names no file: " + fence);
+    Path file = folder.resolve(title.group(3));
+    assertTrue(Files.exists(file), "dedalus init has not created " + file);
+    List<String> text = new ArrayList<>(Files.readAllLines(file));
+    if (title.group(1).equals("diff")) {
+      patch(text, block);
+    } else {
+      if (title.group(2) == null) {
+        text.clear();
+      }
+      text.addAll(block);
     }
     Files.write(file, text);
+  }
+
+  /** Applies a diff, which must fit in exactly one place so that a reader cannot misplace it. */
+  private static void patch(List<String> text, List<String> diff) {
+    List<String> before = without("+", diff);
+    int start = Collections.indexOfSubList(text, before);
+    assertTrue(start >= 0, "the file does not contain " + before);
+    assertEquals(start, Collections.lastIndexOfSubList(text, before), "ambiguous: " + before);
+    text.subList(start, start + before.size()).clear();
+    text.addAll(start, without("-", diff));
+  }
+
+  /** Returns one side of a diff: the lines that lack the marker, without their first column. */
+  private static List<String> without(String marker, List<String> diff) {
+    return diff.stream()
+        .filter(line -> !line.startsWith(marker))
+        .map(line -> line.isEmpty() ? line : line.substring(1))
+        .toList();
   }
 
   /** Reads the output that the page shows for a command. */
