@@ -43,6 +43,9 @@ import picocli.CommandLine.Option;
       "  dedalus apply crds/samples/twopc.yaml",
       "  dedalus apply --base crds/samples/twopc.yaml",
       "",
+      "The new processes start next to the old processes, and take over their durable state"
+          + " and their client ports. The command reports for how long requests waited.",
+      "",
       "Exits with status 1 if the input is invalid or durable rows would be lost, and with "
           + "status 3 if the migration fails."
     })

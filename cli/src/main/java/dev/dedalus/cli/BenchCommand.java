@@ -52,6 +52,44 @@ import picocli.CommandLine.Option;
       "  dedalus bench --compare --machine 0.05 crds/samples/voting-small.yaml",
       "  dedalus bench --requests 1000000 crds/samples/voting-small.yaml",
       "",
+      "The command checks every reply against its request, and does not restart a process"
+          + " that dies. The manifest's workload determines the kinds and sizes of the requests."
+          + " Strings are drawn from 10,000 values, so that a store stops growing. WALs are"
+          + " temporary files.",
+      "",
+      "Closed loop: Compare only runs with the same --outstanding, because the cost of a"
+          + " request depends on how many requests share a step. With `sharded by`, the baseline"
+          + " gets the same keys as the plan, and a request that is rejected as busy is sent again"
+          + " with the same key after 500 ms, so that a hot shard cannot shed its load.",
+      "",
+      "Open loop: Requests are evenly spaced, and latency is measured from the scheduled"
+          + " time. A request beyond --outstanding is not sent and counts as refused. A request"
+          + " times out after ten seconds.",
+      "",
+      "Connections: The number can be 1 to 1,000, and is rounded up so that all routers get"
+          + " equally many. In an unsharded plan, a router sends all `to any` requests of a client"
+          + " to one instance, so use several connections for each instance.",
+      "",
+      "Warm-up: It ends when no process has spent more than 0.1 s of the last 2 s compiling."
+          + " A plan with many processes warms up more slowly. With --threads, one JVM compiles the"
+          + " shared code once, and the limit is 0.6 s. The CPU time then covers each node's own"
+          + " threads, but memory and garbage collection cover all nodes. --bind and the options for"
+          + " TLS and access rules cannot be combined with --threads.",
+      "",
+      "Comparison: --compare starts both sides, and loads them in turn. It prints the ratio"
+          + " of the busiest nodes' median CPU time per request, and the predicted throughput ratio.",
+      "",
+      "CPU quotas: On a host with few cores, only --machine shows a plan's speed-up as"
+          + " throughput. It needs cgroups v1 or v2. The quotas can add up to four fifths of the"
+          + " cores; the rest is for the load generator and the JIT compilers. Latency includes the"
+          + " time for which processes are throttled, so many requests must be in flight to saturate"
+          + " the busiest process.",
+      "",
+      "With both --machine and --compare, the plan's --outstanding is multiplied by the"
+          + " largest partition count of any part, up to 4,000 for each router. Both sides are"
+          + " loaded at once if their quotas fit together. Choose such a quota, because only then do"
+          + " cold CPU caches and other load on the host affect both sides equally.",
+      "",
       "Exits with status 1 if a request was lost, answered too often or answered "
           + "incorrectly, with status 3 if a node died, and with status 130 if the benchmark was "
           + "interrupted."

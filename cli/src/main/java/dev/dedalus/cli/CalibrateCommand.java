@@ -43,7 +43,12 @@ import picocli.CommandLine.Option;
       "",
       "Examples:",
       "  dedalus calibrate -o here.json",
-      "  dedalus calibrate --from voting-small -o busy.json"
+      "  dedalus calibrate --from voting-small -o busy.json",
+      "",
+      "The command runs ten protocols in turn, with nodes as threads, and fits the"
+          + " coefficients to their CPU time. With --from, it instead observes the protocol for ten"
+          + " seconds, scales the default coefficients to match the CPU time of the busiest nodes,"
+          + " and records the skew of the keys."
     })
 final class CalibrateCommand implements Callable<Integer> {
   private static final Duration WARMUP = Duration.ofMillis(2_700);

@@ -36,11 +36,14 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  dedalus call voting-small command hello",
       "  dedalus call quorum-write put item=a version=1 content=0x00ff",
-      "  dedalus call quorum-write get --json '{\"item\": \"a\"}'",
+      "  dedalus call quorum-write get --json '{\"item\": \"a\"}' --timeout 2s",
       "",
       "Give fields by name or by position. Write strings as plain text, bytes as text or as"
           + " 0x followed by hexadecimal digits, and tuples and sets as JSON. Put -- before a "
           + "value that starts with a dash.",
+      "",
+      "The same user must have started the protocol. The JSON output is the router's HTTP"
+          + " response, with bytes in base64.",
       "",
       "Exits with status 3 if the request fails or no reply arrives in time."
     })

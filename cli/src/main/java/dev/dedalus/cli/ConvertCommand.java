@@ -32,11 +32,16 @@ import picocli.CommandLine.Parameters;
     description = "Translates a program from another Dedalus dialect.",
     footer = {
       "",
-      "Example:",
+      "Examples:",
+      "  dedalus convert --from hydroflow"
+          + " optimizer/src/test/resources/dev/dedalus/convert/hydroflow/leader.in",
+      "  dedalus convert --from molly --output json"
+          + " optimizer/src/test/resources/dev/dedalus/convert/molly/deliver.in",
       "  dedalus convert --from paper"
           + " optimizer/src/test/resources/dev/dedalus/convert/paper/counter.in",
       "",
-      "The command reports its assumptions on standard error. See docs/converting.md for "
+      "The command reports its assumptions on standard error, and names the"
+          + " program after the input file. See docs/write/converting.md for "
           + "the dialects.",
       "",
       "Exits with status 1 if the input cannot be converted."

@@ -26,7 +26,7 @@ import picocli.CommandLine.ScopeType;
       "  70   An internal error occurred.",
       "  130  A benchmark was interrupted.",
       "",
-      "Run 'dedalus COMMAND --help' for a command's options. See also docs/command-line.md."
+      "Run 'dedalus COMMAND --help' for a command's options. See also docs/reference/commands.md."
     })
 final class DedalusCommand implements Callable<Integer> {
   private final Terminal terminal;

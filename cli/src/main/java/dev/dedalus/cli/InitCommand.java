@@ -20,7 +20,14 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "init",
     description = "Creates a project with a working program, tests and a manifest.",
-    footer = {"", "Example:", "  dedalus init ledger"})
+    footer = {
+      "",
+      "Example:",
+      "  dedalus init ledger",
+      "",
+      "The directory must not exist yet. It gets NAME.ded (the program and its tests),"
+          + " NAME.yaml (the manifest), kustomization.yaml and README.md."
+    })
 final class InitCommand implements Callable<Integer> {
   private static final List<String> FILES =
       List.of("NAME.ded", "NAME.yaml", "kustomization.yaml", "README.md");

@@ -44,6 +44,17 @@ import picocli.CommandLine.Parameters;
       "  dedalus status",
       "  dedalus status voting-small --watch",
       "",
+      "The command samples every process twice within a second. The column `load` has one bar"
+          + " for each process: a full bar is one core, and a dot marks a process that does not"
+          + " respond. `skew` is the messages that the busiest partition receives, divided by the"
+          + " mean. The routers measure the latency. The output also shows a live migration, the"
+          + " processes that are not ready, and the shards of each partition.",
+      "",
+      "A shard is hot if it gets at least 50 requests per second, and more than twice the"
+          + " mean rate of the other shards. It is stalled if it had requests in flight at both"
+          + " samples and answered none in between. A severely overloaded shard can appear stalled"
+          + " for a moment.",
+      "",
       "Exits with status 3 if a process is not ready. With --watch, exits with status 0 "
           + "after Ctrl-C."
     })

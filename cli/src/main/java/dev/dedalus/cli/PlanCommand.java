@@ -27,7 +27,10 @@ import picocli.CommandLine.Option;
       "  dedalus plan --output text crds/samples/voting-small.yaml",
       "  dedalus plan --emit ded crds/samples/voting-small.yaml",
       "  dedalus plan --steps crds/samples/steps/voting-relay-steps.json"
-          + " crds/samples/voting-relay.yaml"
+          + " crds/samples/voting-relay.yaml",
+      "",
+      "Exits with status 1, and names the obstacle, if a goal is unreachable or a step is"
+          + " refused."
     })
 final class PlanCommand implements Callable<Integer> {
   /** What is printed instead of the plan. */

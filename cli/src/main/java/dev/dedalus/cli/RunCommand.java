@@ -53,6 +53,31 @@ import picocli.CommandLine.Option;
       "  dedalus run --ui crds/samples/voting-small.yaml",
       "  dedalus run --for 20s --load 300 crds/samples/voting-small.yaml",
       "",
+      "The command prints the plan, and then the URLs for requests. The options for the"
+          + " address, TLS and access rules stay in force after 'dedalus apply'. Read"
+          + " docs/operate/security.md before you use --bind. In a script, stop the command with"
+          + " 'kill PID', because a script's background processes ignore Ctrl-C and 'kill -INT'.",
+      "",
+      "Restarts: If a process dies, the command prints its last output, and restarts it on"
+          + " the same ports after 100 ms, a delay that then doubles. The node recovers its durable"
+          + " state, but loses its requests in flight. After too many restarts, the other processes"
+          + " keep running. Each process logs to NAME.log in a temporary directory named"
+          + " `dedalus-run-*`, which is deleted on exit. Look there for the cause of a failed step.",
+      "",
+      "Data: --data stores the WALs regardless of durability.mode, and they survive a power"
+          + " failure. Only you can access the directories and the plan file that the command"
+          + " creates, but an existing directory keeps its permissions. If the goals or the program"
+          + " have changed, the command migrates the data. If that would lose rows, it names the"
+          + " relations, and --discard allows the loss.",
+      "",
+      "Load: With --load, the first quarter of the time, at most 3 s, is warm-up. The option"
+          + " cannot be combined with TLS or access rules.",
+      "",
+      "Dashboard: --ui shows the message rates of parts and channels, the load of each shard,"
+          + " the predictions for the baseline and the plan, and the last hour's throughput,"
+          + " latency, restarts and migrations. It loads nothing from other hosts. The history is"
+          + " lost on exit.",
+      "",
       "Exits with status 1 if the input is invalid or a request was lost or answered "
           + "incorrectly, and with status 3 if a node could not be kept running."
     })

@@ -39,6 +39,15 @@ import picocli.CommandLine.Parameters;
       "  dedalus test --plan crds/samples/voting-small.yaml",
       "  dedalus test --explore --runs 50 crds/samples/voting-small.yaml",
       "",
+      "A test stops at its first failing seed. The command then prints the rows of `pre` that"
+          + " are missing from `post`, the first 40 and the last 20 lines of the trace (all lines"
+          + " with --seed), and the command that repeats the run. Shrinking a failure of a search"
+          + " takes time beyond --budget.",
+      "",
+      "A crashed node recovers the relations that its component `keeps`, even with"
+          + " durability.mode Ephemeral. In a plan, a crash stops all parts of a logical node, and"
+          + " an assertion sees the rows of all its parts together. See docs/write/testing.md.",
+      "",
       "Exits with status 1 if the input is invalid or a test fails."
     })
 final class TestCommand implements Callable<Integer> {

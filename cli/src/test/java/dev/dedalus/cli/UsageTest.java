@@ -1,9 +1,17 @@
 package dev.dedalus.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.cli.kubectl.KubectlCommand;
+import dev.dedalus.cli.running.RunningProtocols;
+import dev.dedalus.cli.terminal.StopSignal;
+import dev.dedalus.cli.terminal.Terminal;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,6 +67,17 @@ class UsageTest {
     Outcome outcome = Outcome.of("--help");
     assertEquals(0, outcome.status());
     Golden.check("help/dedalus.txt", outcome.out());
+  }
+
+  @Test
+  void theManualHasTheGeneratedReference() throws IOException {
+    PrintStream unused = new PrintStream(OutputStream.nullOutputStream(), false, UTF_8);
+    Terminal terminal = new Terminal(unused, unused, false, "dedalus");
+    Golden.check(
+        Path.of("../docs/reference/commands.md"),
+        CommandsPage.of(
+            Main.commands(terminal, StopSignal.none(), new RunningProtocols(Path.of("unused"))),
+            KubectlCommand.of(terminal, StopSignal.none())));
   }
 
   @Test

@@ -18,34 +18,50 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-/** The gauges that describe the state of one protocol; docs/operator-metrics.md lists them. */
+/** The gauges that describe the state of one protocol; docs/reference/metrics.md lists them. */
 enum ProtocolGauge {
-  CONDITION("condition", "1 for the current status and reason of each condition"),
-  NODES("nodes", "Logical nodes of a component"),
-  NODES_DOWN("nodes.down", "Logical nodes of a component that have a missing or unready pod"),
-  SURVIVES("survives", "Logical nodes of a component that may be down at the same time"),
+  CONDITION(
+      "condition",
+      "1 for the current status and reason of each condition",
+      "type",
+      "status",
+      "reason"),
+  NODES("nodes", "Logical nodes of a component in the active plan", "component"),
+  NODES_DOWN(
+      "nodes.down", "Logical nodes of a component that have a missing or unready pod", "component"),
+  SURVIVES(
+      "survives", "Logical nodes of a component that may be down at the same time", "component"),
   ROUTERS_READY("routers.ready", "Ready routers of the active plan"),
   SHARDS("shards", "Shards of the active plan"),
   PREDICTED_THROUGHPUT("predicted.throughput", "Predicted requests per second of the active plan"),
-  MIGRATION_STAGE("migration.stage", "1 while a live migration is in a stage"),
-  MIGRATION_BLOCKED("migration.blocked", "1 while a live migration has failed or waits for pods"),
+  MIGRATION_STAGE(
+      "migration.stage", "1 while a live migration is in a stage, and otherwise 0", "stage"),
+  MIGRATION_BLOCKED(
+      "migration.blocked",
+      "1 while a live migration has failed or has waited for pods for more than a minute"),
   BACKUP_SUCCESS(
       "backup.last.success.timestamp.seconds",
       "When the last backup was stored, in Unix time, or 0"),
   BACKUP_BYTES("backup.last.success.bytes", "The size of the last stored backup"),
   BACKUP_OMITTED(
-      "backup.last.success.omitted.nodes", "Logical nodes that the last stored backup omits"),
+      "backup.last.success.omitted.nodes",
+      "Logical nodes that the last stored backup omits, up to 20"),
   BACKUP_FAILURE(
       "backup.last.failure.timestamp.seconds", "When the last backup failed, in Unix time, or 0"),
   CERTIFICATE_EXPIRY(
-      "certificate.expiry.timestamp.seconds", "The earliest expiry of a certificate, in Unix time");
+      "certificate.expiry.timestamp.seconds",
+      "The earliest expiry of a certificate, in Unix time. Absent without certificates");
 
   private final String suffix;
   private final String description;
 
-  ProtocolGauge(String suffix, String description) {
+  @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list.
+  private final List<String> labels;
+
+  ProtocolGauge(String suffix, String description, String... labels) {
     this.suffix = suffix;
     this.description = description;
+    this.labels = List.of(labels);
   }
 
   String id() {
@@ -56,11 +72,20 @@ enum ProtocolGauge {
     return description;
   }
 
+  List<String> labels() {
+    return labels;
+  }
+
   /** A gauge with the labels that it has in addition to those of its protocol. */
   record Series(ProtocolGauge gauge, Tags tags) {}
 
-  private Series series(String... tags) {
-    return new Series(this, Tags.of(tags));
+  /** Returns the series that has these values for the gauge's labels, in their order. */
+  private Series series(String... values) {
+    Tags tags = Tags.empty();
+    for (int i = 0; i < labels.size(); i++) {
+      tags = tags.and(labels.get(i), values[i]);
+    }
+    return new Series(this, tags);
   }
 
   /** Computes the current value of every series. */
@@ -68,8 +93,7 @@ enum ProtocolGauge {
       ProtocolStatus status, Optional<PlanResource> active, List<StatefulSet> sets) {
     Map<Series, Number> values = new LinkedHashMap<>();
     for (Condition one : status.conditions()) {
-      values.put(
-          CONDITION.series("type", one.type(), "status", one.status(), "reason", one.reason()), 1);
+      values.put(CONDITION.series(one.type(), one.status(), one.reason()), 1);
     }
     active.ifPresent(plan -> addPods(new PlanSets(plan, sets), values));
     if (status.shards() != null) {
@@ -81,7 +105,7 @@ enum ProtocolGauge {
     MigrationStatus migration = status.migration();
     for (MigrationStatus.Stage stage : MigrationStatus.Stage.values()) {
       boolean isCurrent = migration != null && migration.hasStage(stage);
-      values.put(MIGRATION_STAGE.series("stage", stage.name()), isCurrent ? 1 : 0);
+      values.put(MIGRATION_STAGE.series(stage.name()), isCurrent ? 1 : 0);
     }
     values.put(MIGRATION_BLOCKED.series(), migration != null && migration.blocked() ? 1 : 0);
     Optional.ofNullable(status.tls())
@@ -113,9 +137,9 @@ enum ProtocolGauge {
                   component.parts().stream()
                       .anyMatch(part -> ready(sets.of(part, instance)) < part.partitions()))
               .count();
-      values.put(NODES.series("component", component.name()), component.instances());
-      values.put(NODES_DOWN.series("component", component.name()), down);
-      values.put(SURVIVES.series("component", component.name()), component.survives());
+      values.put(NODES.series(component.name()), component.instances());
+      values.put(NODES_DOWN.series(component.name()), down);
+      values.put(SURVIVES.series(component.name()), component.survives());
     }
     values.put(ROUTERS_READY.series(), ready(sets.routers()));
   }

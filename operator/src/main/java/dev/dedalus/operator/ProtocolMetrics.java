@@ -36,7 +36,10 @@ final class ProtocolMetrics {
             .description("Duration of the protocol's reconciles")
             .tags(tags)
             .register(registry);
-    failures = counter("reconcile.failures", "Reconciles of the protocol that threw an exception");
+    failures =
+        counter(
+            "reconcile.failures",
+            "Reconciles of the protocol that failed, for example because of an API error");
     writes = counter("objects.written", "Objects of the protocol created, changed or deleted");
     running =
         Gauge.builder(PREFIX + "reconcile.running.seconds", runningSeconds)

@@ -44,12 +44,13 @@ public final class ReconcileMetrics {
     this.clock = clock;
     this.seconds =
         Timer.builder("dedalus.operator.reconcile")
-            .description("Duration of reconciles")
+            .description("Duration of reconciles, with the quantiles 0.5 and 0.99")
             .publishPercentiles(0.5, 0.99)
             .register(registry);
     this.writes =
         Counter.builder("dedalus.operator.objects.written")
-            .description("Kubernetes objects created, changed or deleted")
+            .description(
+                "Kubernetes objects created, changed or deleted. An idle operator writes none")
             .register(registry);
     Gauge.builder("dedalus.operator.reconcile.oldest.seconds", this, ReconcileMetrics::oldest)
         .description("Age of the oldest reconcile that is still running")

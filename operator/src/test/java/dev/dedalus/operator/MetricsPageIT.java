@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -16,7 +14,6 @@ import org.junit.jupiter.api.Test;
 /** What the page of metrics names is what the deployed process serves. */
 @NeedsCluster
 class MetricsPageIT {
-  private static final Path PAGE = Path.of("../docs/operator-metrics.md");
   private static final Pattern NAME = Pattern.compile("`([a-z]+_[a-z_]*)`");
   private static final Pattern SERVED = Pattern.compile("(?m)^([a-z_0-9]+)[ {]");
   private static final int HEAP = 128;
@@ -44,7 +41,7 @@ class MetricsPageIT {
             "echo", OperatorFixture.ECHO.replace("durability: {mode: Ephemeral}", BACKUP));
         fixture.makeReady("echo");
         SortedSet<String> served = names(SERVED, operator.get("/q/metrics"));
-        SortedSet<String> described = names(NAME, Files.readString(PAGE));
+        SortedSet<String> described = names(NAME, MetricsPageTest.operatorPart());
         for (String name : described) {
           assertTrue(
               served.stream().anyMatch(one -> one.startsWith(name)), name + " is not served");

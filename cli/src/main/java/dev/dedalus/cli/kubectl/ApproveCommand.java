@@ -24,6 +24,10 @@ import picocli.CommandLine.Parameters;
       "  kubectl dedalus approve voting-small",
       "  kubectl dedalus approve voting-small --plan voting-small-ceed01afe7",
       "",
+      "A plan awaits approval only with spec.plan.approval Manual, and not if it was refused"
+          + " with StateWouldBeLost. Use --plan in scripts. Review a plan that adds shards with"
+          + " care, because the number of shards never falls again.",
+      "",
       "Exits with status 1 if no plan awaits approval, or if --plan names a different plan."
     })
 final class ApproveCommand implements Callable<Integer> {

@@ -29,7 +29,8 @@ import picocli.CommandLine.ScopeType;
       "  3   The API server is unreachable or refused the request, or a node is unreachable.",
       "  70  An internal error occurred.",
       "",
-      "Run 'kubectl dedalus COMMAND --help' for a command's options. See also docs/kubectl.md."
+      "Run 'kubectl dedalus COMMAND --help' for a command's options. See also"
+          + " docs/reference/commands.md."
     })
 public final class KubectlCommand implements Callable<Integer> {
   private final Terminal terminal;

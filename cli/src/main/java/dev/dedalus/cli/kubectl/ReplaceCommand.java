@@ -34,6 +34,20 @@ import picocli.CommandLine.Parameters;
       "  kubectl dedalus replace kv acceptor-1-0 --dry-run",
       "  kubectl dedalus replace kv kv-acceptor-1-0",
       "",
+      "The command refuses if the node's component does not declare `recovers from peers`, or"
+          + " if more of its logical nodes would be down than it survives. With shards, only the"
+          + " nodes that host the same shards count. In a component that survives no failure, like"
+          + " that of `chain`, the node must be the only one that is down. The command also refuses"
+          + " while the plan is changing, unless the migration only waits for unready pods.",
+      "",
+      "For a replica with a log position, the command refuses if the other replicas are"
+          + " behind the trimmed log, which ready replicas can be if they were cut off. To check"
+          + " this, even with --dry-run, it briefly pauses the other nodes, which write a snapshot"
+          + " as for a backup.",
+      "",
+      "Warning: Run one replacement at a time. The check relies on the readiness of pods, and"
+          + " Kubernetes notices a dead host only after about a minute.",
+      "",
       "Exits with status 1 and deletes nothing if the node could not recover.",
       "Exits with status 3 if the new pod is not ready in time."
     })
@@ -54,7 +68,9 @@ final class ReplaceCommand implements Callable<Integer> {
   @Option(names = "--dry-run", description = "Check and print what would be deleted.")
   private boolean isDryRun;
 
-  @Option(names = "--allow-ready", description = "Replace the node even if it is ready.")
+  @Option(
+      names = "--allow-ready",
+      description = "Replace the node even if it is ready, for example to move it to another zone.")
   private boolean allowsReady;
 
   @Option(names = "--no-wait", description = "Do not wait for the new pod.")

@@ -41,6 +41,16 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  kubectl dedalus restore twopc twopc.backup",
       "",
+      "Shards: A backup can be restored into as many shards as it has, or into more. The"
+          + " operator cannot read the file, so it first plans from the goals alone. The command"
+          + " waits up to five minutes for the pods of a plan with enough shards. If that plan needs"
+          + " approval, or the program does not declare `sharded by`, the command exits with status"
+          + " 1. Approve the plan or correct the program, and run the command again.",
+      "",
+      "The volumes of the first plan are empty, and follow spec.durability.whenDeleted. To"
+          + " avoid creating them, set spec.restore.shards in the manifest from the start. The"
+          + " operator ignores that field once the restore is complete.",
+      "",
       "Exits with status 1 if the backup does not match spec.restore or the program, and "
           + "with status 3 if a node is unreachable."
     })

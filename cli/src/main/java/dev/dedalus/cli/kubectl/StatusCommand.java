@@ -33,6 +33,10 @@ import picocli.CommandLine.Parameters;
       "  kubectl dedalus status voting-small --watch",
       "  kubectl dedalus status -n payments ledger --output json",
       "",
+      "The output also has the conditions, the shards, and the replies that a restart can"
+          + " affect. --watch prints the table of 'dedalus status', for which it reads port 9400 of"
+          + " each pod through the API server.",
+      "",
       "Exits with status 1 if the protocol is not ready. With --watch, exits with status 0 "
           + "after Ctrl-C."
     })

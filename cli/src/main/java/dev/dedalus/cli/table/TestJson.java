@@ -8,7 +8,7 @@ import dev.dedalus.testing.TestResult;
 import java.util.List;
 import java.util.Optional;
 
-/** The results of tests as the JSON document that docs/command-line.md describes. */
+/** The results of tests as the JSON document that docs/reference/command-line.md describes. */
 public final class TestJson {
   private TestJson() {}
 

@@ -4,6 +4,6 @@ package dev.dedalus.cli.terminal;
 public enum OutputFormat {
   /** For people. */
   text,
-  /** For programs: one document, as docs/command-line.md describes it. */
+  /** For programs: one document, as docs/reference/command-line.md describes it. */
   json
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The programs of docs/clients.md, each against a store that runs. */
+/** The programs of docs/reference/client-api.md, each against a store that runs. */
 @Timeout(300)
 class ClientsPageIT {
   /** What the Java client consists of and depends on; nothing else is on its class path. */
@@ -72,7 +72,7 @@ class ClientsPageIT {
   /** What the example in a language prints; skipped where that is not installed. */
   private static String run(String language, String name, String... command) throws Exception {
     Assumptions.assumeTrue(isThere(command[0]), command[0] + " is not installed");
-    String page = Files.readString(CliProcess.ROOT.resolve("docs/clients.md"));
+    String page = Files.readString(CliProcess.ROOT.resolve("docs/reference/client-api.md"));
     int start = page.indexOf("```" + language + "\n") + language.length() + 4;
     Path file = temporary.resolve(name);
     Files.writeString(file, page.substring(start, page.indexOf("```", start)));

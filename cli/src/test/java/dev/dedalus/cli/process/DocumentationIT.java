@@ -25,13 +25,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs every command that the documentation and the help pages show: a line that starts with {@code
- * ./dedalus} or {@code dedalus} after blanks, up to a comment or a file for what it prints. Long
- * ones are shortened.
+ * ./dedalus} or {@code dedalus}, after any indentation or prompt, up to a comment or a redirection.
+ * Long runs are shortened.
  */
 @Timeout(900)
 class DocumentationIT {
   private static final Pattern COMMAND =
-      Pattern.compile(" +(?:\\./)?dedalus ([a-z]+ .*?)(?: +[#>].*)?");
+      Pattern.compile(" *(?:\\$ )?(?:\\./)?dedalus ([a-z]+ .*?)(?: +[#>].*)?");
   private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
 
   @TempDir private Path temporary = Path.of("");
@@ -165,11 +165,11 @@ class DocumentationIT {
           .sorted()
           .forEach(pages::add);
     }
-    for (String name : List.of("README.md", "CONTRIBUTING.md", "docs/command-line.md")) {
+    for (String name : List.of("README.md", "CONTRIBUTING.md", "docs/reference/command-line.md")) {
       pages.add(CliProcess.ROOT.resolve(name));
     }
-    try (Stream<Path> protocols = Files.list(CliProcess.ROOT.resolve("docs/protocols"))) {
-      protocols.sorted().forEach(pages::add);
+    try (Stream<Path> library = Files.list(CliProcess.ROOT.resolve("docs/library"))) {
+      library.filter(page -> page.toString().endsWith(".md")).sorted().forEach(pages::add);
     }
     return pages;
   }

@@ -1,6 +1,6 @@
 package dev.dedalus.crds.status;
 
-/** All conditions of a {@code DedalusProtocol}; docs/conditions.md describes each. */
+/** All conditions of a {@code DedalusProtocol}; docs/reference/conditions.md describes each. */
 public enum ConditionType {
   Ready("The plan for the current spec is running, and all of its pods are ready."),
   Reconciling(
@@ -25,7 +25,7 @@ public enum ConditionType {
     this.meaning = meaning;
   }
 
-  /** The meaning of {@code True} in docs/conditions.md. The operator does not emit it. */
+  /** The meaning of {@code True} in docs/reference/conditions.md. The operator does not emit it. */
   public String meaning() {
     return meaning;
   }

@@ -1,117 +1,276 @@
 package dev.dedalus.crds.status;
 
+import static dev.dedalus.crds.status.ConditionType.Degraded;
+import static dev.dedalus.crds.status.ConditionType.Open;
+import static dev.dedalus.crds.status.ConditionType.Paused;
+import static dev.dedalus.crds.status.ConditionType.PlanAccepted;
+import static dev.dedalus.crds.status.ConditionType.Ready;
+import static dev.dedalus.crds.status.ConditionType.Stalled;
+import static dev.dedalus.crds.status.ConditionType.TlsReady;
+import static dev.dedalus.crds.status.ConditionType.ZoneRedundant;
+
 /**
  * All reasons that conditions give. They are stable: scripts and alerts may rely on them.
- * docs/conditions.md has the same list.
+ * docs/reference/conditions.md is generated from their Markdown texts, which the operator does not
+ * emit.
  */
 public enum Reason {
-  // Ready and Reconciling.
-  AllReady("All pods of the plan are ready."),
-  Planning("The planner is computing a plan."),
-  Applying("The operator has just created or updated objects, and their pods are not ready yet."),
-  PodsNotReady("At least one pod is not ready."),
+  AllReady(Ready, "All pods of the plan are ready."),
+  Planning(
+      Ready,
+      "The planner is computing a plan.",
+      "Wait. The planner has a budget of one minute of CPU time."),
+  Applying(
+      Ready,
+      "The operator has just created or updated objects, and their pods are not ready yet.",
+      "Wait for the Kubernetes controllers to act on the changed objects."),
+  PodsNotReady(
+      Ready,
+      "At least one pod is not ready.",
+      "Wait. `status.waitingFor` names the pods and any known cause. See"
+          + " [Troubleshooting](../operate/troubleshooting.md)."),
   InterruptionAhead(
-      "In ten seconds, the operator will restart or replace pods that have no redundancy. Requests"
-          + " will block until the new pods are ready."),
-  RollingOut("A rolling update is restarting the logical nodes one at a time."),
-  Replacing("The operator is stopping the old plan's pods before it starts the new plan's pods."),
-  Moving("A live migration is transferring the durable state to a new plan."),
-  WaitingForProgram("The ConfigMap that holds the program does not exist yet."),
-  WaitingForApproval("A new plan needs a user's approval."),
+      Ready,
+      "In ten seconds, the operator will restart or replace pods that have no redundancy."
+          + " Requests will block until the new pods are ready.",
+      "Nothing has been interrupted yet. Wait, or revert the change within that time. With"
+          + " `spec.plan.switch: Recreate`, the message also names the data that will be discarded."),
+  RollingOut(
+      Ready,
+      "A rolling update is restarting the logical nodes one at a time.",
+      "Wait for the [rolling update](../operate/upgrades.md) to finish."),
+  Replacing(
+      Ready,
+      "The operator is stopping the old plan's pods before it starts the new plan's pods.",
+      "Wait. The protocol is down until the pods of the new plan are ready."),
+  Moving(
+      Ready,
+      "A live migration is transferring the durable state to a new plan.",
+      "Wait for the migration to finish. `status.waitingFor` names its stage."),
+  WaitingForProgram(
+      Ready,
+      "The ConfigMap that holds the program does not exist yet.",
+      "Create the ConfigMap, or correct `spec.program.configMapRef`. The operator checks at"
+          + " least once a minute."),
+  WaitingForApproval(
+      Ready,
+      "A new plan needs a user's approval.",
+      "Review the plan with `kubectl dedalus diff NAME`, then run `kubectl dedalus approve"
+          + " NAME`."),
   WaitingForCluster(
-      "An API request failed with an error that may be temporary, or an old object is still being"
-          + " deleted."),
+      Ready,
+      "An API request failed with an error that may be temporary, or an old object is still"
+          + " being deleted.",
+      "Read the API server's error in the message. Typical causes are a quota, a missing RBAC"
+          + " permission, or an unavailable API server."),
   WaitingForCertificates(
-      "Pods cannot be created or updated, because a Secret or ConfigMap that they mount for TLS or"
-          + " access rules is unavailable."),
-  NothingToDo("The protocol matches its spec."),
-  // Stalled.
-  SpecInvalid("The spec is invalid, or does not match the program."),
-  ProgramInvalid("The program has an error. The message gives its code, line and column."),
-  GoalUnreachable("No plan meets the goals. The message names the limiting factor."),
-  PlanningTooLong("The planner exceeded its time budget and was stopped."),
-  PlanTooLarge("The plan exceeds the size limit of a ConfigMap."),
+      Ready,
+      "Pods cannot be created or updated, because a Secret or ConfigMap that they mount for"
+          + " TLS or access rules is unavailable.",
+      "The message names the object and the cause. See"
+          + " [Troubleshooting](../operate/troubleshooting.md)."),
+  NothingToDo(Ready, "The protocol matches its spec."),
+  SpecInvalid(
+      Stalled,
+      "The spec is invalid, or does not match the program.",
+      "Correct the field that the message names."),
+  ProgramInvalid(
+      Stalled,
+      "The program has an error. The message gives its code, line and column.",
+      "Correct the program. Each error code has its own page in the manual."),
+  GoalUnreachable(
+      Stalled,
+      "No plan meets the goals. The message names the limiting factor.",
+      "Lower the goal, or make the change that the message suggests. See"
+          + " [Troubleshooting](../operate/troubleshooting.md)."),
+  PlanningTooLong(
+      Stalled,
+      "The planner exceeded its time budget and was stopped.",
+      "Lower `spec.goals`, or disable rewrites with `spec.plan.rewrites.disabled`."),
+  PlanTooLarge(
+      Stalled, "The plan exceeds the size limit of a ConfigMap.", "Make the program smaller."),
   NotCertified(
-      "The plan failed the independent check of its certificate, so the operator does not apply"
-          + " it."),
-  StateWouldBeLost("The new plan would lose state, and the spec does not allow the loss."),
+      Stalled,
+      "The plan failed the independent check of its certificate, so the operator does not"
+          + " apply it.",
+      "This is an internal error. Report it with the message. As a workaround, add the"
+          + " rewrite that the message names to `spec.plan.rewrites.disabled`."),
+  StateWouldBeLost(
+      Stalled,
+      "The new plan would lose state, and the spec does not allow the loss.",
+      "Revert the change, or choose one of the [other"
+          + " remedies](../operate/troubleshooting.md). The plan cannot be approved in this state."
+          + " Data with several shards also causes this reason if the new program changes or lacks"
+          + " `sharded by`, as an earlier library revision does."),
   VolumeConflict(
-      "Existing volumes hold data that the protocol cannot safely use or ignore, so the operator"
-          + " does not apply the spec."),
+      Stalled,
+      "Existing volumes hold data that the protocol cannot safely use or ignore, so the"
+          + " operator does not apply the spec.",
+      "The message names the claims and the options. See [Storage](../operate/storage.md)."),
   DataLost(
+      Stalled,
       "A node has lost its durable state, cannot recover it from its peers, and waits for a"
-          + " decision."),
+          + " decision.",
+      "See [Failures](../operate/failures.md). `Degraded` has this reason too."),
   NodeImageTooOld(
-      "The node image cannot read a new plan, so the operator has removed that plan's nodes and the"
-          + " active plan keeps serving. Or the image cannot enforce `spec.access.tls` or"
-          + " `spec.access.rules`, so clients are blocked."),
+      Stalled,
+      "The node image cannot read a new plan, so the operator has removed that plan's nodes"
+          + " and the active plan keeps serving. Or the image cannot enforce `spec.access.tls` or"
+          + " `spec.access.rules`, so clients are blocked.",
+      "The message names the image. Install the operator with the node image of its own"
+          + " version, or revert the change. The operator tries the same image again every ten"
+          + " minutes."),
   OpenAccessRefused(
-      "The spec would open the protocol to every pod, and the operator is configured to refuse"
-          + " that."),
+      Stalled,
+      "The spec would open the protocol to every pod, and the operator is configured to"
+          + " refuse that.",
+      "List the clients in [`spec.access.from`](../operate/security.md)."),
   NameTaken(
-      "The operator needs to create an object, but an object with that name has another owner."),
-  WriteRefused("The API server rejected an object with an error that a retry cannot fix."),
-  Defect("The operator failed unexpectedly. Its log has the details."),
-  NotStalled("No problem blocks the operator."),
-  // PlanAccepted.
-  Certified("The plan is accepted. An independent check has verified each of its rewrites."),
-  // Degraded.
+      Stalled,
+      "The operator needs to create an object, but an object with that name has another"
+          + " owner.",
+      "Rename or delete the conflicting object, or give the protocol another name."),
+  WriteRefused(
+      Stalled,
+      "The API server rejected an object with an error that a retry cannot fix.",
+      "Read the API server's error in the message. It names the rejected field."),
+  Defect(
+      Stalled,
+      "The operator failed unexpectedly. Its log has the details.",
+      "This is an internal error. Report it with the operator's log."),
+  NotStalled(Stalled, "No problem blocks the operator."),
+  Certified(
+      PlanAccepted,
+      "The plan is accepted. An independent check has verified each of its rewrites.",
+      "No action is needed. If the plan uses fewer pods than `spec.goals.maxPods` allows, the"
+          + " message says how many it uses. The message also says if a newer [library"
+          + " revision](../operate/upgrades.md) would let the protocol scale, or if"
+          + " [`maxShards`](../operate/scaling.md) limits the autoscaler."),
   FieldConflict(
-      "Another field manager also sets a field that the operator manages. The operator does not"
-          + " overwrite it."),
-  PodsMissing("Pods that were ready earlier are no longer ready."),
+      Degraded,
+      "Another field manager also sets a field that the operator manages. The operator does"
+          + " not overwrite it.",
+      "The message names the field and the manager. Remove the field from that manager's"
+          + " configuration."),
+  PodsMissing(
+      Degraded,
+      "Pods that were ready earlier are no longer ready.",
+      "Wait for the pods to recover. If they do not, see"
+          + " [Troubleshooting](../operate/troubleshooting.md)."),
   ShardsUnavailable(
-      "More pods of some shards are down than the program survives, so requests for their keys may"
-          + " fail. The other shards keep serving."),
+      Degraded,
+      "More pods of some shards are down than the program survives, so requests for their"
+          + " keys may fail. The other shards keep serving.",
+      "The message names the shards and the component. Bring their pods back. While every"
+          + " shard has enough ready pods, the reason is `PodsMissing`, however many pods are down"
+          + " in total."),
   NoCandidateHost(
-      "Pods cannot be scheduled, often because logical nodes of one component must not share a"
-          + " host."),
-  NodeRecovering("A node has lost its durable state and is not ready again yet."),
+      Degraded,
+      "Pods cannot be scheduled, often because logical nodes of one component must not share"
+          + " a host.",
+      "Add hosts, or lower `spec.goals.maxPods`. See"
+          + " [Troubleshooting](../operate/troubleshooting.md)."),
+  NodeRecovering(
+      Degraded,
+      "A node has lost its durable state and is not ready again yet.",
+      "Wait, and do not stop another node until this node is ready."),
   VolumeReplaced(
-      "The claim of a node was replaced, and the node's image is too old to check for a loss."),
-  VolumeUnbound("A claim has no volume, for example because its StorageClass does not exist."),
-  QuotaExceeded("A node has exceeded its storage quota, so the routers may reject requests."),
+      Degraded,
+      "The claim of a node was replaced, and the node's image is too old to check for a loss.",
+      "See [Failures](../operate/failures.md)."),
+  VolumeUnbound(
+      Degraded,
+      "A claim has no volume, for example because its StorageClass does not exist.",
+      "Correct `spec.durability.storageClassName` or the StorageClass. The message quotes the"
+          + " volume controller."),
+  QuotaExceeded(
+      Degraded,
+      "A node has exceeded its storage quota, so the routers may reject requests.",
+      "Delete data, or raise the memory limit or `spec.durability.size`. See [Storage"
+          + " quota](../operate/storage.md). The operator asks the nodes that have a volume once a"
+          + " minute."),
   VolumeMismatch(
-      "A volume is smaller than `spec.durability.size`, or has another StorageClass than the spec"
-          + " names."),
+      Degraded,
+      "A volume is smaller than `spec.durability.size`, or has another StorageClass than the"
+          + " spec names.",
+      "The protocol keeps running. [Expand the volume](../operate/storage.md)."),
   AsPlanned(
-      "None of the problems in this table was found. This is also the reason while no pod runs"
-          + " yet."),
-  // TlsReady.
-  MutualTls("The pods have confirmed that they accept only mutual TLS."),
-  TlsSwitching("The pods are switching between plaintext and mutual TLS."),
-  TlsNeedsNewerImage("The pods send plaintext, because their image has no TLS."),
-  TlsDisabled("`spec.tls.peers` is `Disabled`."),
-  TlsUnconfirmed("No pod has answered the operator on its health port. The status is `Unknown`."),
+      Degraded,
+      "None of the problems in this table was found. This is also the reason while no pod"
+          + " runs yet.",
+      "No action is needed. This reason does not imply that the protocol is available: check"
+          + " `Ready`."),
+  MutualTls(
+      TlsReady,
+      "The pods have confirmed that they accept only mutual TLS.",
+      "No action is needed. During a CA replacement, the message says what the operator waits"
+          + " for."),
+  TlsSwitching(
+      TlsReady,
+      "The pods are switching between plaintext and mutual TLS.",
+      "Wait. The message names the pods that have not confirmed the current round."),
+  TlsNeedsNewerImage(
+      TlsReady,
+      "The pods send plaintext, because their image has no TLS.",
+      "[Upgrade the pods](../operate/upgrades.md)."),
+  TlsDisabled(
+      TlsReady,
+      "`spec.tls.peers` is `Disabled`.",
+      "No action is needed if a service mesh protects the traffic."),
+  TlsUnconfirmed(
+      TlsReady,
+      "No pod has answered the operator on its health port. The status is `Unknown`.",
+      "If the pods are running, allow the operator to reach port 9400."),
   CertificateProblem(
-      "A certificate has expired, a pod cannot load its files, or the operator cannot read or write"
-          + " a Secret, a ConfigMap or the token issuer's keys."),
-
-  // ZoneRedundant.
+      TlsReady,
+      "A certificate has expired, a pod cannot load its files, or the operator cannot read or"
+          + " write a Secret, a ConfigMap or the token issuer's keys.",
+      "See [Troubleshooting](../operate/troubleshooting.md)."),
   SpreadOverZones(
+      ZoneRedundant,
       "No zone runs more logical nodes of a component than it survives, or all routers."),
-  QuorumInOneZone("One zone runs more logical nodes of a component than it survives."),
-  NoRedundancy("A component survives no failure, or all routers run in one zone."),
-  ZonesUnknown("The zone of some pods is not known. The status is `Unknown`."),
+  QuorumInOneZone(
+      ZoneRedundant,
+      "One zone runs more logical nodes of a component than it survives.",
+      "The message names the zone and the component. See"
+          + " [Troubleshooting](../operate/troubleshooting.md)."),
+  NoRedundancy(
+      ZoneRedundant,
+      "A component survives no failure, or all routers run in one zone.",
+      "Use a program with redundancy. Set `spec.zones`, and `spec.access.routers.min: 2`."),
+  ZonesUnknown(
+      ZoneRedundant,
+      "The zone of some pods is not known. The status is `Unknown`.",
+      "Wait for the pods to start, or give every host the label"
+          + " `topology.kubernetes.io/zone`."),
+  PausedBySpec(
+      Paused, "`spec.paused` is true.", "Set `spec.paused: false` to resume reconciliation."),
+  NotPaused(Paused, "`spec.paused` is false."),
+  AnySourceAdmitted(
+      Open,
+      "The routers' NetworkPolicy admits every source, or is missing.",
+      "List the clients in [`spec.access.from`](../operate/security.md)."),
+  SourcesRestricted(
+      Open, "The routers' NetworkPolicy admits only the sources in `spec.access.from`."),
+  CallersAuthenticated(
+      Open, "Every source can connect, but the routers enforce `spec.access.rules`."),
+  NotRunning(Open, "The protocol has no pods yet.");
 
-  // Paused.
-  PausedBySpec("`spec.paused` is true."),
-  NotPaused("`spec.paused` is false."),
+  /** The condition under which the manual lists the reason. Other conditions can repeat it. */
+  final ConditionType condition;
 
-  // Open.
-  AnySourceAdmitted("The routers' NetworkPolicy admits every source, or is missing."),
-  SourcesRestricted("The routers' NetworkPolicy admits only the sources in `spec.access.from`."),
-  CallersAuthenticated("Every source can connect, but the routers enforce `spec.access.rules`."),
-  NotRunning("The protocol has no pods yet.");
+  final String meaning;
 
-  private final String meaning;
+  /** What a user should do. */
+  final String action;
 
-  Reason(String meaning) {
-    this.meaning = meaning;
+  Reason(ConditionType condition, String meaning) {
+    this(condition, meaning, "No action is needed.");
   }
 
-  /** The explanation in docs/conditions.md. The operator does not emit it. */
-  public String meaning() {
-    return meaning;
+  Reason(ConditionType condition, String meaning, String action) {
+    this.condition = condition;
+    this.meaning = meaning;
+    this.action = action;
   }
 }

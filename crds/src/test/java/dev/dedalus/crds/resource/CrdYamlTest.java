@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class CrdYamlTest {
   private static final Path CHART = Path.of("../helm/dedalus-crds/templates");
-  private static final Path PAGE = Path.of("../docs/custom-resources.md");
+  private static final Path PAGE = Path.of("../docs/reference/resources.md");
 
   /** One line of at least four words, with a capital letter first and a full stop last. */
   private static final Pattern SENTENCES = Pattern.compile("[A-Z]\\S*( \\S+){3,}\\.");

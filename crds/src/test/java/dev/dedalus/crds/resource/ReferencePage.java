@@ -9,18 +9,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Renders docs/custom-resources.md from the generated CRDs, with one table for each object. */
+/** Renders docs/reference/resources.md from the generated CRDs, with one table for each object. */
 final class ReferencePage {
   private static final String INTRODUCTION =
       """
       # Custom resources
 
-      <!-- Generated from the classes in crds/ by CrdYamlTest; do not edit. -->
+      <!-- Do not edit. CrdYamlTest rewrites this page with -Daccept=true. -->
+
+      *This page is generated from the classes of the resources in `crds/`.*
 
       This page lists every field of the two custom resource definitions (CRDs),
       [DedalusProtocol](#dedalusprotocol) and [DedalusPlan](#dedalusplan). Both are namespaced, and
-      have the API version `dedalus.dev/v1alpha1`. The [glossary](glossary.md) defines the terms,
-      and [Conditions and events](conditions.md) explains the conditions in the status.
+      have the API version `dedalus.dev/v1alpha1`. The [glossary](../concepts/concepts.md)
+      defines the terms, and [Conditions and events](conditions.md) explains the status.
 
       `kubectl explain` prints the same descriptions. Pass it the heading of a table:
 

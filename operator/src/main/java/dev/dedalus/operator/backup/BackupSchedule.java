@@ -1,6 +1,7 @@
 package dev.dedalus.operator.backup;
 
 import dev.dedalus.crds.status.BackupStatus;
+import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.crds.status.JobFailure;
 import dev.dedalus.operator.apply.Fingerprint;
 import dev.dedalus.operator.apply.ProtocolEvent;
@@ -53,17 +54,16 @@ record BackupSchedule(JobApi api, Consumer<ProtocolEvent> events) {
         "stored backup %s in %s, %,d bytes".formatted(stored.id(), stored.url(), stored.bytes());
     events.accept(
         stored.omitted().isEmpty()
-            ? new ProtocolEvent(false, "BackupStored", message)
+            ? new ProtocolEvent(EventReason.BackupStored, message)
             : new ProtocolEvent(
-                true,
-                "BackupOmitsNodes",
+                EventReason.BackupOmitsNodes,
                 message
                     + ", without the unavailable nodes "
                     + String.join(", ", stored.omitted())));
     if (result.problem() != null) {
       events.accept(
           new ProtocolEvent(
-              true, "BackupRetentionFailed", "expired backups remain: " + result.problem()));
+              EventReason.BackupRetentionFailed, "expired backups remain: " + result.problem()));
     }
     return new BackupStatus.Success(
         end.time().toString(),
@@ -77,7 +77,8 @@ record BackupSchedule(JobApi api, Consumer<ProtocolEvent> events) {
   private JobFailure failed(JobEnd end) {
     JobFailure failure = api.failure(end);
     events.accept(
-        new ProtocolEvent(true, "BackupFailed", "Job " + end.name() + ": " + failure.message()));
+        new ProtocolEvent(
+            EventReason.BackupFailed, "Job " + end.name() + ": " + failure.message()));
     return failure;
   }
 

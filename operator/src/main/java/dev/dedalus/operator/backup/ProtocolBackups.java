@@ -6,6 +6,7 @@ import dev.dedalus.crds.ScheduledBackup;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.BackupStatus;
 import dev.dedalus.crds.status.ConditionType;
+import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.crds.status.ProtocolStatus;
 import dev.dedalus.crds.status.RestoreStatus;
 import dev.dedalus.operator.apply.EventWriter;
@@ -127,7 +128,7 @@ public final class ProtocolBackups {
           jobs, Objects.requireNonNull(jobs.blueprint().spec().restore()), stored, isRestored);
     } catch (JobApi.RefusedException refused) {
       String message = String.valueOf(refused.getMessage());
-      warnOnce("RestoreFailed", message, stored.waitingFor());
+      warnOnce(EventReason.RestoreFailed, message, stored.waitingFor());
       restoreStatus = Objects.requireNonNull(restoreStatus).withWaitingFor(message);
     }
   }
@@ -155,14 +156,14 @@ public final class ProtocolBackups {
           hasRestored || !Objects.equals(status.lastFailure(), last.lastFailure()));
     } catch (JobApi.RefusedException refused) {
       obstacle = String.valueOf(refused.getMessage());
-      warnOnce("BackupFailed", obstacle, last.waitingFor());
+      warnOnce(EventReason.BackupFailed, obstacle, last.waitingFor());
     }
     backupStatus = new BackupStatus(status.lastSuccess(), status.lastFailure(), obstacle);
   }
 
-  private void warnOnce(String reason, String message, @Nullable String reported) {
+  private void warnOnce(EventReason reason, String message, @Nullable String reported) {
     if (!message.equals(reported)) {
-      events.accept(new ProtocolEvent(true, reason, message));
+      events.accept(new ProtocolEvent(reason, message));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.dedalus.operator.backup;
 
 import dev.dedalus.crds.Restore;
+import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.crds.status.JobFailure;
 import dev.dedalus.crds.status.RestoreStatus;
 import dev.dedalus.inputs.RecordedState;
@@ -65,7 +66,7 @@ record StoredRestore(JobApi api, Consumer<ProtocolEvent> events, Instant now) {
     if (before.id() != null) {
       events.accept(
           new ProtocolEvent(
-              false, "Restored", "all nodes have started from backup " + before.id()));
+              EventReason.Restored, "all nodes have started from backup " + before.id()));
     }
     String time = now.truncatedTo(ChronoUnit.SECONDS).toString();
     return new RestoreStatus(before.id(), before.shards(), time, null, null, before.alignment());
@@ -82,7 +83,7 @@ record StoredRestore(JobApi api, Consumer<ProtocolEvent> events, Instant now) {
     }
     JobFailure failure = api.failure(end);
     if (last == null || !last.message().equals(failure.message())) {
-      events.accept(new ProtocolEvent(true, "RestoreFailed", failure.message()));
+      events.accept(new ProtocolEvent(EventReason.RestoreFailed, failure.message()));
     }
     return new RestoreStatus(before.id(), before.shards(), null, failure, null, before.alignment());
   }

@@ -6,7 +6,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.util.concurrent.TimeUnit;
 
-/** What planning costs and brings; docs/operator-metrics.md describes each. */
+/** The metrics of planning; docs/reference/metrics.md lists them. */
 public final class PlanningMetrics {
   private final Timer seconds;
   private final Counter applied;

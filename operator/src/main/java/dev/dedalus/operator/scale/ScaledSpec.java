@@ -2,6 +2,7 @@ package dev.dedalus.operator.scale;
 
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.status.ConditionType;
+import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.crds.status.ProtocolStatus;
 import dev.dedalus.operator.apply.ProtocolEvent;
 import dev.dedalus.operator.build.Ports;
@@ -55,8 +56,7 @@ public record ScaledSpec(Validated validated, Optional<ProtocolEvent> event) {
 
   private static ProtocolEvent loadUnknown() {
     return new ProtocolEvent(
-        true,
-        "LoadUnknown",
+        EventReason.LoadUnknown,
         ("the autoscaler cannot read the metrics of every pod, and makes no decisions; check that no"
                 + " service mesh or NetworkPolicy keeps the operator from port %d")
             .formatted(Ports.HEALTH));
@@ -64,8 +64,7 @@ public record ScaledSpec(Validated validated, Optional<ProtocolEvent> event) {
 
   private static ProtocolEvent newTarget(Autoscaler.Decision decision, double planned) {
     return new ProtocolEvent(
-        false,
-        decision.throughput() > planned ? "LoadRose" : "LoadFell",
+        decision.throughput() > planned ? EventReason.LoadRose : EventReason.LoadFell,
         String.format(
             Locale.ROOT,
             "planned for %,.0f requests/s instead of %,.0f: %s",

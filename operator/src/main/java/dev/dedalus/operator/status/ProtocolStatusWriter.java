@@ -4,6 +4,7 @@ import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.Condition;
 import dev.dedalus.crds.status.ConditionType;
+import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.crds.status.ProtocolStatus;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.apply.ApiErrors;
@@ -74,7 +75,7 @@ public final class ProtocolStatusWriter {
       migrate
           .ruleWarning()
           .ifPresent(warning ->
-              events.write(protocol, new ProtocolEvent(true, "ReplicasMayDiverge", warning)));
+              events.write(protocol, new ProtocolEvent(EventReason.ReplicasMayDiverge, warning)));
     }
     writeEvents(status, applied);
     if (hasChanged(status)) {

@@ -2,6 +2,7 @@ package dev.dedalus.operator.status;
 
 import dev.dedalus.crds.status.Condition;
 import dev.dedalus.crds.status.ConditionType;
+import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.crds.status.MigrationStatus.Stage;
 import dev.dedalus.crds.status.ProtocolStatus;
@@ -24,27 +25,29 @@ final class StatusEvents {
       String instead = before.activePlan() == null ? "" : " instead of " + before.activePlan();
       events.add(
           new ProtocolEvent(
-              false, "PlanActive", "plan " + after.activePlan() + " is now active" + instead));
+              EventReason.PlanActive, "plan " + after.activePlan() + " is now active" + instead));
     }
     Integer shards = after.shards();
     if (shards != null && before.shards() != null && !shards.equals(before.shards())) {
       String message =
           "plan %s has %s shards instead of %s; a live migration never lowers that number"
               .formatted(after.activePlan(), shards, before.shards());
-      events.add(new ProtocolEvent(false, "ShardsChanged", message));
+      events.add(new ProtocolEvent(EventReason.ShardsChanged, message));
     }
     if (after.lastDataLoss() != null && !after.lastDataLoss().equals(before.lastDataLoss())) {
-      events.add(new ProtocolEvent(true, "DataDiscarded", after.lastDataLoss()));
+      events.add(new ProtocolEvent(EventReason.DataDiscarded, after.lastDataLoss()));
     }
     if (after.proposedPlan() != null && !after.proposedPlan().equals(before.proposedPlan())) {
       events.add(
           new ProtocolEvent(
-              false, "PlanProposed", "plan " + after.proposedPlan() + " is waiting for approval"));
+              EventReason.PlanProposed,
+              "plan " + after.proposedPlan() + " is waiting for approval"));
     }
     Integer revision = availableRevision(after);
     if (revision != null && !revision.equals(availableRevision(before))) {
       events.add(
-          new ProtocolEvent(false, "LibraryUpdateAvailable", LibraryState.announcement(revision)));
+          new ProtocolEvent(
+              EventReason.LibraryUpdateAvailable, LibraryState.announcement(revision)));
     }
     turned(before, after, ConditionType.Stalled)
         .ifPresent(one -> events.add(new ProtocolEvent(true, one.reason(), one.message())));
@@ -53,12 +56,11 @@ final class StatusEvents {
     TlsCondition.warning(before, after).ifPresent(events::add);
     ZoneCondition.warning(before, after).ifPresent(events::add);
     turned(before, after, ConditionType.Ready)
-        .ifPresent(one -> events.add(new ProtocolEvent(false, "Ready", one.message())));
+        .ifPresent(one -> events.add(new ProtocolEvent(EventReason.Ready, one.message())));
     for (String object : applied.corrected()) {
       events.add(
           new ProtocolEvent(
-              true,
-              "DriftCorrected",
+              EventReason.DriftCorrected,
               object + " was changed or deleted by another client and has been restored"));
     }
     return events;
@@ -87,7 +89,7 @@ final class StatusEvents {
                 + " was rolled back because the spec changed; plan "
                 + after.activePlan()
                 + " stays active";
-        events.add(new ProtocolEvent(false, "MigrationRolledBack", message));
+        events.add(new ProtocolEvent(false, EventReason.MigrationRolledBack, message));
       }
       last = null;
     }
@@ -97,13 +99,14 @@ final class StatusEvents {
     String cause = String.valueOf(after.waitingFor());
     if (last == null) {
       String message = "migrating from plan " + after.activePlan() + " to " + now.targetPlan();
-      events.add(new ProtocolEvent(false, "MigrationStarted", message));
+      events.add(new ProtocolEvent(EventReason.MigrationStarted, message));
     } else if (last.hasStage(Stage.Cutover) && !now.hasStage(Stage.Cutover)) {
       events.add(
-          new ProtocolEvent(true, "MigrationRolledBack", "the cutover was rolled back: " + cause));
+          new ProtocolEvent(
+              true, EventReason.MigrationRolledBack, "the cutover was rolled back: " + cause));
     }
     if (now.blocked() && (last == null || !last.blocked())) {
-      events.add(new ProtocolEvent(true, "MigrationBlocked", cause));
+      events.add(new ProtocolEvent(EventReason.MigrationBlocked, cause));
     }
     return events;
   }

@@ -1,5 +1,6 @@
 package dev.dedalus.operator.tls;
 
+import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.operator.apply.ProtocolEvent;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,8 @@ final class TlsEvents {
               && !outcome.state().capableImages().isEmpty();
       String cause = ", because the node image " + String.join(", ", oldImages) + " has no TLS";
       events.add(
-          new ProtocolEvent(isUnwanted, "TlsModeChanged", isUnwanted ? message + cause : message));
+          new ProtocolEvent(
+              isUnwanted, EventReason.TlsModeChanged, isUnwanted ? message + cause : message));
     }
     CaRotation before = outcome.before().rotation();
     CaRotation after = outcome.state().rotation();
@@ -32,7 +34,7 @@ final class TlsEvents {
     }
     if (after.next().isPresent() && !after.next().equals(before.next())) {
       String message = "a new CA is in the trust bundle; it signs nothing yet";
-      events.add(new ProtocolEvent(false, "CaReplacementStarted", message));
+      events.add(new ProtocolEvent(EventReason.CaReplacementStarted, message));
     }
     if (!after.active().equals(before.active())) {
       List<String> late = outcome.fleet().notTrusting(after.active().authorities());
@@ -41,16 +43,16 @@ final class TlsEvents {
       events.add(
           new ProtocolEvent(
               !late.isEmpty(),
-              "CaSigning",
+              EventReason.CaSigning,
               late.isEmpty() ? message : message + forced + TlsReport.list(late, ", ")));
     }
     if (!before.previous().isEmpty() && after.previous().isEmpty()) {
-      events.add(new ProtocolEvent(false, "CaReplaced", "the old CA is no longer trusted"));
+      events.add(new ProtocolEvent(EventReason.CaReplaced, "the old CA is no longer trusted"));
     }
     if (!outcome.renewed().isEmpty()) {
       List<String> secrets = outcome.renewed().stream().distinct().toList();
       String message = "new certificates are in the Secrets " + TlsReport.list(secrets, ", ");
-      events.add(new ProtocolEvent(false, "CertificatesIssued", message));
+      events.add(new ProtocolEvent(EventReason.CertificatesIssued, message));
     }
     return events;
   }

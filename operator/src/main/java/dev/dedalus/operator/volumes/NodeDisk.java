@@ -2,6 +2,7 @@ package dev.dedalus.operator.volumes;
 
 import dev.dedalus.admin.health.StorageRecords;
 import dev.dedalus.admin.health.StorageStatus;
+import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.apply.ProtocolEvent;
 import dev.dedalus.operator.fetch.PodProblem;
@@ -89,11 +90,11 @@ record NodeDisk(
   List<ProtocolEvent> events(VolumeRecord before) {
     List<ProtocolEvent> events = new ArrayList<>();
     if (isReplaced(before)) {
-      events.add(new ProtocolEvent(true, "ClaimReplaced", replaced()));
+      events.add(new ProtocolEvent(EventReason.ClaimReplaced, replaced()));
     }
     loss()
         .filter(loss -> !before.has(reportedKey(), loss.id()))
-        .ifPresent(loss -> events.add(new ProtocolEvent(true, "DiskLost", lost(loss))));
+        .ifPresent(loss -> events.add(new ProtocolEvent(EventReason.DiskLost, lost(loss))));
     return events;
   }
 

@@ -5,6 +5,7 @@ import dev.dedalus.crds.Durability;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.operator.apply.ApiErrors;
 import dev.dedalus.operator.apply.ProtocolEvent;
 import dev.dedalus.operator.fetch.Fetched;
@@ -145,8 +146,7 @@ record RecordKeeper(
         ? List.of()
         : List.of(
             new ProtocolEvent(
-                false,
-                "VolumesAbandoned",
+                EventReason.VolumesAbandoned,
                 "no plan uses the PersistentVolumeClaims "
                     + Claim.names(left)
                     + " any more; delete them when you no longer need their data"));

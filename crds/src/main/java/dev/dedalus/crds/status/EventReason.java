@@ -1,0 +1,95 @@
+package dev.dedalus.crds.status;
+
+/**
+ * The reasons of a protocol's Kubernetes events, apart from those that repeat the {@link Reason} of
+ * a condition. They are stable. docs/reference/conditions.md is generated from their Markdown
+ * texts.
+ */
+public enum EventReason {
+  PlanProposed(Type.NORMAL, "A new plan is waiting for approval."),
+  PlanActive(Type.NORMAL, "A plan has become the active plan. In a migration, this is the commit."),
+  ShardsChanged(
+      Type.NORMAL, "The active plan has another number of shards than the previous plan."),
+  Ready(Type.NORMAL, "The `Ready` condition has become true."),
+  LibraryUpdateAvailable(
+      Type.NORMAL, "A newer [library revision](../operate/upgrades.md) would change the program."),
+  DriftCorrected(
+      Type.WARNING,
+      "Another client changed or deleted an object that the operator manages, and the"
+          + " operator restored it."),
+  MigrationStarted(
+      Type.NORMAL, "The operator has begun to create the new pods of a live migration."),
+  MigrationBlocked(
+      Type.WARNING,
+      "A stage of a migration has failed, or has waited for pods for more than a minute. The"
+          + " message gives the cause, such as a quota."),
+  MigrationRolledBack(
+      Type.EITHER,
+      "The spec no longer asks for the new plan, or is paused or invalid. It is a warning if"
+          + " the operator has abandoned a cutover and will try again."),
+  ReplicasMayDiverge(Type.WARNING, "Rules change in a component that declares no log position."),
+  DataDiscarded(
+      Type.WARNING,
+      "A committed plan change has discarded state. `status.lastDataLoss` retains the"
+          + " message."),
+  LoadRose(
+      Type.NORMAL,
+      "The [autoscaler](../operate/scaling.md) has raised its throughput target. The message"
+          + " gives both targets and the load of the busiest pod."),
+  LoadFell(
+      Type.NORMAL,
+      "The autoscaler has lowered its throughput target. The message has the same form."),
+  LoadUnknown(
+      Type.WARNING,
+      "The autoscaler has had no complete sample of the pods' metrics for five minutes. Allow"
+          + " the operator to reach port 9400, also under a service mesh."),
+  VolumesAbandoned(
+      Type.NORMAL,
+      "No plan uses the named claims any more. Delete them when you no longer need their"
+          + " data."),
+  ClaimReplaced(
+      Type.WARNING, "The claim of a node that had started was deleted and created again."),
+  DiskLost(
+      Type.WARNING,
+      "A node has reported the loss of its durable state. The message gives the cause."),
+  BackupStored(Type.NORMAL, "A scheduled [backup](../operate/backups.md) of all nodes was stored."),
+  BackupOmitsNodes(Type.WARNING, "A scheduled backup was stored without some nodes."),
+  BackupFailed(
+      Type.WARNING,
+      "All attempts of a scheduled backup failed, or the operator cannot write the CronJob."),
+  BackupRetentionFailed(
+      Type.WARNING, "A backup was stored, but expired backups could not be deleted."),
+  Restored(Type.NORMAL, "All nodes have started from a backup in object storage."),
+  RestoreFailed(Type.WARNING, "An attempt to restore from object storage failed for a new reason."),
+  TlsModeChanged(
+      Type.EITHER,
+      "The operator has begun the next round of a switch to or from TLS. It is a warning if a"
+          + " node image without TLS forces the switch."),
+  CertificatesIssued(Type.NORMAL, "The named Secrets have new certificates."),
+  CaReplacementStarted(Type.NORMAL, "A new CA is in the trust bundle."),
+  CaSigning(
+      Type.EITHER,
+      "The new CA signs the certificates. It is a warning if the operator could not wait for"
+          + " all pods."),
+  CaReplaced(Type.NORMAL, "The old CA has left the trust bundle.");
+
+  /** The Kubernetes type of the event. */
+  enum Type {
+    NORMAL,
+    WARNING,
+    EITHER
+  }
+
+  final Type type;
+  final String meaning;
+
+  EventReason(Type type, String meaning) {
+    this.type = type;
+    this.meaning = meaning;
+  }
+
+  /** Whether every event with this reason is a warning. */
+  public boolean isAlwaysWarning() {
+    return type == Type.WARNING;
+  }
+}
