@@ -65,8 +65,12 @@ class AggregateTest {
 
   @Test
   void collectMakesASet() {
-    TestNode node = TestNode.of("pair@s(x, collect(y)) :~ d(x, y, _), self(s).");
-    assertEquals(List.of("pair(1, {2, 3})"), node.step(d(1, 3, 0), d(1, 2, 0), d(1, 2, 1)));
+    TestNode node =
+        TestNode.program(
+            "channel sets(x: int, ys: set<int>);"
+                + " component n { sets@s(x, collect(y)) :~ d(x, y, _), self(s). }",
+            StepSettings.STANDARD);
+    assertEquals(List.of("sets(1, {2, 3})"), node.step(d(1, 3, 0), d(1, 2, 0), d(1, 2, 1)));
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.rewrite.RewriteResult;
 import dev.dedalus.rewrite.Step;
+import dev.dedalus.testing.Tested;
 import dev.dedalus.value.Fact;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,7 @@ class GateStepsTest {
   private final StepFunction behind = function(1);
 
   private static Placement split() {
-    Placement written = Placement.asWritten(ProgramReader.read(COUNTER));
+    Placement written = Tested.placement(COUNTER);
     Step step =
         Step.moving("state-machine-decoupling", "counter", List.of("r3", "r4", "r5"), "behind");
     return RewriteCatalogue.apply(written, step, 1)

@@ -3,6 +3,7 @@ package dev.dedalus.evaluate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.placement.Placement;
+import dev.dedalus.testing.Tested;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,15 +14,14 @@ class JoinOrderTest {
   @ValueSource(strings = {"n(r), self(me)", "self(me), n(r)"})
   void callsFunctionOnceForAllReceivers(String literals) {
     Placement placement =
-        Placement.asWritten(
-            ProgramReader.read(
-                """
-                channel a(x: int);
-                channel out(h: int);
-                function hash(v: (int, node)) -> (h: int) pure;
-                component n[4] { out@r(h) :~ a(x), hash((x, me), h), %s. }
-                """
-                    .formatted(literals)));
+        Tested.placement(
+            """
+            channel a(x: int);
+            channel out(h: int);
+            function hash(v: (int, node)) -> (h: int) pure;
+            component n[4] { out@r(h) :~ a(x), hash((x, me), h), %s. }
+            """
+                .formatted(literals));
     StepRules rules = StepRules.of(placement, placement.nodes().getFirst(), StepSettings.STANDARD);
 
     List<String> order = new ArrayList<>();

@@ -6,7 +6,9 @@ import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Function;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Stratification;
+import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.ParsedProgram;
+import dev.dedalus.syntax.Parser;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -26,8 +28,9 @@ import java.util.TreeMap;
  */
 final class RandomProgram {
   private static final int VALUES = 4;
-  private static final String REACHABLE =
-      "g(x, y) :- b(x, y). g(x, y) :+ g(x, y), !a(x). h(x) :- e(x, _). h(y) :- h(x), g(x, y).";
+  private static final List<Rule> REACHABLE =
+      rules(
+          "g(x, y) :- b(x, y). g(x, y) :+ g(x, y), !a(x). h(x) :- e(x, _). h(y) :- h(x), g(x, y).");
 
   private final SplittableRandom random;
   private final SortedMap<String, Integer> arities = new TreeMap<>();
@@ -56,6 +59,15 @@ final class RandomProgram {
           });
     }
     return facts;
+  }
+
+  private static List<Rule> rules(String text) {
+    ParsedProgram parsed =
+        Parser.parse("random.ded", "program random; component c { " + text + " }")
+            .program()
+            .orElseThrow();
+    return ((Declaration.Component) parsed.declarations().getFirst())
+        .body().stream().map(statement -> ((Declaration.RuleStatement) statement).rule()).toList();
   }
 
   private static Row row(SplittableRandom random, int arity) {
@@ -97,10 +109,7 @@ final class RandomProgram {
     if (random.nextInt(4) == 0) {
       local("g", Relation.Kind.LOCAL, 2, Optional.empty());
       local("h", Relation.Kind.LOCAL, 1, Optional.empty());
-      RuleReader reader = new RuleReader(REACHABLE);
-      while (!reader.atEnd()) {
-        rules.add(reader.rule());
-      }
+      rules.addAll(REACHABLE);
       derived.addAll(List.of("g", "h"));
     }
     for (int i = 4 + random.nextInt(6); i > 0; i--) {

@@ -8,6 +8,7 @@ import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.testing.Tested;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class StepFunctionTest {
   private static final Value CLIENT = new ClientValue(0, 7);
 
-  private final Placement voting = Placement.asWritten(VotingByHand.program(2));
+  private final Placement voting = Voting.placement(2);
   private final StepFunction leader =
       StepFunction.of(voting, voting.part("leader"), new NodeValue("leader", 0));
   private final NodeState quiet = leader.step(leader.start(), List.of()).state();
@@ -80,9 +81,7 @@ class StepFunctionTest {
   @Test
   void initRowsStandOnThePartitionOfTheirKey() {
     Placement whole =
-        Placement.asWritten(
-            ProgramReader.read(
-                "component n { table r(x: int) init (1) init (2) init (3) init (4) init (5); }"));
+        Tested.placement("component n { table r(x: int) init (1), (2), (3), (4), (5); }");
     SortedMap<String, Key> keys = new TreeMap<>(Map.of("r", Key.ofColumns(List.of(0))));
     Part split = new Part("n", "n", whole.part("n").rules(), 2, new Distribution.ByKey(keys));
     Placement placement = whole.with(new TreeMap<>(), List.of(split));

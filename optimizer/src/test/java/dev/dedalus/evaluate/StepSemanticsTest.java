@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.dedalus.placement.Placement;
+import dev.dedalus.testing.Tested;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;
@@ -71,7 +72,7 @@ class StepSemanticsTest {
 
   @Test
   void initRowsStandInTheFirstStep() {
-    TestNode node = TestNode.of("table r(x: int) init (4) init (5); out@s(x) :~ r(x), self(s).");
+    TestNode node = TestNode.of("table r(x: int) init (4), (5); out@s(x) :~ r(x), self(s).");
     assertEquals(List.of("out(4)", "out(5)"), node.sent());
     assertEquals(List.of("(4)", "(5)"), node.carried("r"));
   }
@@ -90,9 +91,7 @@ class StepSemanticsTest {
   @Test
   void keptRowsTakeThePlaceOfInitRows() {
     Placement placement =
-        Placement.asWritten(
-            ProgramReader.read(
-                "component n { table r(x: int) init (4); table q(x: int) init (5); }"));
+        Tested.placement("component n { table r(x: int) init (4); table q(x: int) init (5); }");
     StepFunction function = StepFunction.of(placement, placement.part("n"), new NodeValue("n", 0));
     NodeState started =
         function
@@ -162,9 +161,8 @@ class StepSemanticsTest {
   @Test
   void aRestartForgetsWhatWasSent() {
     Placement placement =
-        Placement.asWritten(
-            ProgramReader.read(
-                "channel out(x: int); component n { table r(x: int); out@s(x) :~ r(x), self(s). }"));
+        Tested.placement(
+            "channel out(x: int); component n { table r(x: int); out@s(x) :~ r(x), self(s). }");
     StepFunction function = StepFunction.of(placement, placement.part("n"), new NodeValue("n", 0));
     List<Fact> kept = List.of(TestNode.fact("r", 1));
     for (int start = 0; start < 2; start++) {
@@ -207,7 +205,7 @@ class StepSemanticsTest {
 
   @Test
   void timersAreArrivalsWithoutColumns() {
-    TestNode node = TestNode.of("timer t every 10; out@s(1) :~ t(), self(s).");
+    TestNode node = TestNode.of("timer t every 10ms; out@s(1) :~ t(), self(s).");
     assertEquals(List.of("out(1)"), node.step(new Fact("t", Row.EMPTY)));
     assertEquals(List.of("out(1)"), node.step(new Fact("t", Row.EMPTY)));
   }
@@ -277,11 +275,11 @@ class StepSemanticsTest {
 
   @Test
   void theLimitsOfTheLanguageHold() {
-    TestNode node = TestNode.of("n(x + 1) :+ a(x). n(x + 1) :+ n(x).");
+    TestNode node = TestNode.of("n(x + 1) :+ a(x). n(x + 1) :+ n(x), !b(_, _).");
     StepException exceeded = assertThrows(StepException.class, () -> node.step(a(0)));
     assertEquals(
         "tick limit exceeded: `n` still changed after 1,000,000 ticks of one step. Give the `:+`"
-            + " rules a condition that ends them. Rules: `n(x + 1) :+ a(x)`, `n(x + 1) :+ n(x)`",
+            + " rules a condition that ends them. Rules: `n(x + 1) :+ a(x)`, `n(x + 1) :+ n(x), !b(_, _)`",
         exceeded.getMessage());
   }
 }

@@ -2,6 +2,7 @@ package dev.dedalus.evaluate;
 
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.testing.Tested;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -27,7 +28,7 @@ final class TestNode {
   private StepResult last;
 
   private TestNode(String text, StepSettings settings) {
-    Placement placement = Placement.asWritten(ProgramReader.read(CHANNELS + text));
+    Placement placement = Tested.placement(CHANNELS + text);
     PhysicalNode node = placement.nodes().getFirst();
     this.function = StepFunction.of(placement, node, settings);
     this.state = function.start();
@@ -35,14 +36,14 @@ final class TestNode {
     this.state = last.state();
   }
 
-  /** A node of component n with these rules and declarations. */
+  /** A node with these rules and declarations. */
   static TestNode of(String rules) {
-    return program("component n { " + rules + " }", StepSettings.STANDARD);
+    return program("component host { " + rules + " }", StepSettings.STANDARD);
   }
 
-  /** A node of component n with these rules and declarations, and other limits. */
+  /** A node with these rules and declarations, and other limits. */
   static TestNode of(String rules, StepLimits limits) {
-    return program("component n { " + rules + " }", StepSettings.STANDARD.withLimits(limits));
+    return program("component host { " + rules + " }", StepSettings.STANDARD.withLimits(limits));
   }
 
   /** The first node of the first component. */

@@ -34,6 +34,11 @@ public final class Tested {
         .orElseThrow(() -> new AssertionError(checked.diagnostics().toString()));
   }
 
+  /** Returns the unoptimized placement of the program that has these declarations. */
+  public static Placement placement(String declarations) {
+    return Placement.asWritten(program("program test; " + declarations));
+  }
+
   /** Returns a file next to this class. */
   public static String resource(String name) {
     try (InputStream in = Tested.class.getResourceAsStream(name)) {

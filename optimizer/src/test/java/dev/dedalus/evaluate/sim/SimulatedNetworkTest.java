@@ -5,8 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.ProgramReader;
-import dev.dedalus.evaluate.VotingByHand;
+import dev.dedalus.evaluate.Voting;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
@@ -16,6 +15,7 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
+import dev.dedalus.testing.Tested;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
@@ -29,7 +29,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class SimulatedNetworkTest {
-  private final Placement voting = Placement.asWritten(VotingByHand.program(3));
+  private final Placement voting = Voting.placement(3);
 
   @Test
   void votingAnswersEachRequestOnce() {
@@ -88,10 +88,9 @@ class SimulatedNetworkTest {
   @Test
   void timersFireABoundedNumberOfTimes() {
     Placement ticking =
-        Placement.asWritten(
-            ProgramReader.read(
-                "channel beat(s: node); component n[2] { timer t every 10;"
-                    + " beat@p(s) :~ t(), n(p), self(s). beats(s) :- beat(s). }"));
+        Tested.placement(
+            "channel beat(s: node); component n[2] { timer t every 10ms;"
+                + " beat@p(s) :~ t(), n(p), self(s). beats(s) :- beat(s). }");
     SimulatedNetwork network =
         new SimulatedNetwork(ticking, SimulationSettings.of(3).withTimerFirings(5));
     assertTrue(network.run(), "quiet");
@@ -103,9 +102,8 @@ class SimulatedNetworkTest {
   @Test
   void messagesThatNobodyReadsAreCounted() {
     Placement deaf =
-        Placement.asWritten(
-            ProgramReader.read(
-                "channel m(x: int); component n { m@s(1) :~ self(s). } component k { p(x) :- m(x). }"));
+        Tested.placement(
+            "channel m(x: int); component n { m@s(1) :~ self(s). } component k { p(x) :- m(x). }");
     SimulatedNetwork network = new SimulatedNetwork(deaf, SimulationSettings.of(1));
     assertTrue(network.run(), "quiet");
     assertEquals(1, network.unread());
@@ -115,9 +113,9 @@ class SimulatedNetworkTest {
   void requestsReachTheInstancesTheyAreFor() {
     for (Request.Target target : Request.Target.values()) {
       CheckedProgram program =
-          ProgramReader.read(
-              "request get(x: int); reply got(i: int, x: int); component n[3] {"
-                  + " got@c(i, x) :~ get(c, x), self(s), ordinal(s, i). }");
+          Tested.program(
+              "program test; request get(x: int) to any n; reply got(i: int, x: int);"
+                  + " component n[3] { got@c(i, x) :~ get(c, x), self(s), ordinal(s, i). }");
       CheckedProgram targeted =
           new CheckedProgram(
               program.source(),
