@@ -1,17 +1,17 @@
 package dev.dedalus.library;
 
+import static dev.dedalus.library.PaxosCluster.acceptor;
+import static dev.dedalus.library.PaxosCluster.proposer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.evaluate.sim.SimulationSettings;
+import dev.dedalus.evaluate.sim.StepFunctionCache;
+import dev.dedalus.faults.FaultyCluster;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
-import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.testing.Tested;
-import dev.dedalus.value.Value;
-import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,7 +50,8 @@ class AcceptorRestartsTest {
   }
 
   private void oneCommandIsChosenForEachSlot(Seeds seeds) {
-    Placement written = SimulatedService.ephemeral("kv").getFirst();
+    StepFunctionCache written =
+        new StepFunctionCache(LibraryVariant.ephemeral(LibraryVariant.asWritten("kv")));
     for (long seed : seeds) {
       assertEquals(Set.of(), new Run(written, seed).wrong(), "seed " + seed);
     }
@@ -59,10 +60,10 @@ class AcceptorRestartsTest {
   @ParameterizedTest
   @MethodSource("dev.dedalus.library.WrongService#ofAcceptors")
   void aWrongAcceptorIsFound(WrongService wrong) {
-    Placement placement = wrong.placement();
+    StepFunctionCache functions = new StepFunctionCache(wrong.placement());
     assertTrue(
         LongStream.range(wrong.firstSeed(), wrong.firstSeed() + WRONG_SEEDS)
-            .anyMatch(seed -> !new Run(placement, seed).wrong().isEmpty()),
+            .anyMatch(seed -> !new Run(functions, seed).wrong().isEmpty()),
         "nothing is seen in " + WRONG_SEEDS + " runs");
   }
 
@@ -73,7 +74,7 @@ class AcceptorRestartsTest {
   @ParameterizedTest
   @ValueSource(strings = {"kv", "lock", "log", "sharded-lock"})
   void anAcceptorRecoversTheBallotOfTheFirstStart(String name) {
-    CheckedProgram program = Tested.program(ProgramLibrary.text(name).orElseThrow());
+    CheckedProgram program = LibraryVariant.asWritten(name).program();
     assertTrue(program.component("acceptor").keeps("paxos::origin"));
   }
 
@@ -81,31 +82,31 @@ class AcceptorRestartsTest {
     private final SplittableRandom random;
     private final ChosenCommands chosen = new ChosenCommands();
     private final SimulatedNetwork network;
-    private final ReadyNodes nodes;
+    private final FaultyCluster cluster;
     private final List<NodeValue> frozen = new ArrayList<>();
-    private NodeValue away = new NodeValue("acceptor", 0);
+    private NodeValue away = acceptor(0);
 
-    Run(Placement placement, long seed) {
+    Run(StepFunctionCache functions, long seed) {
       this.random = new SplittableRandom(seed);
-      this.network =
-          new SimulatedNetwork(
-              placement, SimulationSettings.of(random.nextLong()).withTimerFirings(2), chosen);
-      this.nodes = new ReadyNodes(placement, network);
+      SimulationSettings settings = SimulationSettings.of(random.nextLong()).withTimerFirings(2);
+      this.cluster = new FaultyCluster(functions, settings);
+      this.network = cluster.network();
+      cluster.onSend((_, send) -> {
+        if (send.relation().equals("paxos::p2b")) {
+          chosen.vote(send.row().get(0), send.row().get(1), send.row().get(2), send.row().get(3));
+        }
+      });
     }
 
     /** Slots for which two commands were chosen. */
     Set<String> wrong() {
-      assertTrue(nodes.waitForAll());
-      for (int round = 1; round <= ROUNDS && chosen.wrong().isEmpty(); round++) {
-        Value id = Value.of(round);
-        network.submit(
-            new ClientValue(0, 1 + random.nextInt(3)),
-            "put",
-            List.of(id, Value.of(1), Value.of("k"), Value.of("v" + round)));
+      cluster.awaitFirstStart();
+      for (int round = 1; round <= ROUNDS && chosen.conflicts().isEmpty(); round++) {
+        cluster.client(1 + random.nextInt(3)).withLow(1).submit(round, "put", "k", "v" + round);
         network.armTimers(1);
         var _ = network.run(5 + random.nextInt(EVENTS_MAX), this::beforeEvent);
       }
-      return chosen.wrong();
+      return chosen.conflicts();
     }
 
     private void beforeEvent() {
@@ -113,7 +114,7 @@ class AcceptorRestartsTest {
         return;
       }
       if (random.nextInt(3) == 0) {
-        NodeValue leader = new NodeValue("proposer", random.nextInt(2));
+        NodeValue leader = proposer(random.nextInt(2));
         boolean begins = !frozen.remove(leader);
         if (begins) {
           frozen.add(leader);
@@ -121,8 +122,8 @@ class AcceptorRestartsTest {
         network.freeze(leader, begins);
       } else if (network.isDown(away)) {
         network.start(away);
-      } else if (nodes.isReady(away)) {
-        away = new NodeValue("acceptor", random.nextInt(3));
+      } else if (network.isReady(away)) {
+        away = acceptor(random.nextInt(3));
         network.crash(away);
       }
     }

@@ -3,9 +3,11 @@ package dev.dedalus.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.evaluate.sim.SimulationSettings;
+import dev.dedalus.evaluate.sim.StepFunctionCache;
+import dev.dedalus.faults.FaultyCluster;
+import dev.dedalus.faults.RetryingClient;
+import dev.dedalus.faults.ScriptedWorkload;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
@@ -24,7 +26,7 @@ import org.junit.jupiter.api.Test;
 /** Two-phase commit while nodes crash and messages are lost, as written and partitioned. */
 class AtomicCommitTest {
   private static final TestSeeds SEEDS = TestSeeds.of("library", 0, 25).withQuickCount(8);
-  private static final int TROUBLES = 12;
+  private static final int FAULTS = 12;
   private static final int CLIENTS = 3;
   private static final int TRANSFERS = 3;
 
@@ -59,20 +61,20 @@ class AtomicCommitTest {
   private void allOfATransferHappensOrNothing(Seeds seeds) {
     int done = 0;
     int refused = 0;
-    for (Placement placement : placements()) {
+    for (StepFunctionCache functions : placements()) {
       for (long seed : seeds) {
-        UnreliableService bank = new UnreliableService(placement, seed, "transfer", "deposit");
+        ScriptedWorkload bank = new ScriptedWorkload(functions, seed, "transfer", "deposit");
         Map<String, Integer> expected = new TreeMap<>();
         for (String account : ACCOUNTS) {
           fill(bank, account, expected);
         }
         List<Transfer> transfers = transfers(seed);
         for (Transfer each : transfers) {
-          bank.ask(each.client, "transfer", each.id, 1, each.source, each.target, each.amount);
-          bank.goOn();
+          bank.submit(each.client, "transfer", each.id, 1, each.source, each.target, each.amount);
+          bank.advance();
         }
-        for (int time = 0; time < TROUBLES; time++) {
-          bank.trouble();
+        for (int time = 0; time < FAULTS; time++) {
+          bank.shortFault();
         }
         bank.settle();
         for (Transfer each : transfers) {
@@ -98,20 +100,20 @@ class AtomicCommitTest {
   /** However many there were, only the last answers of sessions and what they gave up are kept. */
   @Test
   void whatHasEndedIsForgotten() {
-    for (Placement placement : placements()) {
-      UnreliableService bank = new UnreliableService(placement, 1, "transfer", "deposit");
+    for (StepFunctionCache functions : placements()) {
+      ScriptedWorkload bank = new ScriptedWorkload(functions, 1, "transfer", "deposit");
       for (int id = 1; id <= 60; id++) {
         for (int client = 1; client <= CLIENTS; client++) {
-          bank.ask(client, "deposit", id, id, ACCOUNTS.get(id % ACCOUNTS.size()), 1);
+          bank.submit(client, "deposit", id, id, ACCOUNTS.get(id % ACCOUNTS.size()), 1);
         }
-        bank.trouble();
+        bank.shortFault();
         bank.settle();
       }
       assertNothingIsOpen(bank, 1);
-      assertTrue(bank.carried("coordinator", "answered").size() < ANSWERS_MAX);
-      assertTrue(bank.carried("coordinator", "digests").size() < ANSWERS_MAX);
-      assertEquals(CLIENTS, bank.carried("coordinator", "lows").size());
-      assertEquals(ACCOUNTS.size(), bank.carried("participant", "balances").size());
+      assertTrue(bank.cluster().retained("coordinator", "answered").size() < ANSWERS_MAX);
+      assertTrue(bank.cluster().retained("coordinator", "digests").size() < ANSWERS_MAX);
+      assertEquals(CLIENTS, bank.cluster().retained("coordinator", "lows").size());
+      assertEquals(ACCOUNTS.size(), bank.cluster().retained("participant", "balances").size());
     }
   }
 
@@ -133,10 +135,11 @@ class AtomicCommitTest {
 
   /** One client whose requests run one at a time, beside an exact model of the balances. */
   private static final class SequentialBank {
-    private static final Placement PLACEMENT = LibraryVariant.withOwnLastingSessions("twopc");
+    private static final StepFunctionCache TWOPC =
+        new StepFunctionCache(LibraryVariant.withOwnLastingSessions("twopc"));
 
-    private final SimulatedNetwork network =
-        new SimulatedNetwork(PLACEMENT, SimulationSettings.of(1).withTimerFirings(0));
+    private final FaultyCluster cluster =
+        new FaultyCluster(TWOPC, SimulationSettings.of(1).withTimerFirings(0));
     private final Map<String, BigInteger> balances = new TreeMap<>();
     private int id;
 
@@ -170,34 +173,34 @@ class AtomicCommitTest {
 
     private String call(String request, Object... columns) {
       List<Value> values = new ArrayList<>(List.of(Value.of(++id)));
-      values.addAll(SimulatedService.values(columns));
-      network.submit(new ClientValue(0, 1), request, values);
-      assertTrue(network.run());
-      Message reply = network.replies().getLast();
-      return reply.relation() + reply.row();
+      values.addAll(RetryingClient.values(columns));
+      cluster.submit(new ClientValue(0, 1), request, values);
+      cluster.deliver();
+      return RetryingClient.text(cluster.replies().getLast());
     }
   }
 
   /** As written, and with both components partitioned. */
-  private static List<Placement> placements() {
+  private static List<StepFunctionCache> placements() {
     Placement written = LibraryVariant.withOwnLastingSessions("twopc");
     Placement partitioned = written;
     for (String component : List.of("coordinator", "participant")) {
       partitioned =
-          SimulatedService.rewritten(
+          LibraryVariant.rewritten(
               partitioned,
-              Step.partitioning("co-hash-partitioning", component, new TreeMap<>(), 2));
+              Step.partitioning("co-hash-partitioning", component, new TreeMap<>(), 2),
+              1);
     }
-    return List.of(written, partitioned);
+    return List.of(new StepFunctionCache(written), new StepFunctionCache(partitioned));
   }
 
   /** Deposits until a deposit is done: one that waits for too long is refused. */
-  private static void fill(UnreliableService bank, String account, Map<String, Integer> expected) {
+  private static void fill(ScriptedWorkload bank, String account, Map<String, Integer> expected) {
     int client = CLIENTS + 1 + ACCOUNTS.indexOf(account);
     int id = 0;
     do {
       id++;
-      bank.ask(client, "deposit", id, 1, account, 1 << 22);
+      bank.submit(client, "deposit", id, 1, account, 1 << 22);
       bank.settle();
     } while (!isDone(bank, client, id));
     expected.put(account, 1 << 22);
@@ -216,23 +219,24 @@ class AtomicCommitTest {
     return transfers;
   }
 
-  private static boolean isDone(UnreliableService bank, int client, int id) {
-    return bank.answer(client, id).reply().startsWith("done");
+  private static boolean isDone(ScriptedWorkload bank, int client, int id) {
+    return bank.reply(client, id).orElseThrow().text().startsWith("done");
   }
 
-  private static Map<String, Integer> balances(UnreliableService bank) {
+  private static Map<String, Integer> balances(ScriptedWorkload bank) {
     Map<String, Integer> balances = new TreeMap<>();
-    for (Row row : bank.carried("participant", "balances")) {
+    for (Row row : bank.cluster().retained("participant", "balances")) {
       String account = row.get(0).toString().replace("\"", "");
       assertEquals(null, balances.put(account, Integer.parseInt(row.get(1).toString())), account);
     }
     return balances;
   }
 
-  private static void assertNothingIsOpen(UnreliableService bank, long seed) {
+  private static void assertNothingIsOpen(ScriptedWorkload bank, long seed) {
     for (String relation : List.of("running", "yes", "unsettled")) {
-      assertEquals(List.of(), bank.carried("coordinator", relation), relation + ", seed " + seed);
+      assertEquals(
+          List.of(), bank.cluster().retained("coordinator", relation), relation + ", seed " + seed);
     }
-    assertEquals(List.of(), bank.carried("participant", "prepared"), "seed " + seed);
+    assertEquals(List.of(), bank.cluster().retained("participant", "prepared"), "seed " + seed);
   }
 }

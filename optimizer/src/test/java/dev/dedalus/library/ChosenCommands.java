@@ -1,54 +1,46 @@
 package dev.dedalus.library;
 
-import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.sim.NetworkListener;
-import dev.dedalus.placement.PhysicalNode;
-import dev.dedalus.value.Fact;
-import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Sees the votes of three acceptors, and which commands two of them choose for each slot. */
-final class ChosenCommands implements NetworkListener {
+/** Counts the votes of three Paxos acceptors, to find a slot for which two commands are chosen. */
+final class ChosenCommands {
   private static final int QUORUM = 2;
 
   private record Vote(Value ballot, Value slot, Value command) {}
 
   private final Map<Vote, Set<Value>> voters = new HashMap<>();
   private final Map<Value, Value> chosen = new HashMap<>();
-  private final Set<String> wrong = new TreeSet<>();
+  private final Set<String> conflicts = new TreeSet<>();
 
-  /** Slots for which two commands were chosen, and which. */
-  Set<String> wrong() {
-    return wrong;
-  }
-
-  @Override
-  public void stepped(PhysicalNode node, List<Fact> arrivals, List<Message> sends) {
-    for (Message send : sends) {
-      if (send.relation().equals("paxos::p2b")) {
-        Row row = send.row();
-        vote(row.get(0), new Vote(row.get(1), row.get(2), row.get(3)));
-      }
-    }
-  }
-
-  private void vote(Value acceptor, Vote vote) {
-    Set<Value> voted = voters.computeIfAbsent(vote, none -> new HashSet<>());
+  void vote(Value acceptor, Value ballot, Value slot, Value command) {
+    Set<Value> voted =
+        voters.computeIfAbsent(new Vote(ballot, slot, command), _ -> new HashSet<>());
     voted.add(acceptor);
     if (voted.size() >= QUORUM) {
-      Value before = chosen.putIfAbsent(vote.slot, vote.command);
-      if (before != null && !before.equals(vote.command)) {
-        wrong.add("slot " + vote.slot + ": " + before + " and " + vote.command);
+      Value before = chosen.putIfAbsent(slot, command);
+      if (before != null && !before.equals(command)) {
+        conflicts.add("chosen for slot " + slot + ": " + before + " and " + command);
       }
     }
   }
 
-  @Override
-  public void lost(Message message) {}
+  /** Returns the first command that was chosen for each slot. */
+  Collection<Value> commands() {
+    return chosen.values();
+  }
+
+  /** Returns the number of ballots that have a vote. */
+  long ballots() {
+    return voters.keySet().stream().map(Vote::ballot).distinct().count();
+  }
+
+  Set<String> conflicts() {
+    return conflicts;
+  }
 }

@@ -1,18 +1,17 @@
 package dev.dedalus.library;
 
-import static dev.dedalus.library.ReplicaGroup.process;
-import static dev.dedalus.library.ReplicaGroup.replica;
+import static dev.dedalus.faults.FaultyCluster.process;
+import static dev.dedalus.library.PaxosCluster.acceptor;
+import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
-import dev.dedalus.history.Clients;
+import dev.dedalus.faults.RandomWorkload;
+import dev.dedalus.history.Operation;
 import dev.dedalus.history.PaxosService;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
-import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.value.Fact;
-import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -68,9 +67,10 @@ class DiskFaultHistoriesTest {
     } catch (RuntimeException | AssertionError failure) {
       throw new AssertionError(what, failure);
     }
-    assertTrue(service.canAnswerSo(run.clients.history()), () -> what + ": " + run.clients);
+    List<Operation> history = run.workload.history();
+    assertTrue(service.canAnswerSo(history), () -> what + ": " + history);
     for (String channel : List.of("fetch", "stale", "sweep", "entries")) {
-      sent.merge(channel, run.group.sent("paxos::" + channel), Integer::sum);
+      sent.merge(channel, run.group.sent("paxos::" + channel).size(), Integer::sum);
     }
   }
 
@@ -83,38 +83,29 @@ class DiskFaultHistoriesTest {
     private final PaxosService service;
     private final int f;
     private final SplittableRandom random;
-    private final ReplicaGroup group;
+    private final PaxosCluster group;
     private final SimulatedNetwork network;
-    private final Clients clients;
+    private final RandomWorkload workload;
     private final Map<Integer, List<Fact>> copies = new HashMap<>();
     private final List<NodeValue> affected = new ArrayList<>();
-    private int heard;
 
     private Run(PaxosService service, int f, long seed) {
       this.service = service;
       this.f = f;
       this.random =
           new SplittableRandom(seed * 8 + List.of(PaxosService.values()).indexOf(service) * 2L + f);
-      this.group = new ReplicaGroup(LibraryVariant.small(service.program(), f), random.nextLong());
+      this.group = new PaxosCluster(LibraryVariant.small(service.program(), f), random.nextLong());
       this.network = group.network();
-      this.clients =
-          new Clients(
-              service,
-              3,
-              REQUESTS,
-              random,
-              asked -> network.submit(asked.client(), asked.request(), asked.columns()));
+      this.workload = new RandomWorkload(group, service, REQUESTS, random);
     }
 
     private void run() {
       for (int i = 0; i < OUTAGES; i++) {
         outage();
       }
-      clients.insist();
-      finishRequests();
-      clients.look();
-      finishRequests();
+      workload.finishAndRead(() -> group.rounds(1, this::load));
       group.assertAgreement(
+          "replica",
           switch (service) {
             case KV -> "data";
             case LOCK -> "locks";
@@ -124,7 +115,7 @@ class DiskFaultHistoriesTest {
 
     private void outage() {
       for (int i = 0; i <= f; i++) {
-        copies.put(i, network.state(process(i)).facts());
+        copies.put(i, network.state(process(replica(i))).facts());
       }
       group.rounds(1 + random.nextInt(2), this::load);
       int survivor = random.nextInt(f + 1);
@@ -133,7 +124,7 @@ class DiskFaultHistoriesTest {
       int firstAcceptor = random.nextInt(2 * f + 1);
       for (int i = 1 + random.nextInt(f); i > 0; i--) {
         affected.add(replica((survivor + i) % (f + 1)));
-        affected.add(new NodeValue("acceptor", (firstAcceptor + i) % (2 * f + 1)));
+        affected.add(acceptor((firstAcceptor + i) % (2 * f + 1)));
       }
       affected.forEach(network::crash);
       group.rounds(1 + random.nextInt(7), this::load);
@@ -146,9 +137,11 @@ class DiskFaultHistoriesTest {
     private void awaitCurrent(int survivor) {
       group.await(
           () -> {
-            boolean current = group.isReady(replica(survivor));
+            boolean current = group.network().isReady(replica(survivor));
             for (int i = 0; i <= f; i++) {
-              current &= group.number(survivor, "paxos::at") >= group.number(i, "paxos::trimmed");
+              current &=
+                  group.number(replica(survivor), "paxos::at")
+                      >= group.number(replica(i), "paxos::trimmed");
             }
             return current;
           },
@@ -158,8 +151,7 @@ class DiskFaultHistoriesTest {
     private void bringBack(NodeValue node) {
       int fate = random.nextInt(3);
       if (fate == 0 && node.component().equals("replica")) {
-        PhysicalNode process = process(node.ordinal());
-        network.rollBack(process, copies.getOrDefault(node.ordinal(), List.of()));
+        network.rollBack(process(node), copies.getOrDefault(node.ordinal(), List.of()));
       } else if (fate <= 1) {
         network.wipe(node);
       }
@@ -170,29 +162,12 @@ class DiskFaultHistoriesTest {
     private void loadAndFaults() {
       load();
       if (random.nextInt(FAULT_ONE_IN) == 0) {
-        NodeValue node = affected.get(random.nextInt(affected.size()));
-        network.crash(node);
-        network.start(node);
+        group.restart(affected.get(random.nextInt(affected.size())));
       }
     }
 
     private void load() {
-      List<Message> replies = network.replies();
-      for (; heard < replies.size(); heard++) {
-        Message reply = replies.get(heard);
-        clients.hear((ClientValue) reply.location(), new Fact(reply.relation(), reply.row()));
-      }
-      if (random.nextInt(CLIENT_ONE_IN) == 0) {
-        clients.actOne();
-      }
-    }
-
-    private void finishRequests() {
-      for (int round = 0; !clients.areAnswered(); round++) {
-        assertTrue(round < 150, () -> "never answered: " + clients);
-        clients.actAll();
-        group.rounds(1, this::load);
-      }
+      workload.step(CLIENT_ONE_IN);
     }
   }
 }

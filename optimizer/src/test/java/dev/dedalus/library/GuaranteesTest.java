@@ -14,7 +14,6 @@ import dev.dedalus.testing.Explorer;
 import dev.dedalus.testing.TestResult;
 import dev.dedalus.testing.TestRunner;
 import dev.dedalus.testing.Tested;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,9 +46,7 @@ class GuaranteesTest {
   @ParameterizedTest
   @ValueSource(strings = {"kv", "log", "lock"})
   void holdsWithSplitProposersAndAcceptors(String name) {
-    List<Placement> placements =
-        SimulatedService.placements(Placement.asWritten(Tested.program(text(name))));
-    placements.stream().skip(1).forEach(placement -> explore(placement, 1));
+    PaxosPlacements.durable(name).stream().skip(1).forEach(placement -> explore(placement, 1));
   }
 
   @ParameterizedTest

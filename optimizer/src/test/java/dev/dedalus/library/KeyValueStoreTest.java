@@ -1,8 +1,11 @@
 package dev.dedalus.library;
 
+import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.evaluate.sim.StepFunctionCache;
+import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
@@ -43,9 +46,9 @@ class KeyValueStoreTest {
   }
 
   private void oneAfterTheOtherIsAsOnOneMachine(Seeds seeds) {
-    for (Placement placement : SimulatedService.placements("kv")) {
+    for (StepFunctionCache functions : PaxosPlacements.compiled("kv")) {
       for (long seed : seeds) {
-        SimulatedService store = new SimulatedService(placement, seed);
+        RetryingClient store = PaxosCluster.contested(functions, seed).session(1);
         assertEquals("absent(1)", store.call(1, "get", "k"));
         assertEquals("stored(2)", store.call(2, "put", "k", "a"));
         assertEquals("found(3, \"a\")", store.call(3, "get", "k"));
@@ -61,7 +64,7 @@ class KeyValueStoreTest {
 
   @Test
   void conditionalRequestsReportTheCurrentValue() {
-    SimulatedService store = new SimulatedService(SimulatedService.asWritten("kv"), 0);
+    RetryingClient store = PaxosCluster.contested("kv", 0).session(1);
     assertEquals("was_absent(1)", store.call(1, "delete_if", "k", ""));
     assertEquals("was_absent(2)", store.call(2, "compare_exchange", "k", "", "a"));
     assertEquals("was_created(3)", store.call(3, "create", "k", ""));
@@ -81,15 +84,15 @@ class KeyValueStoreTest {
   /** A tombstone has the empty value. It is retained here because a replica is down. */
   @Test
   void conditionalRequestsTreatATombstoneAsAbsent() {
-    ReplicaGroup store = new ReplicaGroup(SimulatedService.asWritten("kv"), 0);
-    store.network().crash(ReplicaGroup.replica(1));
-    assertEquals("deleted(1)", store.call(2, 1, "delete", "never stored"));
-    assertEquals("stored(2)", store.call(2, 2, "put", "k", "v"));
-    assertEquals("deleted(1)", store.call(1, 1, "delete", "k"));
-    assertEquals("was_absent(2)", store.call(1, 2, "delete_if", "k", ""));
-    assertEquals("was_absent(3)", store.call(1, 3, "compare_exchange", "k", "", "a"));
-    assertEquals(1, store.rows(0, "data").size());
-    assertEquals("was_created(4)", store.call(1, 4, "create", "k", "a"));
+    PaxosCluster store = new PaxosCluster(LibraryVariant.asWritten("kv"), 0);
+    store.network().crash(replica(1));
+    assertEquals("deleted(1)", store.client(2).call(1, "delete", "never stored"));
+    assertEquals("stored(2)", store.client(2).call(2, "put", "k", "v"));
+    assertEquals("deleted(1)", store.client(1).call(1, "delete", "k"));
+    assertEquals("was_absent(2)", store.client(1).call(2, "delete_if", "k", ""));
+    assertEquals("was_absent(3)", store.client(1).call(3, "compare_exchange", "k", "", "a"));
+    assertEquals(1, store.rows(replica(0), "data").size());
+    assertEquals("was_created(4)", store.client(1).call(4, "create", "k", "a"));
   }
 
   @Test
@@ -98,9 +101,9 @@ class KeyValueStoreTest {
   }
 
   private void aRepeatedCommandIsCarriedOutOnceAndAnsweredAsBefore(Seeds seeds) {
-    for (Placement placement : SimulatedService.placements("kv")) {
+    for (StepFunctionCache functions : PaxosPlacements.compiled("kv")) {
       for (long seed : seeds) {
-        SimulatedService store = new SimulatedService(placement, seed);
+        RetryingClient store = PaxosCluster.contested(functions, seed).session(1);
         assertEquals("stored(1)", store.call(1, "put", "k", "a"));
         assertEquals("swapped(2)", store.call(2, "compare", "k", "a", "b"));
         assertEquals("swapped(2)", store.call(2, "compare", "k", "a", "b"));
@@ -118,17 +121,17 @@ class KeyValueStoreTest {
   }
 
   private void replicasAgreeWhoeverLeads(Seeds seeds) {
-    for (Placement placement : SimulatedService.placements("kv")) {
+    for (StepFunctionCache functions : PaxosPlacements.compiled("kv")) {
       Set<String> winners = new TreeSet<>();
       for (long seed : seeds) {
-        SimulatedService store = new SimulatedService(placement, seed);
+        PaxosCluster store = PaxosCluster.contested(functions, seed);
         for (int client = 1; client <= 3; client++) {
-          store.submit(client, 1, "put", "k", "v" + client);
-          store.submit(client, 2, "compare", "k", "v1", "w" + client);
-          store.submit(client, 3, "put", "own" + client, "x");
+          store.session(client).submit(1, "put", "k", "v" + client);
+          store.session(client).submit(2, "compare", "k", "v1", "w" + client);
+          store.session(client).submit(3, "put", "own" + client, "x");
         }
-        store.run();
-        assertEquals(9, store.replies().size(), "seed " + seed);
+        store.deliver();
+        assertEquals(9, store.answers().size(), "seed " + seed);
         String data = data(store, 0);
         assertEquals(data, data(store, 1), "seed " + seed);
         winners.add(data);
@@ -139,9 +142,9 @@ class KeyValueStoreTest {
     }
   }
 
-  private static String data(SimulatedService store, int replica) {
+  private static String data(PaxosCluster store, int replica) {
     List<String> present = new ArrayList<>();
-    for (Row row : store.carried(replica, "data")) {
+    for (Row row : store.retained(replica(replica), "data")) {
       if (row.get(3).equals(Value.of(true))) {
         present.add(row.get(0) + "=" + row.get(2));
       }
@@ -158,7 +161,7 @@ class KeyValueStoreTest {
   private void itsOwnTestsHold(Seeds seeds) {
     long first = seeds.values().getFirst() + 1;
     int count = Math.max(1, seeds.count() / 3);
-    for (Placement placement : SimulatedService.placements("kv")) {
+    for (Placement placement : PaxosPlacements.durable("kv")) {
       for (ScriptedTest test : Checker.tests(placement.program())) {
         TestResult result = TestRunner.run(placement, test, first, count, seed -> {});
         // A failure without a seed is about the coverage of all runs together.

@@ -1,6 +1,6 @@
 package dev.dedalus.library;
 
-import static dev.dedalus.library.ReplicaGroup.replica;
+import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.value.Value;
@@ -10,11 +10,11 @@ import org.junit.jupiter.api.Test;
 class LaggingReplicaTest {
   @Test
   void theFirstReportsAfterAPauseStartNoBallot() {
-    ReplicaGroup group = new ReplicaGroup(SimulatedService.asWritten("log"), 0);
+    PaxosCluster group = new PaxosCluster(LibraryVariant.asWritten("log"), 0);
     group.isolate(replica(1), true);
-    group.call(1, 1, "append", Value.bytes("a"));
+    group.client(1).call(1, "append", Value.bytes("a"));
     group.rounds(6);
-    long ahead = group.number(0, "paxos::at");
+    long ahead = group.number(replica(0), "paxos::at");
     Value ballot = group.ballot();
     group.network().crash(replica(0));
 
@@ -22,6 +22,8 @@ class LaggingReplicaTest {
     group.rounds(2);
 
     assertEquals(ballot, group.ballot());
-    group.await(() -> group.number(1, "paxos::at") >= ahead, "the leader proposes the slots again");
+    group.await(
+        () -> group.number(replica(1), "paxos::at") >= ahead,
+        "the leader proposes the slots again");
   }
 }

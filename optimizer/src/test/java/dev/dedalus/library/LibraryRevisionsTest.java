@@ -146,8 +146,8 @@ class LibraryRevisionsTest {
   /** Replicas that had executed different prefixes of the log would grant different tokens. */
   @Test
   void theTwoLockServicesDoNotMigrateToEachOther() {
-    DurableSchema lock = DurableSchema.of(SimulatedService.asWritten("lock"));
-    DurableSchema sharded = DurableSchema.of(SimulatedService.asWritten("sharded-lock"));
+    DurableSchema lock = DurableSchema.of(LibraryVariant.asWritten("lock"));
+    DurableSchema sharded = DurableSchema.of(LibraryVariant.asWritten("sharded-lock"));
     assertTrue(SchemaChange.between(lock, sharded).refusal(List.of()).isPresent());
     assertTrue(SchemaChange.between(sharded, lock).refusal(List.of()).isPresent());
   }

@@ -3,6 +3,9 @@ package dev.dedalus.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.placement.Placement;
+import dev.dedalus.rewrite.RewriteCatalogue;
+import dev.dedalus.rewrite.RewriteResult;
+import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
@@ -12,9 +15,10 @@ import dev.dedalus.syntax.Parser;
 import dev.dedalus.value.Value;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 
-/** Builds programs on a copy of {@code lib/paxos} whose limits a short test exceeds. */
+/** Builds programs on the library, or on a copy of it whose limits a short test exceeds. */
 public final class LibraryVariant {
   private static final String MACHINE = "lib/paxos/machine.ded";
   private static final String PROPOSER = "lib/paxos/proposer.ded";
@@ -30,7 +34,31 @@ public final class LibraryVariant {
           "const region = 4096;", "const region = 3;",
           "const window = 1024;", "const window = 3;");
 
+  // Placements are immutable, so all test classes share them.
+  private static final Map<Variant, Placement> CHECKED = new ConcurrentHashMap<>();
+
+  private record Variant(
+      String text, Map<String, Integer> parameters, Map<String, Map<String, String>> changes) {}
+
   private LibraryVariant() {}
+
+  /** An unchanged library program. */
+  static Placement asWritten(String library) {
+    return check(ProgramLibrary.text(library).orElseThrow(), Map.of(), Map.of());
+  }
+
+  /** The same unoptimized program, with nodes that restart empty. */
+  static Placement ephemeral(Placement written) {
+    return Placement.asWritten(written.program().ephemeral());
+  }
+
+  /** The placement after the step with this number, which must apply. */
+  static Placement rewritten(Placement placement, Step step, int number) {
+    return switch (RewriteCatalogue.apply(placement, step, number)) {
+      case RewriteResult.Applied applied -> applied.placement();
+      case RewriteResult.Refused(var refusal) -> throw new AssertionError(refusal.message());
+    };
+  }
 
   /** A library program that retains four commands for an absent replica. */
   static Placement small(String library, int f) {
@@ -80,7 +108,8 @@ public final class LibraryVariant {
                     new IncludedText(
                         path, replace(ProgramLibrary.file(path).orElseThrow(), changes.get(path))))
                 : new LibraryFiles().find(from, path);
-    return check(text, parameters, files);
+    return CHECKED.computeIfAbsent(
+        new Variant(text, parameters, changes), _ -> check(text, parameters, files));
   }
 
   /** Any program, on the unchanged files of a revision. */

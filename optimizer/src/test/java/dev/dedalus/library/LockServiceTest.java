@@ -1,8 +1,12 @@
 package dev.dedalus.library;
 
+import static dev.dedalus.library.PaxosCluster.proposer;
+import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.evaluate.sim.StepFunctionCache;
+import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
@@ -10,7 +14,6 @@ import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.testing.TestResult;
 import dev.dedalus.testing.TestRunner;
-import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -45,9 +48,9 @@ class LockServiceTest {
   }
 
   private void aLockIsHeldByOneUntilItIsReleased(Seeds seeds) {
-    for (Placement placement : SimulatedService.placements("lock")) {
+    for (StepFunctionCache functions : PaxosPlacements.compiled("lock")) {
       for (long seed : seeds) {
-        SimulatedService service = new SimulatedService(placement, seed);
+        RetryingClient service = PaxosCluster.contested(functions, seed).session(1);
         int first = token(service.call(1, "acquire", "a", HOUR));
         assertEquals("busy(2)", service.call(2, "acquire", "a", HOUR));
         int other = token(service.call(3, "acquire", "b", HOUR));
@@ -72,12 +75,14 @@ class LockServiceTest {
   }
 
   private void aLockEndsByItself(Seeds seeds) {
-    for (Placement placement : SimulatedService.placements("lock")) {
+    for (StepFunctionCache functions : PaxosPlacements.compiled("lock")) {
       for (long seed : seeds) {
-        SimulatedService service = new SimulatedService(placement, seed);
+        PaxosCluster cluster = PaxosCluster.contested(functions, seed);
+        RetryingClient service = cluster.session(1);
         int first = token(service.call(1, "acquire", "a", 2));
         for (int quiet = 0; quiet < 20; quiet++) {
-          service.wait(10);
+          cluster.network().armTimers(10);
+          cluster.deliver();
         }
         int second = token(service.call(2, "acquire", "a", HOUR));
         assertTrue(second > first, "seed " + seed);
@@ -95,25 +100,28 @@ class LockServiceTest {
   }
 
   private void ofManyOneGetsIt(Seeds seeds) {
-    for (Placement placement : SimulatedService.placements("lock")) {
+    for (StepFunctionCache functions : PaxosPlacements.compiled("lock")) {
       Set<String> winners = new TreeSet<>();
       for (long seed : seeds) {
-        SimulatedService service = new SimulatedService(placement, seed);
+        PaxosCluster service = PaxosCluster.contested(functions, seed);
         for (int client = 1; client <= 4; client++) {
-          service.submit(client, 1, "acquire", "a", HOUR);
+          service.session(client).submit(1, "acquire", "a", HOUR);
         }
-        service.run();
+        service.deliver();
         List<String> acquired = new ArrayList<>();
         service
-            .replies()
+            .answers()
             .forEach((request, reply) -> {
               if (reply.startsWith("acquired")) {
                 acquired.add(request);
               }
             });
-        assertEquals(4, service.replies().size(), "seed " + seed);
+        assertEquals(4, service.answers().size(), "seed " + seed);
         assertEquals(1, acquired.size(), "seed " + seed + acquired);
-        assertEquals(service.carried(0, "locks"), service.carried(1, "locks"), "seed " + seed);
+        assertEquals(
+            service.retained(replica(0), "locks"),
+            service.retained(replica(1), "locks"),
+            "seed " + seed);
         winners.addAll(acquired);
       }
       if (seeds.isFixed()) {
@@ -124,8 +132,7 @@ class LockServiceTest {
 
   @Test
   void extremeLeasesAreRejectedOrNeverExpire() {
-    SimulatedService service =
-        new SimulatedService(SimulatedService.placements("lock").getFirst(), 1);
+    RetryingClient service = PaxosCluster.contested("lock", 1).session(1);
     assertTrue(service.call(1, "acquire", "a", -1).contains("invalid"));
     assertTrue(service.call(2, "acquire", "a", Long.MIN_VALUE).contains("invalid"));
     int token = token(service.call(3, "acquire", "a", Long.MAX_VALUE));
@@ -137,13 +144,14 @@ class LockServiceTest {
 
   @Test
   void aRetryThroughARestartedProposerGetsTheSameToken() {
-    SimulatedService service =
-        new SimulatedService(SimulatedService.placements("lock").getFirst(), 1);
+    PaxosCluster cluster = PaxosCluster.contested("lock", 1);
+    RetryingClient service = cluster.session(1);
     int token = token(service.call(1, "acquire", "a", HOUR));
     for (int proposer = 0; proposer < 2; proposer++) {
-      service.restart(new NodeValue("proposer", proposer));
+      cluster.restart(proposer(proposer));
     }
-    service.wait(10);
+    cluster.network().armTimers(10);
+    cluster.deliver();
     assertEquals(token, token(service.call(1, "acquire", "a", HOUR)));
     assertTrue(service.call(1, "acquire", "b", HOUR).contains("key-reused"));
     // The proposers are in their second incarnation.

@@ -1,15 +1,14 @@
 package dev.dedalus.library;
 
-import static dev.dedalus.library.ReplicaGroup.acceptor;
-import static dev.dedalus.library.ReplicaGroup.proposer;
-import static dev.dedalus.library.ReplicaGroup.replica;
+import static dev.dedalus.library.PaxosCluster.acceptor;
+import static dev.dedalus.library.PaxosCluster.proposer;
+import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.placement.Placement;
 import dev.dedalus.value.Value;
-import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.List;
 import java.util.Map;
@@ -20,42 +19,43 @@ import org.junit.jupiter.api.Test;
 /** The reads of {@code lib/paxos/reads}, which bypass the log. */
 class LogFreeReadsTest {
   private static final int SEEDS = 4;
-  private static final Placement KV = SimulatedService.asWritten("kv");
+  private static final Placement KV = LibraryVariant.asWritten("kv");
 
-  private static ReplicaGroup storeWithOldValue(Placement placement, long seed) {
-    ReplicaGroup store = new ReplicaGroup(placement, seed);
-    assertEquals("stored(1)", store.call(1, 1, "put", "k", "old"));
+  private static PaxosCluster storeWithOldValue(Placement placement, long seed) {
+    PaxosCluster store = new PaxosCluster(placement, seed);
+    assertEquals("stored(1)", store.client(1).call(1, "put", "k", "old"));
     store.rounds(2);
     return store;
   }
 
-  private static long storedAnswers(ReplicaGroup store, int replica) {
-    return store.rows(replica, "paxos::answered").size();
+  private static long storedAnswers(PaxosCluster store, int replica) {
+    return store.rows(replica(replica), "paxos::answered").size();
   }
 
   @Test
   void aReadIsNotRecordedUnlessItMayHaveAnIdempotencyKey() {
-    ReplicaGroup store = storeWithOldValue(KV, 0);
+    PaxosCluster store = storeWithOldValue(KV, 0);
     long before = storedAnswers(store, 0);
 
-    assertEquals("found(2, \"old\")", store.call(2, 2, "get", "k"));
-    assertEquals("absent(2)", store.call(3, 2, "get", "other"));
+    assertEquals("found(2, \"old\")", store.client(2).call(2, "get", "k"));
+    assertEquals("absent(2)", store.client(3).call(2, "get", "other"));
     assertEquals(before, storedAnswers(store, 0));
 
-    assertEquals("found(1, \"old\")", store.call(4, 1, "get", "k"));
-    assertEquals("stored(2)", store.call(1, 2, "put", "k", "new"));
-    assertEquals("found(1, \"old\")", store.call(4, 1, "get", "k"), "a retry with a key");
-    assertEquals("found(2, \"new\")", store.call(2, 2, "get", "k"), "any other retry");
+    assertEquals("found(1, \"old\")", store.client(4).call(1, "get", "k"));
+    assertEquals("stored(2)", store.client(1).call(2, "put", "k", "new"));
+    assertEquals("found(1, \"old\")", store.client(4).call(1, "get", "k"), "a retry with a key");
+    assertEquals("found(2, \"new\")", store.client(2).call(2, "get", "k"), "any other retry");
   }
 
   @Test
   void aReadWhoseReplicaIsDownIsAnsweredWithoutARetry() {
     for (int down = 0; down < 2; down++) {
-      ReplicaGroup store = storeWithOldValue(KV, down);
+      PaxosCluster store = storeWithOldValue(KV, down);
       store.network().crash(replica(down));
 
       for (int id = 2; id < 5; id++) {
-        assertEquals(Optional.of("absent(" + id + ")"), store.attempt(9, 2, id, "get", "other"));
+        assertEquals(
+            Optional.of("absent(" + id + ")"), store.client(2).attempt(9, id, "get", "other"));
       }
       store.rounds(3);
       assertEquals(List.of(), store.rows(proposer(store.leads(0) ? 0 : 1), "paxos::queued"));
@@ -78,7 +78,7 @@ class LogFreeReadsTest {
   private static boolean isStaleAtADeposedLeader(Placement placement) {
     return LongStream.range(0, SEEDS)
         .anyMatch(seed -> {
-          ReplicaGroup store = storeWithOldValue(placement, seed);
+          PaxosCluster store = storeWithOldValue(placement, seed);
           int old = store.leads(0) ? 0 : 1;
           List<NodeValue> majority =
               List.of(proposer(1 - old), acceptor(1), acceptor(2), replica(1));
@@ -86,15 +86,8 @@ class LogFreeReadsTest {
             store.cut(node, majority, true);
           }
           store.await(() -> store.leads(1 - old), "the other proposer leads");
-          store
-              .network()
-              .submit(
-                  new ClientValue(0, 1),
-                  "put",
-                  SimulatedService.values(2, 2, "k", "new"),
-                  proposer(1 - old));
-          store.await(
-              () -> store.network().replies().getLast().row().get(0).equals(Value.of(2)), "stored");
+          store.client(1).via(proposer(1 - old)).submit(2, "put", "k", "new");
+          store.await(() -> store.replies().getLast().row().get(0).equals(Value.of(2)), "stored");
           return readsOldValue(store);
         });
   }
@@ -114,19 +107,19 @@ class LogFreeReadsTest {
   private static boolean isStaleAtALaggingReplica(Placement placement) {
     return LongStream.range(0, SEEDS)
         .anyMatch(seed -> {
-          ReplicaGroup store = storeWithOldValue(placement, seed);
+          PaxosCluster store = storeWithOldValue(placement, seed);
           NodeValue leader = proposer(store.leads(0) ? 0 : 1);
           store.cut(replica(0), List.of(replica(1)), true);
           store.network().lose(leader, replica(0));
-          assertEquals("stored(2)", store.call(1, 2, "put", "k", "new"));
+          assertEquals("stored(2)", store.client(1).call(2, "put", "k", "new"));
           store.network().heal(leader, replica(0));
           return readsOldValue(store);
         });
   }
 
-  private static boolean readsOldValue(ReplicaGroup store) {
+  private static boolean readsOldValue(PaxosCluster store) {
     for (int client = 2; client < 8; client++) {
-      if (store.call(client, 2, "get", "k").contains("old")) {
+      if (store.client(client).call(2, "get", "k").contains("old")) {
         return true;
       }
     }

@@ -3,13 +3,12 @@ package dev.dedalus.library;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.evaluate.sim.StepFunctionCache;
+import dev.dedalus.faults.HistoryRun;
 import dev.dedalus.history.PaxosService;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.semantics.LibraryFiles;
-import dev.dedalus.semantics.check.Checker;
-import dev.dedalus.syntax.Parser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -38,11 +37,10 @@ class OneMessageStateTest {
   }
 
   private void oneMachineCouldHaveAnsweredSo(Seeds seeds) throws IOException {
-    Placement placement = placement();
+    StepFunctionCache store = new StepFunctionCache(placement());
     for (long seed : seeds) {
-      FaultyRun.History history = FaultyRun.of(placement, PaxosService.KV, seed);
-      assertTrue(
-          PaxosService.KV.canAnswerSo(history.operations()), "seed " + seed + ": " + history);
+      HistoryRun run = HistoryRun.of(store, PaxosService.KV, seed);
+      assertTrue(PaxosService.KV.canAnswerSo(run.history()), "seed " + seed + ": " + run);
     }
   }
 
@@ -50,14 +48,7 @@ class OneMessageStateTest {
     try (InputStream file = OneMessageStateTest.class.getResourceAsStream("one-message.ded")) {
       assertNotNull(file);
       String text = new String(file.readAllBytes(), StandardCharsets.UTF_8);
-      return Placement.asWritten(
-          Checker.check(
-                  Parser.parse("one-message", text).program().orElseThrow(),
-                  Map.of(),
-                  new LibraryFiles())
-              .program()
-              .orElseThrow()
-              .ephemeral());
+      return LibraryVariant.ephemeral(LibraryVariant.check(text, Map.of(), Map.of()));
     }
   }
 }

@@ -4,25 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.evaluate.sim.NetworkListener;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.evaluate.sim.SimulationSettings;
+import dev.dedalus.evaluate.sim.StepFunctionCache;
+import dev.dedalus.faults.FaultyCluster;
+import dev.dedalus.faults.RandomFaults;
+import dev.dedalus.faults.RandomFaults.Limit;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.rewrite.Step;
-import dev.dedalus.semantics.LibraryFiles;
-import dev.dedalus.semantics.check.Checker;
-import dev.dedalus.syntax.Parser;
-import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,13 +27,13 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Paxos of the publications while nodes crash and messages are lost. */
 class PaxosBenchmarkTest {
   private static final TestSeeds SEEDS = TestSeeds.of("library", 0, 25).withQuickCount(8);
-  private static final int QUORUM = 2;
   private static final int PARTITIONS = 2;
   private static final int ORDERS = 12;
   private static final int EVENTS_MAX = 100;
@@ -94,20 +91,21 @@ class PaxosBenchmarkTest {
   }
 
   private void whatIsUnderWayGetsNoSecondSlot(Seeds seeds) {
-    Placement placement = placement(ProgramLibrary.text("benchmark/paxos").orElseThrow());
+    StepFunctionCache functions =
+        new StepFunctionCache(LibraryVariant.asWritten("benchmark/paxos"));
     for (long seed : seeds) {
+      FaultyCluster cluster = new FaultyCluster(functions, SimulationSettings.of(seed));
       Votes votes = new Votes();
-      SimulatedNetwork network =
-          new SimulatedNetwork(placement, SimulationSettings.of(seed), votes);
-      assertTrue(network.run());
+      cluster.onSend((_, send) -> votes.observe(send));
+      cluster.deliver();
       for (int order = 1; order <= ORDERS; order++) {
-        for (NodeValue proposer : placement.program().component("proposer").nodes()) {
+        for (NodeValue proposer : cluster.nodes("proposer")) {
           List<Value> columns = List.of(Value.of(order), Value.bytes("v"));
-          network.submit(CLIENT, "order", columns, proposer);
+          cluster.submit(CLIENT, "order", columns, proposer);
         }
       }
-      assertTrue(network.run());
-      assertEquals(ORDERS, votes.chosen.size(), "seed " + seed);
+      cluster.deliver();
+      assertEquals(ORDERS, votes.chosen.commands().size(), "seed " + seed);
     }
   }
 
@@ -150,7 +148,7 @@ class PaxosBenchmarkTest {
             keyed("partial-partitioning", "acceptor", "p2a", "slot"));
     Placement placement = placement(text(block, 4, 4));
     for (int i = 0; i < steps.size(); i++) {
-      placement = SimulatedService.rewritten(placement, steps.get(i), i + 1);
+      placement = LibraryVariant.rewritten(placement, steps.get(i), i + 1);
     }
     return placement;
   }
@@ -173,16 +171,17 @@ class PaxosBenchmarkTest {
 
   private static void assertOneOrderForEachSlot(Placement placement, Seeds seeds) {
     int answered = 0;
-    int ballots = 0;
+    long ballots = 0;
+    StepFunctionCache functions = new StepFunctionCache(placement);
     for (long seed : seeds) {
-      Votes votes = run(placement, seed);
-      assertEquals(Set.of(), votes.wrong, "seed " + seed);
+      Votes votes = run(functions, seed);
+      assertEquals(List.of(), votes.wrong(), "seed " + seed);
       answered += votes.answers;
-      ballots += votes.ballots.size();
+      ballots += votes.chosen.ballots();
     }
     if (seeds.isFixed()) {
       assertTrue(answered > seeds.count() * ORDERS / 2, answered + " answered");
-      assertTrue(ballots > seeds.count() * 2, ballots + " ballots");
+      assertTrue(ballots > seeds.count() * 2L, ballots + " ballots");
     }
   }
 
@@ -195,11 +194,11 @@ class PaxosBenchmarkTest {
 
   /** One of many runs shows it. */
   private static void assertGoesWrong(String how, Placement careless) {
+    StepFunctionCache functions = new StepFunctionCache(careless);
     assertTrue(
         IntStream.range(0, RUNS_MAX)
-            .flatMap(seed ->
-                run(careless, seed).wrong.stream().mapToInt(wrong -> wrong.startsWith(how) ? 1 : 0))
-            .anyMatch(wrong -> wrong == 1),
+            .anyMatch(seed ->
+                run(functions, seed).wrong().stream().anyMatch(wrong -> wrong.startsWith(how))),
         how);
   }
 
@@ -223,74 +222,53 @@ class PaxosBenchmarkTest {
   }
 
   private static Placement placement(String text) {
-    return Placement.asWritten(
-        Checker.check(
-                Parser.parse("paxos", text).program().orElseThrow(), Map.of(), new LibraryFiles())
-            .program()
-            .orElseThrow());
+    return LibraryVariant.check(text, Map.of(), Map.of());
   }
 
-  private static Votes run(Placement placement, long seed) {
+  private static Votes run(StepFunctionCache functions, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
+    SimulationSettings settings =
+        SimulationSettings.of(random.nextLong()).withTimerFirings(FIRINGS);
+    FaultyCluster cluster = new FaultyCluster(functions, settings);
     Votes votes = new Votes();
-    SimulatedNetwork network =
-        new SimulatedNetwork(
-            placement, SimulationSettings.of(random.nextLong()).withTimerFirings(FIRINGS), votes);
-    Faults faults = new Faults(placement.program(), network, random);
+    cluster.onSend((_, send) -> votes.observe(send));
+    RandomFaults faults = new RandomFaults(cluster, Limit.UNTIL_STARTED, random);
     for (int order = 1; order <= ORDERS; order++) {
       ClientValue client = new ClientValue(0, 1 + random.nextInt(3));
-      network.submit(client, "order", List.of(Value.of(order), Value.bytes("v" + order)));
-      network.armTimers(1);
-      var _ = network.run(random.nextInt(EVENTS_MAX), () -> {});
+      cluster.submit(client, "order", List.of(Value.of(order), Value.bytes("v" + order)));
+      cluster.network().armTimers(1);
+      var _ = cluster.run(random.nextInt(EVENTS_MAX), () -> {});
       if (random.nextBoolean()) {
-        faults.happen();
+        faults.step();
       }
     }
-    faults.repair();
-    network.armTimers(FIRINGS);
-    assertTrue(network.run(() -> {}), "is never quiet");
+    faults.repairAll();
+    cluster.network().armTimers(FIRINGS);
+    cluster.deliver();
     return votes;
   }
 
-  /** Sees what acceptors vote for and clients hear. */
-  private static final class Votes implements NetworkListener {
-    private record Vote(Value ballot, Value slot, Value order) {}
-
-    private final Map<Vote, Set<Value>> voters = new HashMap<>();
-    private final Map<Value, Value> chosen = new HashMap<>();
-    private final Set<Value> ballots = new HashSet<>();
-    private final Set<String> wrong = new TreeSet<>();
+  /** Compares the acceptors' votes with the replies to clients. */
+  private static final class Votes {
+    private final ChosenCommands chosen = new ChosenCommands();
+    private final Set<String> unchosen = new TreeSet<>();
     private int answers;
 
-    @Override
-    public void stepped(PhysicalNode node, List<Fact> arrivals, List<Message> sends) {
-      for (Message send : sends) {
-        Row row = send.row();
-        if (send.relation().equals("p2b") && row.get(1).equals(row.get(2))) {
-          vote(row.get(0), new Vote(row.get(1), row.get(3), row.get(4)));
-        } else if (send.relation().equals("committed")) {
-          answers++;
-          Value order = new Value.TupleValue(List.of(send.location(), row.get(0), row.get(1)));
-          if (!chosen.containsValue(order)) {
-            wrong.add("answered without being chosen: " + order);
-          }
+    private void observe(Message send) {
+      Row row = send.row();
+      if (send.relation().equals("p2b") && row.get(1).equals(row.get(2))) {
+        chosen.vote(row.get(0), row.get(1), row.get(3), row.get(4));
+      } else if (send.relation().equals("committed")) {
+        answers++;
+        Value order = new Value.TupleValue(List.of(send.location(), row.get(0), row.get(1)));
+        if (!chosen.commands().contains(order)) {
+          unchosen.add("answered without being chosen: " + order);
         }
       }
     }
 
-    private void vote(Value acceptor, Vote vote) {
-      ballots.add(vote.ballot);
-      Set<Value> voted = voters.computeIfAbsent(vote, none -> new HashSet<>());
-      voted.add(acceptor);
-      if (voted.size() >= QUORUM) {
-        Value before = chosen.putIfAbsent(vote.slot, vote.order);
-        if (before != null && !before.equals(vote.order)) {
-          wrong.add("chosen for slot " + vote.slot + ": " + before + " and " + vote.order);
-        }
-      }
+    private List<String> wrong() {
+      return Stream.concat(chosen.conflicts().stream(), unchosen.stream()).toList();
     }
-
-    @Override
-    public void lost(Message message) {}
   }
 }

@@ -1,6 +1,7 @@
 package dev.dedalus.library;
 
-import static dev.dedalus.library.RaftGroup.server;
+import static dev.dedalus.faults.FaultyCluster.process;
+import static dev.dedalus.library.RaftCluster.server;
 import static dev.dedalus.library.RaftVariant.LASTING_REPLIES;
 import static dev.dedalus.library.RaftVariant.SMALL_LIMITS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
+import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.value.Value;
 import java.util.List;
@@ -23,14 +25,14 @@ import org.junit.jupiter.api.Test;
 class RaftTest {
   private static final Placement RAFT = RaftVariant.withLastingReplies(false);
 
-  private static RaftGroup small(Map<String, String> changes, long seed) {
-    return new RaftGroup(
+  private static RaftCluster small(Map<String, String> changes, long seed) {
+    return new RaftCluster(
         RaftVariant.placement(RaftVariant.text(LASTING_REPLIES, SMALL_LIMITS, changes)), seed);
   }
 
   @Test
   void answersEachRequestAsKvDoes() {
-    RaftGroup group = new RaftGroup(RAFT, 1);
+    RaftCluster group = new RaftCluster(RAFT, 1);
     assertEquals("absent(1)", group.call("get", "a"));
     assertEquals("unchanged(1)", group.call("compare", "a", "", "x"));
     assertEquals("was_absent(1)", group.call("compare_exchange", "a", "", "x"));
@@ -45,115 +47,121 @@ class RaftTest {
     assertEquals("deleted(1)", group.call("delete", "b"));
     assertEquals("absent(1)", group.call("get", "b"));
     group.assertAgreement();
-    assertTrue(group.rows(0, "log").size() <= 3, "entries that all servers have are deleted");
+    assertTrue(
+        group.retained(server(0), "log").size() <= 3, "entries that all servers have are deleted");
   }
 
   @Test
   @Tag("slow-simulation")
   void aDuplicateGetsTheOriginalReplyFromTheNextLeader() {
-    RaftGroup group = new RaftGroup(RAFT, 1);
+    RaftCluster group = new RaftCluster(RAFT, 1);
     int first = group.leader();
-    group.submit((first + 1) % 3, 1, "create", 1, 1, "a", "x");
+    group.client(1).via(server((first + 1) % 3)).submit(1, "create", "a", "x");
     group.deliver();
     group.network().crash(server(first));
     group.call("delete", "a");
-    group.submit(group.leader(), 1, "create", 1, 1, "a", "x");
+    group.client(1).via(server(group.leader())).submit(1, "create", "a", "x");
     group.deliver();
-    group.submit(group.leader(), 1, "create", 1, 1, "a", "y");
+    group.client(1).via(server(group.leader())).submit(1, "create", "a", "y");
     group.deliver();
-    assertEquals("was_created(1)", group.replies(1).getFirst());
-    assertEquals("was_created(1)", group.replies(1).reversed().get(1));
-    assertTrue(group.replies(1).getLast().contains("key-reused"));
+    assertEquals("was_created(1)", group.client(1).replies().getFirst());
+    assertEquals("was_created(1)", group.client(1).replies().reversed().get(1));
+    assertTrue(group.client(1).replies().getLast().contains("key-reused"));
     assertEquals("absent(1)", group.call("get", "a"));
   }
 
   @Test
   @Tag("slow-simulation")
   void repliesBelowLowAreDeletedAndTheirDuplicatesIgnored() {
-    RaftGroup group = new RaftGroup(RAFT, 1);
+    RaftCluster group = new RaftCluster(RAFT, 1);
     for (int id : List.of(1, 2, 3, 1)) {
-      group.submit(group.leader(), 1, "put", id, id, "a", "v" + id);
+      group.client(1).via(server(group.leader())).submit(id, "put", "a", "v" + id);
       group.rounds(2);
     }
     assertEquals("found(1, \"v3\")", group.call("get", "a"));
-    assertEquals(1, group.rows(0, "replies").size());
+    assertEquals(1, group.retained(server(0), "replies").size());
   }
 
   @Test
   @Tag("slow-simulation")
   void repliesAndSessionsExpireAfterOneOrTwoPeriods() {
-    RaftGroup group = new RaftGroup(RaftVariant.placement(RaftVariant.text()), 1);
+    RaftCluster group = new RaftCluster(RaftVariant.placement(RaftVariant.text()), 1);
     int leader = group.leader();
-    group.submit(leader, 1, "put", 2, 2, "a", "x");
+    group.client(1).via(server(leader)).submit(2, "put", "a", "x");
     group.deliver();
     group.rounds(10);
-    assertEquals(1, group.rows(leader, "replies").size());
+    assertEquals(1, group.retained(server(leader), "replies").size());
     group.rounds(10);
-    assertEquals(0, group.rows(leader, "replies").size() + group.rows(leader, "session").size());
+    assertEquals(
+        0,
+        group.retained(server(leader), "replies").size()
+            + group.retained(server(leader), "session").size());
     assertEquals("found(1, \"x\")", group.call("get", "a"));
   }
 
   @Test
   @Tag("slow-simulation")
   void aDeposedLeaderAnswersNoReadFromItsOldState() {
-    RaftGroup group = new RaftGroup(RAFT, 1);
+    RaftCluster group = new RaftCluster(RAFT, 1);
     group.call("put", "a", "old");
     int old = group.leader();
-    group.isolate(old, true);
+    group.isolate(server(old), true);
     group.network().freeze(server(old), true);
-    group.await(() -> RaftGroup.leaders(group.network()).size() == 2);
-    int next = RaftGroup.leaders(group.network()).stream().filter(i -> i != old).findAny().get();
+    group.await(() -> RaftCluster.leaders(group.network()).size() == 2, "a second server leads");
+    int next = RaftCluster.leaders(group.network()).stream().filter(i -> i != old).findAny().get();
     group.submitOnce(next, "put", "a", "new");
     group.rounds(1);
     group.network().freeze(server(old), false);
-    int reader = group.submitOnce(old, "get", "a");
+    RetryingClient reader = group.submitOnce(old, "get", "a");
     group.rounds(2);
-    assertEquals(List.of(), group.replies(reader));
-    group.isolate(old, false);
-    group.await(() -> !group.replies(reader).isEmpty());
-    assertEquals(List.of("found(1, \"new\")"), group.replies(reader));
+    assertEquals(List.of(), reader.replies());
+    group.isolate(server(old), false);
+    group.await(() -> !reader.replies().isEmpty(), "the read is answered");
+    assertEquals(List.of("found(1, \"new\")"), reader.replies());
   }
 
   @Test
   @Tag("slow-simulation")
   void aServerThatWasCutOffDoesNotDeposeTheLeader() {
-    RaftGroup group = new RaftGroup(RAFT, 1);
+    RaftCluster group = new RaftCluster(RAFT, 1);
     int leader = group.leader();
-    long term = group.number(leader, "term");
-    group.isolate((leader + 1) % 3, true);
+    long term = group.number(server(leader), "term");
+    group.isolate(server((leader + 1) % 3), true);
     group.rounds(15);
-    group.isolate((leader + 1) % 3, false);
+    group.isolate(server((leader + 1) % 3), false);
     group.assertAgreement();
-    assertEquals(term, group.number(leader, "term"));
+    assertEquals(term, group.number(server(leader), "term"));
   }
 
   @Test
   @Tag("slow-simulation")
   void aServerWithoutItsDiskDoesNotHelpToElectALeaderThatLacksAWrite() {
-    RaftGroup group = new RaftGroup(RAFT, 1);
+    RaftCluster group = new RaftCluster(RAFT, 1);
     int leader = group.leader();
     int wiped = (leader + 1) % 3;
     int behind = (leader + 2) % 3;
-    group.isolate(behind, true);
+    group.isolate(server(behind), true);
     group.call("put", "a", "x");
     group.network().wipe(server(wiped));
-    group.isolate(behind, false);
+    group.isolate(server(behind), false);
     // The leader's report reaches the empty server, and nothing else that it sends.
     group.network().lose(server(leader), server(behind));
     group.network().start(server(wiped));
     group.network().armTimers(1);
-    assertTrue(group.network().run(() -> crashOnceJoined(group, leader, wiped)));
-    assertTrue(group.network().isDown(server(leader)) && group.rows(wiped, "data").isEmpty());
+    group.deliver(() -> crashOnceJoined(group, leader, wiped));
+    assertTrue(
+        group.network().isDown(server(leader)) && group.retained(server(wiped), "data").isEmpty());
     group.rounds(20);
-    assertEquals(List.of(), RaftGroup.leaders(group.network()));
+    assertEquals(List.of(), RaftCluster.leaders(group.network()));
     group.network().start(server(leader));
-    group.isolate(behind, false);
+    group.isolate(server(behind), false);
     assertEquals("found(1, \"x\")", group.call("get", "a"));
     group.assertAgreement();
   }
 
-  private static void crashOnceJoined(RaftGroup group, int leader, int wiped) {
-    if (!group.rows(wiped, "floor").isEmpty() && !group.network().isDown(server(leader))) {
+  private static void crashOnceJoined(RaftCluster group, int leader, int wiped) {
+    if (!group.retained(server(wiped), "floor").isEmpty()
+        && !group.network().isDown(server(leader))) {
       group.network().crash(server(leader));
     }
   }
@@ -161,15 +169,14 @@ class RaftTest {
   @Test
   @Tag("slow-simulation")
   void stopsWhenTwoServersHaveLostTheirDisks() {
-    RaftGroup group = new RaftGroup(RAFT, 1);
+    RaftCluster group = new RaftCluster(RAFT, 1);
     group.call("put", "a", "x");
     for (int number : List.of(0, 1)) {
-      group.network().wipe(server(number));
-      group.network().start(server(number));
+      group.replaceDisk(server(number));
     }
-    int reader = group.submitOnce(0, "get", "a");
+    RetryingClient reader = group.submitOnce(0, "get", "a");
     group.rounds(30);
-    assertEquals(List.of(), group.replies(reader));
+    assertEquals(List.of(), reader.replies());
     assertFalse(group.network().isReady(server(0)) || group.network().isReady(server(1)));
   }
 
@@ -184,12 +191,12 @@ class RaftTest {
   void snapshotsUnderManySchedules() {
     Placement placement = RaftVariant.withLastingReplies(true);
     for (long seed = 2; seed <= 20; seed++) {
-      transferUnderLoad(new RaftGroup(placement, seed), seed);
+      transferUnderLoad(new RaftCluster(placement, seed), seed);
     }
   }
 
   /** Except with the first seed, servers also restart during the transfer. */
-  private static void transferUnderLoad(RaftGroup group, long seed) {
+  private static void transferUnderLoad(RaftCluster group, long seed) {
     SplittableRandom random = new SplittableRandom(seed);
     int absent = (group.leader() + 1) % 3;
     for (int i = 0; i < 40; i++) {
@@ -200,36 +207,30 @@ class RaftTest {
       group.deliver();
     }
     group.rounds(14);
-    assertTrue(group.rows(group.leader(), "log").size() < 8, "the log is compacted");
+    assertTrue(group.retained(server(group.leader()), "log").size() < 8, "the log is compacted");
     group.network().start(server(absent));
     int[] changes = {0};
-    for (int round = 0; round < 10; round++) {
-      group.network().armAll();
-      assertTrue(
-          group
-              .network()
-              .run(() -> {
-                if (!group.rows(absent, "installing").isEmpty()
-                    && random.nextInt(8) == 0
-                    && changes[0]++ < 30) {
-                  change(group, random, random.nextInt(3));
-                  if (seed > 1 && random.nextInt(10) == 0) {
-                    int victim = random.nextInt(3);
-                    group.network().crash(server(victim));
-                    group.network().start(server(victim));
-                  }
-                }
-              }));
-    }
+    group.rounds(
+        10,
+        () -> {
+          if (!group.retained(server(absent), "installing").isEmpty()
+              && random.nextInt(8) == 0
+              && changes[0]++ < 30) {
+            change(group, random, random.nextInt(3));
+            if (seed > 1 && random.nextInt(10) == 0) {
+              group.restart(server(random.nextInt(3)));
+            }
+          }
+        });
     group.assertAgreement();
     assertTrue(group.sent("chunk").size() > 5 && changes[0] > 0, "seed " + seed);
   }
 
-  private static void change(RaftGroup group, SplittableRandom random, int to) {
+  private static void change(RaftCluster group, SplittableRandom random, int to) {
     String key = "k" + random.nextInt(12);
-    int id = 2 + group.shards().replies().size();
+    int id = 2 + group.replies().size();
     if (random.nextInt(3) == 0) {
-      group.submit(to, random.nextInt(3), "delete", id, id, key);
+      group.client(random.nextInt(3)).via(server(to)).submit(id, "delete", key);
     } else {
       group.submitOnce(to, "put", key, "v" + id);
     }
@@ -238,15 +239,14 @@ class RaftTest {
   @Test
   @Tag("slow-simulation")
   void aTransferRestartsWhenTheLeaderHasRecordedTooManyDeletions() {
-    RaftGroup group = small(Map.of("const erased_keys = 262144;", "const erased_keys = 2;"), 1);
+    RaftCluster group = small(Map.of("const erased_keys = 262144;", "const erased_keys = 2;"), 1);
     int leader = group.leader();
     int wiped = (leader + 1) % 3;
     for (int i = 0; i < 12; i++) {
       group.call("put", "k" + i, "v");
     }
-    group.network().wipe(server(wiped));
-    group.network().start(server(wiped));
-    while (group.rows(wiped, "data").isEmpty()) {
+    group.replaceDisk(server(wiped));
+    while (group.retained(server(wiped), "data").isEmpty()) {
       if (group.network().run(1, () -> {})) {
         group.network().armAll();
       }
@@ -255,18 +255,18 @@ class RaftTest {
     for (int i = 0; i < 3; i++) {
       group.call("delete", "k" + i);
     }
-    assertEquals(3, group.rows(leader, "erased").size());
+    assertEquals(3, group.retained(server(leader), "erased").size());
     group.rounds(1);
-    assertEquals(0, group.rows(leader, "erased").size());
+    assertEquals(0, group.retained(server(leader), "erased").size());
     group.network().freeze(server(wiped), false);
     group.assertAgreement();
-    assertEquals(9, group.rows(wiped, "data").size());
+    assertEquals(9, group.retained(server(wiped), "data").size());
   }
 
   @Test
   @Tag("slow-simulation")
   void noMessageExceedsItsLimitWithTheLargestRequests() {
-    RaftGroup group = new RaftGroup(RAFT, 1);
+    RaftCluster group = new RaftCluster(RAFT, 1);
     assertTrue(group.call("put", "a", "x".repeat(1 << 20)).contains("invalid"));
     int leader = group.leader();
     group.network().crash(server((leader + 1) % 3));
@@ -274,10 +274,12 @@ class RaftTest {
       group.submitOnce(leader, "put", "k" + i, Character.toString('a' + i).repeat((1 << 20) - 100));
     }
     group.rounds(4);
-    assertTrue(group.rows(leader, "log").size() <= 14 && group.number(leader, "base") > 3);
+    assertTrue(
+        group.retained(server(leader), "log").size() <= 14
+            && group.number(server(leader), "base") > 3);
     group.network().start(server((leader + 1) % 3));
     group.assertAgreement();
-    assertEquals(12, group.rows(0, "data").size());
+    assertEquals(12, group.retained(server(0), "data").size());
     assertTrue(group.sent("chunk").size() >= 12);
     for (String channel : List.of("append", "chunk")) {
       for (Message message : group.sent(channel)) {
@@ -290,7 +292,7 @@ class RaftTest {
   @Test
   @Tag("slow-simulation")
   void catchesUpWithMoreEntriesThanOneAppendOrChunkHolds() {
-    RaftGroup group = new RaftGroup(RAFT, 1);
+    RaftCluster group = new RaftCluster(RAFT, 1);
     int leader = group.leader();
     int absent = (leader + 1) % 3;
     group.network().crash(server(absent));
@@ -301,17 +303,16 @@ class RaftTest {
     group.network().start(server(absent));
     group.assertAgreement();
     assertEquals(List.of(), group.sent("chunk"));
-    group.network().wipe(server(absent));
-    group.network().start(server(absent));
+    group.replaceDisk(server(absent));
     group.assertAgreement();
-    assertEquals(4_500, group.rows(absent, "data").size());
+    assertEquals(4_500, group.retained(server(absent), "data").size());
     assertTrue(group.sent("chunk").size() >= 2);
   }
 
   @Test
   @Tag("slow-simulation")
   void aLeaderWithoutFollowersBoundsItsLogAndItsHeldCommandsAndResigns() {
-    RaftGroup group =
+    RaftCluster group =
         small(
             Map.of(
                 "const backlog_bytes = 33554432;", "const backlog_bytes = 1000;",
@@ -319,29 +320,29 @@ class RaftTest {
             1);
     int leader = group.leader();
     group.rounds(2);
-    group.isolate(leader, true);
-    long before = group.number(leader, "tail");
+    group.isolate(server(leader), true);
+    long before = group.number(server(leader), "tail");
     for (int i = 0; i < 20; i++) {
       group.submitOnce(leader, "put", "k" + i, "v");
       group.deliver();
     }
-    assertEquals(before + 4, group.number(leader, "tail"));
-    assertEquals(3, group.rows(leader, "held").size());
+    assertEquals(before + 4, group.number(server(leader), "tail"));
+    assertEquals(3, group.retained(server(leader), "held").size());
     group.rounds(10);
     assertNotEquals(leader, group.leader());
     group.submitOnce(leader, "put", "late", "v");
     group.rounds(25);
-    assertEquals(0, group.rows(leader, "held").size());
-    group.isolate(leader, false);
+    assertEquals(0, group.retained(server(leader), "held").size());
+    group.isolate(server(leader), false);
     group.assertAgreement();
-    assertEquals(0, group.rows(leader, "data").size());
+    assertEquals(0, group.retained(server(leader), "data").size());
   }
 
   @Test
   @Tag("slow-simulation")
   void aSplitDividesRepliesAndEachShardReturnsToItsPreferredLeader() {
     // A round has only one heartbeat for each period of the probation, so some periods have none.
-    RaftGroup group = small(Map.of("const probation = 24;", "const probation = 4;"), 1);
+    RaftCluster group = small(Map.of("const probation = 24;", "const probation = 4;"), 1);
     for (int i = 0; i < 20; i++) {
       group.call("put", "k" + i, "v");
     }
@@ -350,15 +351,19 @@ class RaftTest {
     group.awaitReady();
     List<SimulatedNetwork> shards = group.shards().networks();
     assertEquals(
-        20, shards.stream().mapToInt(one -> RaftGroup.rows(one, 0, "replies").size()).sum());
+        20,
+        shards.stream()
+            .mapToInt(one -> one.state(process(server(0))).rows("replies").size())
+            .sum());
     for (int g = 0; g < 4; g++) {
-      assertEquals(List.of(g % 3), RaftGroup.leaders(shards.get(g)));
+      assertEquals(List.of(g % 3), RaftCluster.leaders(shards.get(g)));
     }
     group.network().crash(server(0));
     assertNotEquals(0, group.leader());
     group.network().start(server(0));
     group.rounds(4);
     assertNotEquals(0, group.leader());
-    group.await(() -> RaftGroup.leaders(group.network()).equals(List.of(0)));
+    group.await(
+        () -> RaftCluster.leaders(group.network()).equals(List.of(0)), "server 0 leads again");
   }
 }

@@ -1,7 +1,6 @@
 package dev.dedalus.library;
 
 import dev.dedalus.placement.Placement;
-import dev.dedalus.testing.Tested;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -36,7 +35,7 @@ final class RaftVariant {
   }
 
   static Placement placement(String text) {
-    return Placement.asWritten(Tested.program(text));
+    return LibraryVariant.check(text, Map.of(), Map.of());
   }
 
   static Placement withLastingReplies(boolean smallLimits) {

@@ -1,11 +1,13 @@
 package dev.dedalus.library;
 
+import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.evaluate.sim.StepFunctionCache;
+import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
-import dev.dedalus.placement.Placement;
 import dev.dedalus.value.Value;
 import java.util.Set;
 import java.util.TreeSet;
@@ -31,9 +33,9 @@ class ReplicatedLogTest {
   }
 
   private void entriesAreAppendedReadAndTrimmed(Seeds seeds) {
-    for (Placement placement : SimulatedService.placements("log")) {
+    for (StepFunctionCache functions : PaxosPlacements.compiled("log")) {
       for (long seed : seeds) {
-        SimulatedService log = new SimulatedService(placement, seed);
+        RetryingClient log = PaxosCluster.contested(functions, seed).session(1);
         assertEquals("beyond(1, 0)", log.call(1, "read", 0));
         assertEquals("appended(2, 0)", log.call(2, "append", bytes("a")));
         assertEquals("appended(3, 1)", log.call(3, "append", bytes("b")));
@@ -59,19 +61,22 @@ class ReplicatedLogTest {
   }
 
   private void replicasAgreeOnTheOrder(Seeds seeds) {
-    for (Placement placement : SimulatedService.placements("log")) {
+    for (StepFunctionCache functions : PaxosPlacements.compiled("log")) {
       Set<String> orders = new TreeSet<>();
       for (long seed : seeds) {
-        SimulatedService log = new SimulatedService(placement, seed);
+        PaxosCluster log = PaxosCluster.contested(functions, seed);
         for (int client = 1; client <= 3; client++) {
-          log.submit(client, 1, "append", bytes("x" + client));
-          log.submit(client, 2, "append", bytes("y" + client));
+          log.session(client).submit(1, "append", bytes("x" + client));
+          log.session(client).submit(2, "append", bytes("y" + client));
         }
-        log.run();
-        assertEquals(6, log.replies().size(), "seed " + seed);
-        assertEquals(6, log.carried(0, "entries").size(), "seed " + seed);
-        assertEquals(log.carried(0, "entries"), log.carried(1, "entries"), "seed " + seed);
-        orders.add(log.carried(0, "entries").toString());
+        log.deliver();
+        assertEquals(6, log.answers().size(), "seed " + seed);
+        assertEquals(6, log.retained(replica(0), "entries").size(), "seed " + seed);
+        assertEquals(
+            log.retained(replica(0), "entries"),
+            log.retained(replica(1), "entries"),
+            "seed " + seed);
+        orders.add(log.retained(replica(0), "entries").toString());
       }
       if (seeds.isFixed()) {
         assertTrue(orders.size() > 1, "one order only: " + orders);

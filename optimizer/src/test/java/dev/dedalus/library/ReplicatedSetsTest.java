@@ -13,8 +13,6 @@ import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.rewrite.RewriteResult;
 import dev.dedalus.rewrite.Step;
-import dev.dedalus.semantics.check.Checker;
-import dev.dedalus.syntax.Parser;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.BytesValue;
@@ -34,9 +32,7 @@ class ReplicatedSetsTest {
   private static final int CLIENTS = 4;
 
   private static Placement written(String name) {
-    var parsed = Parser.parse(name, ProgramLibrary.text("benchmark/" + name).orElseThrow());
-    var checked = Checker.check(parsed.program().orElseThrow(), Map.of());
-    return Placement.asWritten(checked.program().orElseThrow());
+    return LibraryVariant.asWritten("benchmark/" + name);
   }
 
   @ParameterizedTest

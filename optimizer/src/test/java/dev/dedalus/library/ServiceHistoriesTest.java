@@ -3,6 +3,8 @@ package dev.dedalus.library;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.evaluate.sim.StepFunctionCache;
+import dev.dedalus.faults.HistoryRun;
 import dev.dedalus.history.Operation;
 import dev.dedalus.history.PaxosService;
 import dev.dedalus.history.Seeds;
@@ -83,12 +85,15 @@ class ServiceHistoriesTest {
   private void oneMachineCouldHaveAnsweredSo(Seeds seeds, TestReporter reporter) {
     long runs = 0;
     for (Service service : PaxosService.values()) {
-      List<Placement> known = new ArrayList<>(SimulatedService.placements(service.program()));
-      known.addAll(SimulatedService.ephemeral(service.program()));
+      List<StepFunctionCache> known = new ArrayList<>(PaxosPlacements.compiled(service.program()));
+      PaxosPlacements.ephemeral(service.program())
+          .forEach(each -> known.add(new StepFunctionCache(each)));
       for (long seed : seeds) {
-        List<Placement> placements = new ArrayList<>(known);
-        placements.add(RandomComposition.of(known.getFirst().program(), seed));
-        placements.add(RandomComposition.of(known.getLast().program(), seed));
+        List<StepFunctionCache> placements = new ArrayList<>(known);
+        for (StepFunctionCache base : List.of(known.getFirst(), known.getLast())) {
+          placements.add(
+              new StepFunctionCache(RandomComposition.of(base.placement().program(), seed)));
+        }
         for (int i = 0; i < placements.size(); i++) {
           String what = service + ", placement " + i + ", seed " + seed;
           assertEquals(Optional.empty(), problem(placements.get(i), service, seed), what);
@@ -118,30 +123,31 @@ class ServiceHistoriesTest {
   void aCarelessStepIsFound() {
     Rewrite careless = RewriteCatalogue.find("any-partitioning").orElseThrow();
     Step step = Step.partitioning(careless.name(), "acceptor", new TreeMap<>(), 2);
-    Placement written = SimulatedService.placements("kv").getFirst();
+    Placement written = LibraryVariant.asWritten("kv");
     assertWrong(careless.rewrite(written, step, 1), PaxosService.KV, 1);
   }
 
   private void assertWrong(Placement placement, Service service, long firstSeed) {
+    StepFunctionCache functions = new StepFunctionCache(placement);
     assertTrue(
         LongStream.range(firstSeed, firstSeed + WRONG_SEEDS)
-            .anyMatch(seed -> problem(placement, service, seed).isPresent()),
+            .anyMatch(seed -> problem(functions, service, seed).isPresent()),
         service + ": nothing is seen in " + WRONG_SEEDS + " runs");
   }
 
-  private Optional<String> problem(Placement placement, Service service, long seed) {
-    FaultyRun.History history;
+  private Optional<String> problem(StepFunctionCache functions, Service service, long seed) {
+    HistoryRun run;
     try {
-      history = FaultyRun.of(placement, service, seed);
+      run = HistoryRun.of(functions, service, seed);
     } catch (WrongAnswerException wrong) {
       return Optional.of(String.valueOf(wrong.getMessage()));
     }
-    crashes += history.crashes();
-    for (Operation operation : history.operations()) {
+    crashes += run.crashes();
+    for (Operation operation : run.history()) {
       operation.reply().ifPresent(reply -> answers.merge(reply.relation(), 1, Integer::sum));
     }
-    return service.canAnswerSo(history.operations())
+    return service.canAnswerSo(run.history())
         ? Optional.empty()
-        : Optional.of("no machine answers so:\n" + history);
+        : Optional.of("no machine answers so:\n" + run);
   }
 }

@@ -1,17 +1,18 @@
 package dev.dedalus.library;
 
-import static dev.dedalus.library.ReplicaGroup.acceptor;
-import static dev.dedalus.library.ReplicaGroup.proposer;
-import static dev.dedalus.library.ReplicaGroup.replica;
+import static dev.dedalus.library.PaxosCluster.acceptor;
+import static dev.dedalus.library.PaxosCluster.proposer;
+import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.value.Value;
-import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** The election of a shard's leader. A round is one period of the election timer. */
 class ShardLeadersTest {
   private static final TestSeeds SEEDS = TestSeeds.of("library", 0, 6).withQuickCount(1);
-  private static final Placement KV = SimulatedService.asWritten("kv");
+  private static final Placement KV = LibraryVariant.asWritten("kv");
 
   /** This shard prefers proposer 1. */
   private static final Shard SHARD = new Shard(3, 4);
@@ -56,7 +57,7 @@ class ShardLeadersTest {
   }
 
   private static void leadsFirst(Placement placement, Shard shard, int preferred, long seed) {
-    ReplicaGroup group = new ReplicaGroup(placement, shard, seed);
+    PaxosCluster group = new PaxosCluster(placement, shard, seed);
     assertTrue(group.leads(preferred), "seed " + seed);
     for (NodeValue other : placement.program().component("proposer").nodes()) {
       assertEquals(other.ordinal() != preferred, group.rows(other, "paxos::own").isEmpty());
@@ -64,12 +65,12 @@ class ShardLeadersTest {
   }
 
   private void takesBackAfterARestart(long seed) {
-    ReplicaGroup group = afterFailover(KV, seed);
+    PaxosCluster group = afterFailover(KV, seed);
     assertTakesBackWithoutLosingCommands(group);
   }
 
   private void takesBackAfterBeingCutOff(long seed) {
-    ReplicaGroup group = new ReplicaGroup(KV, SHARD, seed);
+    PaxosCluster group = new PaxosCluster(KV, SHARD, seed);
     group.isolate(PREFERRED, true);
     group.await(() -> group.leads(0), "the other proposer takes over");
     group.isolate(PREFERRED, false);
@@ -78,9 +79,9 @@ class ShardLeadersTest {
   }
 
   /** Commands arrive at both proposers at random moments, and are never retried. */
-  private void assertTakesBackWithoutLosingCommands(ReplicaGroup group) {
+  private void assertTakesBackWithoutLosingCommands(PaxosCluster group) {
     long before = number(group);
-    List<ClientValue> senders = new ArrayList<>();
+    List<RetryingClient> senders = new ArrayList<>();
     for (int round = 0; round < PROBATION + 4; round++) {
       assertTrue(round > PROBATION - 2 || group.leads(0), "the probation is not over");
       int[] events = {0};
@@ -95,7 +96,7 @@ class ShardLeadersTest {
     }
     assertTrue(group.leads(1));
     group.rounds(2);
-    senders.forEach(sender -> assertAnswered(group, sender));
+    senders.forEach(ShardLeadersTest::assertAnswered);
     group.rounds(6);
     assertEquals(before + 1, number(group), "one election, and no duel");
   }
@@ -105,7 +106,7 @@ class ShardLeadersTest {
   void aProposerThatCouldNotServeLeavesTheLeaderAlone() {
     for (List<NodeValue> peers :
         List.of(List.of(acceptor(0), acceptor(1)), List.of(replica(0), replica(1)))) {
-      ReplicaGroup group = afterFailover(KV, 0);
+      PaxosCluster group = afterFailover(KV, 0);
       group.cut(PREFERRED, peers, true);
       assertUndisturbed(group, 2 * PROBATION);
     }
@@ -115,18 +116,17 @@ class ShardLeadersTest {
   @Test
   @Tag("slow-simulation")
   void anEmptyAcceptorDoesNotCountTowardsTheQuorum() {
-    ReplicaGroup group = afterFailover(KV, 0);
+    PaxosCluster group = afterFailover(KV, 0);
     group.cut(PREFERRED, List.of(acceptor(0)), true);
     group.cut(proposer(0), List.of(acceptor(1)), true);
-    group.network().wipe(acceptor(1));
-    group.network().start(acceptor(1));
+    group.replaceDisk(acceptor(1));
     assertUndisturbed(group, 2 * PROBATION);
   }
 
   @Test
   @Tag("slow-simulation")
   void proposersThatCannotReachEachOtherDoNotDuel() {
-    ReplicaGroup group = afterFailover(KV, 0);
+    PaxosCluster group = afterFailover(KV, 0);
     group.cut(PREFERRED, List.of(proposer(0)), true);
     assertUndisturbed(group, 2 * PROBATION);
   }
@@ -134,7 +134,7 @@ class ShardLeadersTest {
   @Test
   @Tag("slow-simulation")
   void aFlappingProposerLeavesTheLeaderAlone() {
-    ReplicaGroup group = afterFailover(KV, 0);
+    PaxosCluster group = afterFailover(KV, 0);
     Value ballot = group.ballot();
     for (int flap = 0; flap < 3; flap++) {
       group.rounds(PROBATION - 2);
@@ -152,7 +152,7 @@ class ShardLeadersTest {
         Map.of(
             "const probation_max = 256;", "const probation_max = 16;",
             "const calm = 2400;", "const calm = 40;");
-    ReplicaGroup group = new ReplicaGroup(LibraryVariant.of("kv", Map.of(), limits), SHARD, 0);
+    PaxosCluster group = new PaxosCluster(LibraryVariant.of("kv", Map.of(), limits), SHARD, 0);
     List<Integer> probations = new ArrayList<>();
     for (int calm : List.of(0, 0, 0, 40)) {
       group.rounds(calm);
@@ -169,36 +169,38 @@ class ShardLeadersTest {
   @Test
   @Tag("slow-simulation")
   void anotherProposerLeadsIfThePreferredOneNeverStarts() {
-    ReplicaGroup child = new ReplicaGroup(KV, 0).split(SHARD, 0);
-    child.network().crash(PREFERRED);
-    child.rounds(8);
-    assertTrue(child.leads(0));
+    PaxosCluster group = new PaxosCluster(KV, 0);
+    group.split(SHARD);
+    group.network().crash(PREFERRED);
+    group.rounds(8);
+    assertTrue(group.leads(0));
   }
 
   /** Proposers forget their ballots in a migration, and learn them from the acceptors. */
   @Test
   @Tag("slow-simulation")
   void aChildElectsItsPreferredProposerAtOnceHoweverHighTheBallotsAre() {
-    ReplicaGroup parent = new ReplicaGroup(KV, 0);
-    while (number(parent) < 6 || !parent.leads(0)) {
-      int leader = parent.leads(0) ? 0 : 1;
-      parent.network().freeze(proposer(leader), true);
-      parent.await(() -> parent.leads(1 - leader), "the other proposer takes over");
-      parent.network().freeze(proposer(leader), false);
-      parent.rounds(2);
+    PaxosCluster group = new PaxosCluster(KV, 0);
+    while (number(group) < 6 || !group.leads(0)) {
+      int leader = group.leads(0) ? 0 : 1;
+      group.network().freeze(proposer(leader), true);
+      group.await(() -> group.leads(1 - leader), "the other proposer takes over");
+      group.network().freeze(proposer(leader), false);
+      group.rounds(2);
     }
-    ReplicaGroup child = parent.split(SHARD, 0);
-    child.rounds(8);
-    assertTrue(child.leads(1));
-    assertEquals(number(parent) + 1, number(child));
+    long before = number(group);
+    group.split(SHARD);
+    group.rounds(8);
+    assertTrue(group.leads(1));
+    assertEquals(before + 1, number(group));
   }
 
   @Test
   void nothingIsPolledWithOneShardOrUnderThePreferredLeader() {
-    ReplicaGroup unsharded = new ReplicaGroup(KV, 0);
-    assertEquals(0, unsharded.sent("paxos::poll"));
+    PaxosCluster unsharded = new PaxosCluster(KV, 0);
+    assertEquals(0, unsharded.sent("paxos::poll").size());
 
-    ReplicaGroup shard = new ReplicaGroup(KV, SHARD, 0);
+    PaxosCluster shard = new PaxosCluster(KV, SHARD, 0);
     shard.network().resetCounts();
     shard.rounds(6);
     var follower =
@@ -207,42 +209,42 @@ class ShardLeadersTest {
   }
 
   /** Returns a shard that proposer 0 leads, and whose preferred proposer has just restarted. */
-  private static ReplicaGroup afterFailover(Placement placement, long seed) {
-    ReplicaGroup group = new ReplicaGroup(placement, SHARD, seed);
+  private static PaxosCluster afterFailover(Placement placement, long seed) {
+    PaxosCluster group = new PaxosCluster(placement, SHARD, seed);
     assertTrue(group.leads(1), "seed " + seed);
     failOver(group);
     return group;
   }
 
-  private static void failOver(ReplicaGroup group) {
+  private static void failOver(PaxosCluster group) {
     group.network().crash(PREFERRED);
     group.rounds(7);
     assertTrue(group.leads(0), "the other proposer takes over");
     group.network().start(PREFERRED);
-    assertTrue(group.network().run());
+    group.deliver();
   }
 
-  private void assertUndisturbed(ReplicaGroup group, int rounds) {
+  private void assertUndisturbed(PaxosCluster group, int rounds) {
     Value ballot = group.ballot();
     for (int round = 0; round < rounds; round++) {
-      ClientValue sender = put(group, proposer(0));
+      RetryingClient sender = put(group, proposer(0));
       group.rounds(1);
-      assertAnswered(group, sender);
+      assertAnswered(sender);
     }
     assertEquals(ballot, group.ballot());
   }
 
-  private ClientValue put(ReplicaGroup group, NodeValue proposer) {
-    ClientValue client = new ClientValue(0, ++clients);
-    group.network().submit(client, "put", SimulatedService.values(1, 1, "k", "v"), proposer);
+  private RetryingClient put(PaxosCluster group, NodeValue proposer) {
+    RetryingClient client = group.client(++clients).via(proposer);
+    client.submit(1, "put", "k", "v");
     return client;
   }
 
-  private static void assertAnswered(ReplicaGroup group, ClientValue client) {
-    assertTrue(!group.network().replies(client).isEmpty(), client + " has no reply");
+  private static void assertAnswered(RetryingClient client) {
+    assertFalse(client.replies().isEmpty(), client.address() + " has no reply");
   }
 
-  private static long number(ReplicaGroup group) {
+  private static long number(PaxosCluster group) {
     return ((Value.IntValue) group.ballot().elements().getFirst()).value();
   }
 }

@@ -1,15 +1,14 @@
 package dev.dedalus.library;
 
-import static dev.dedalus.library.ReplicaGroup.acceptor;
-import static dev.dedalus.library.ReplicaGroup.proposer;
-import static dev.dedalus.library.ReplicaGroup.replica;
+import static dev.dedalus.library.PaxosCluster.acceptor;
+import static dev.dedalus.library.PaxosCluster.proposer;
+import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.value.Value;
-import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tokens and leases of {@code sharded-lock}. A round is one second for the leader's clock. */
 class ShardedLockTest {
-  private static final Placement LOCKS = SimulatedService.asWritten("sharded-lock");
+  private static final Placement LOCKS = LibraryVariant.asWritten("sharded-lock");
   private static final Shard CHILD = new Shard(1, 2);
   private static final String OWN = lock(true);
   private static final String FOREIGN = lock(false);
@@ -32,51 +31,51 @@ class ShardedLockTest {
    */
   @Test
   void replicasGrantTheSameTokenAfterTheyDisagreedOnAForeignLock() {
-    ReplicaGroup parent = new ReplicaGroup(LOCKS, 0);
-    long first = token(call(parent, "acquire", OWN, FOREVER));
-    call(parent, "release", OWN, first);
-    call(parent, "acquire", FOREIGN, FOREVER);
-    parent.network().freeze(replica(1), true);
-    assertEquals("busy(4)", call(parent, "acquire", FOREIGN, FOREVER));
+    PaxosCluster group = new PaxosCluster(LOCKS, 0);
+    long first = token(call(group, "acquire", OWN, FOREVER));
+    call(group, "release", OWN, first);
+    call(group, "acquire", FOREIGN, FOREVER);
+    group.network().freeze(replica(1), true);
+    assertEquals("busy(4)", call(group, "acquire", FOREIGN, FOREVER));
 
-    ReplicaGroup child = parent.split(CHILD, 0);
-    child.awaitReady();
+    group.split(CHILD);
+    group.awaitReady();
 
-    assertEquals(child.rows(0, "counter"), child.rows(1, "counter"));
-    assertTrue(token(call(child, "acquire", OWN, FOREVER)) > first);
+    assertEquals(group.rows(replica(0), "counter"), group.rows(replica(1), "counter"));
+    assertTrue(token(call(group, "acquire", OWN, FOREVER)) > first);
   }
 
   @Test
   @Tag("slow-simulation")
   void tokensRiseAfterTheRowIsForgottenAndAfterARestore() {
-    ReplicaGroup parent = new ReplicaGroup(LOCKS, 0);
-    ReplicaGroup restored = parent.split(CHILD, 0);
-    long first = token(call(parent, "acquire", OWN, 1));
-    parent.await(() -> parent.rows(0, "leases").isEmpty(), "the expired lock is forgotten");
+    PaxosCluster group = new PaxosCluster(LOCKS, 0);
+    PaxosCluster restored = new PaxosCluster(LOCKS, 0);
+    restored.split(CHILD);
+    long first = token(call(group, "acquire", OWN, 1));
+    group.await(() -> group.rows(replica(0), "leases").isEmpty(), "the expired lock is forgotten");
 
-    assertTrue(token(call(parent, "acquire", OWN, 1)) > first);
+    assertTrue(token(call(group, "acquire", OWN, 1)) > first);
     assertTrue(token(call(restored, "acquire", OWN, 1)) > first + 1);
   }
 
   @Test
   @Tag("slow-simulation")
   void aLeaseOutlastsASplitAndATransferAndThenExpires() {
-    ReplicaGroup parent = new ReplicaGroup(LOCKS, 0);
-    parent.rounds(6);
-    long first = token(call(parent, "acquire", OWN, 20));
-    long start = seconds(parent);
+    PaxosCluster group = new PaxosCluster(LOCKS, 0);
+    group.rounds(6);
+    long first = token(call(group, "acquire", OWN, 20));
+    long start = seconds(group);
 
-    ReplicaGroup child = parent.split(CHILD, 0);
-    assertEquals(start, seconds(child));
-    child.awaitReady();
-    child.network().wipe(replica(0));
-    child.network().start(replica(0));
-    child.awaitReady();
-    child.network().crash(replica(1));
+    group.split(CHILD);
+    assertEquals(start, seconds(group));
+    group.awaitReady();
+    group.replaceDisk(replica(0));
+    group.awaitReady();
+    group.network().crash(replica(1));
 
-    assertTrue(call(child, "acquire", OWN, 1).startsWith("busy"));
-    child.await(() -> seconds(child) > start + 20, "the lease ends");
-    assertTrue(token(call(child, "acquire", OWN, 1)) > first);
+    assertTrue(call(group, "acquire", OWN, 1).startsWith("busy"));
+    group.await(() -> seconds(group) > start + 20, "the lease ends");
+    assertTrue(token(call(group, "acquire", OWN, 1)) > first);
   }
 
   /**
@@ -86,14 +85,13 @@ class ShardedLockTest {
   @Test
   @Tag("slow-simulation")
   void theSecondsOfADeposedLeaderDoNotShortenLeases() {
-    ReplicaGroup shard = new ReplicaGroup(LOCKS, CHILD, 0);
+    PaxosCluster shard = new PaxosCluster(LOCKS, CHILD, 0);
     List<NodeValue> majority =
         List.of(proposer(0), acceptor(1), acceptor(2), replica(0), replica(1));
     shard.cut(proposer(1), majority, true);
     shard.cut(acceptor(0), majority, true);
     for (int client = 2; client < 90; client++) {
-      List<Value> release = SimulatedService.values(1, 1, OWN, 0);
-      shard.network().submit(new ClientValue(0, client), "release", release, proposer(1));
+      shard.client(client).via(proposer(1)).submit(1, "release", OWN, 0);
     }
     shard.rounds(14);
     shard.cut(acceptor(0), majority, false);
@@ -102,20 +100,21 @@ class ShardedLockTest {
     shard.network().crash(proposer(1));
     shard.network().start(proposer(0));
     long before = seconds(shard);
-    long slot = shard.number(0, "paxos::at");
+    long slot = shard.number(replica(0), "paxos::at");
 
-    shard.await(() -> shard.number(0, "paxos::at") > slot + 70, "the old commands are decided");
+    shard.await(
+        () -> shard.number(replica(0), "paxos::at") > slot + 70, "the old commands are decided");
     shard.rounds(1);
 
     assertTrue(seconds(shard) - before <= 3, (seconds(shard) - before) + " seconds have passed");
   }
 
-  private String call(ReplicaGroup group, String request, Object... columns) {
-    return group.call(1, ++id, request, columns);
+  private String call(PaxosCluster group, String request, Object... columns) {
+    return group.client(1).call(++id, request, columns);
   }
 
-  private static long seconds(ReplicaGroup group) {
-    Value.TupleValue clock = (Value.TupleValue) group.rows(0, "clock").getFirst().get(0);
+  private static long seconds(PaxosCluster group) {
+    Value.TupleValue clock = (Value.TupleValue) group.rows(replica(0), "clock").getFirst().get(0);
     return ((Value.IntValue) clock.elements().getFirst()).value();
   }
 

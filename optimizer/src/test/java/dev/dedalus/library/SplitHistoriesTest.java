@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.evaluate.sim.StepFunctionCache;
+import dev.dedalus.faults.FaultyCluster;
 import dev.dedalus.history.Operation;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.ShardedService;
@@ -69,7 +70,7 @@ class SplitHistoriesTest {
         LongStream.range(0, MUTANT_SEEDS)
             .filter(each ->
                 problem(kv, ShardedService.KV, mutant, each)
-                    .filter(problem -> !problem.startsWith("no progress"))
+                    .filter(problem -> !problem.startsWith(FaultyCluster.NO_PROGRESS))
                     .isPresent())
             .findFirst()
             .orElseThrow(() -> new AssertionError("not caught in " + MUTANT_SEEDS + " runs"));
@@ -126,8 +127,9 @@ class SplitHistoriesTest {
       StepFunctionCache functions, ShardedService service, SplitMutant mutant, long seed) {
     try {
       List<Operation> history =
-          SplittingRun.history(
-              functions, service, mutant, event -> events.merge(event, 1, Integer::sum), seed);
+          new SplittingRun(
+                  functions, service, mutant, event -> events.merge(event, 1, Integer::sum), seed)
+              .run();
       return service.canAnswerSo(history)
           ? Optional.empty()
           : Optional.of("not linearizable: " + history);

@@ -1,5 +1,7 @@
 package dev.dedalus.library;
 
+import static dev.dedalus.faults.FaultyCluster.process;
+
 import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.placement.PhysicalNode;
@@ -37,7 +39,7 @@ enum SplitMutant {
     for (Shard child : network.shards()) {
       SimulatedNetwork ancestor = ancestors.get(child.index() * ancestors.size() / count);
       for (int replica = 0; replica < REPLICAS; replica++) {
-        PhysicalNode node = ReplicaGroup.process(replica);
+        PhysicalNode node = process(PaxosCluster.replica(replica));
         List<Fact> rows = new ArrayList<>(ancestor.state(node).facts());
         rows.removeIf(row -> !GeneratedNames.isWritten(row.relation()) || !inherits(child, row));
         SimulatedNetwork shard = network.network(child);

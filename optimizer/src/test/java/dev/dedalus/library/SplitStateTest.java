@@ -1,6 +1,6 @@
 package dev.dedalus.library;
 
-import static dev.dedalus.library.ReplicaGroup.replica;
+import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,65 +28,64 @@ class SplitStateTest {
   @ParameterizedTest
   @CsvSource({"1, 0", "2, 1", "3, 2"})
   void aTransferThatASplitInterruptsContinuesInTheChild(int fetches, long seed) {
-    ReplicaGroup parent = new ReplicaGroup(LibraryVariant.small("kv", 1), seed);
-    KEYS.forEach(key -> parent.call(1, ++id, "put", key, key));
-    parent.rounds(3);
-    parent.network().wipe(replica(1));
-    parent.network().start(replica(1));
-    parent.rounds(
+    PaxosCluster group = new PaxosCluster(LibraryVariant.small("kv", 1), seed);
+    KEYS.forEach(key -> group.client(1).call(++id, "put", key, key));
+    group.rounds(3);
+    group.replaceDisk(replica(1));
+    group.rounds(
         8,
         () -> {
-          if (parent.sent("paxos::fetch") > fetches) {
-            parent.network().freeze(replica(1), true);
+          if (group.sent("paxos::fetch").size() > fetches) {
+            group.network().freeze(replica(1), true);
           }
         });
-    assertFalse(parent.rows(1, "paxos::pulling").isEmpty());
+    assertFalse(group.rows(replica(1), "paxos::pulling").isEmpty());
     List<String> own = KEYS.stream().filter(key -> CHILD.owns(Value.of(key))).toList();
-    parent.call(1, ++id, "delete", own.getFirst());
+    group.client(1).call(++id, "delete", own.getFirst());
 
-    ReplicaGroup child = parent.split(CHILD, seed);
-    child.awaitReady();
-    child.network().crash(replica(0));
+    group.split(CHILD);
+    group.awaitReady();
+    group.network().crash(replica(0));
 
     for (String key : own) {
       String expected = key.equals(own.getFirst()) ? "absent(%d)" : "found(%d, \"%s\")";
-      assertEquals(expected.formatted(++id, key), child.call(1, id, "get", key));
+      assertEquals(expected.formatted(++id, key), group.client(1).call(id, "get", key));
     }
   }
 
   /** The child never sees another request of the session, and so never its new low. */
   @Test
   void aChildForgetsTheSessionsThatItInherited() {
-    ReplicaGroup parent = new ReplicaGroup(SimulatedService.asWritten("kv"), 0);
-    parent.call(1, 1, "put", "k", "v");
+    PaxosCluster group = new PaxosCluster(LibraryVariant.asWritten("kv"), 0);
+    group.client(1).call(1, "put", "k", "v");
 
-    ReplicaGroup child = parent.split(CHILD, 0);
+    group.split(CHILD);
 
     for (String table : List.of("paxos::answered", "paxos::outcome", "paxos::session")) {
-      assertEquals(1, child.rows(0, table).size(), table);
+      assertEquals(1, group.rows(replica(0), table).size(), table);
     }
-    child.await(
+    group.await(
         () ->
-            child.rows(0, "paxos::answered").isEmpty()
-                && child.rows(0, "paxos::outcome").isEmpty()
-                && child.rows(0, "paxos::session").isEmpty(),
+            group.rows(replica(0), "paxos::answered").isEmpty()
+                && group.rows(replica(0), "paxos::outcome").isEmpty()
+                && group.rows(replica(0), "paxos::session").isEmpty(),
         "the session expires");
   }
 
   @Test
   void aShardForgetsTheAnswersBelowTheLowThatItHasSeen() {
-    ReplicaGroup shard = new ReplicaGroup(SimulatedService.asWritten("kv"), CHILD, 0);
+    PaxosCluster shard = new PaxosCluster(LibraryVariant.asWritten("kv"), CHILD, 0);
     for (int request : List.of(1, 4, 9)) {
-      shard.submit(1, request, "put", "k", "v");
-      assertTrue(shard.network().run());
+      shard.client(1).submit(request, "put", "k", "v");
+      shard.deliver();
     }
-    assertEquals(3, shard.rows(0, "paxos::answered").size());
+    assertEquals(3, shard.rows(replica(0), "paxos::answered").size());
 
     shard.rounds(2);
 
     assertEquals(
         List.of(Value.of(9)),
-        shard.rows(0, "paxos::answered").stream().map(row -> row.get(1)).toList());
+        shard.rows(replica(0), "paxos::answered").stream().map(row -> row.get(1)).toList());
   }
 
   /** The unsharded bound is 64 commands. The log also holds the commands of the last rounds. */
@@ -95,17 +94,17 @@ class SplitStateTest {
   void shardsShareTheRetainedLog(int shards, int bound) {
     String kv = ProgramLibrary.text("kv").orElseThrow();
     Placement placement = LibraryVariant.small(kv, Map.of("retention", 16));
-    ReplicaGroup shard = new ReplicaGroup(placement, new Shard(0, shards), 0);
+    PaxosCluster shard = new PaxosCluster(placement, new Shard(0, shards), 0);
     shard.network().crash(replica(1));
     int largest = 0;
     for (int i = 0; i < 16; i++) {
-      shard.call(1, ++id, "put", "k", "v");
-      largest = Math.max(largest, shard.rows(0, "paxos::log").size());
+      shard.client(1).call(++id, "put", "k", "v");
+      largest = Math.max(largest, shard.rows(replica(0), "paxos::log").size());
     }
     shard.rounds(3);
 
     assertTrue(largest >= bound && largest <= bound + 8, "retained " + largest);
-    assertEquals(1, shard.rows(0, "paxos::abandoned").size());
+    assertEquals(1, shard.rows(replica(0), "paxos::abandoned").size());
   }
 
   /**
@@ -114,42 +113,45 @@ class SplitStateTest {
    */
   @Test
   void aCommandIsNotRefusedBecauseAnotherShardFails() {
-    ReplicaGroup shard = new ReplicaGroup(SimulatedService.asWritten("kv"), new Shard(7, 8), 0);
+    PaxosCluster shard = new PaxosCluster(LibraryVariant.asWritten("kv"), new Shard(7, 8), 0);
     int[] roundsSinceFailure = new int[2];
-    shard.failSteps((replica, send) -> {
-      boolean fails = send.relation().equals("stored") && roundsSinceFailure[replica] < 4;
-      if (fails) {
-        roundsSinceFailure[replica] = 0;
-      }
-      return fails;
-    });
-    shard.submit(1, 1, "put", "k", "v");
+    shard.failSteps(
+        "replica",
+        (replica, send) -> {
+          boolean fails =
+              send.relation().equals("stored") && roundsSinceFailure[replica.ordinal()] < 4;
+          if (fails) {
+            roundsSinceFailure[replica.ordinal()] = 0;
+          }
+          return fails;
+        });
+    shard.client(1).submit(1, "put", "k", "v");
 
-    for (int round = 0; round < 40 && shard.network().replies().isEmpty(); round++) {
+    for (int round = 0; round < 40 && shard.replies().isEmpty(); round++) {
       shard.rounds(1);
       roundsSinceFailure[0]++;
       roundsSinceFailure[1]++;
     }
 
-    assertTrue(shard.failures() >= 6);
-    assertEquals("stored", shard.network().replies().getFirst().relation());
+    assertTrue(shard.failedSteps() >= 6);
+    assertEquals("stored", shard.replies().getFirst().relation());
   }
 
   /** Both children find the command in their logs, and it fails only in one of them. */
   @Test
   void eachChildDecidesAloneWhetherToSkipACommand() {
-    ReplicaGroup parent = new ReplicaGroup(SimulatedService.asWritten("kv"), 0);
-    parent.network().freeze(replica(0), true);
-    parent.network().freeze(replica(1), true);
-    parent.submit(1, 1, "put", "k", "v");
-    parent.rounds(1);
+    PaxosCluster group = new PaxosCluster(LibraryVariant.asWritten("kv"), 0);
+    group.network().freeze(replica(0), true);
+    group.network().freeze(replica(1), true);
+    group.client(1).submit(1, "put", "k", "v");
+    group.rounds(1);
 
-    ReplicaGroup failing = parent.split(CHILD, 0);
-    failing.failSteps((_, send) -> send.relation().equals("stored"));
-    ReplicaGroup sibling = parent.split(new Shard(0, 2), 0);
-
-    assertTrue(failing.call(1, 1, "put", "k", "v").startsWith("client::reject(1, \"failed\""));
-    assertEquals("stored(1)", sibling.call(1, 1, "put", "k", "v"));
-    assertEquals("absent(1)", failing.call(2, 1, "get", "k"));
+    group.split(CHILD);
+    group.failSteps("replica", (_, send) -> send.relation().equals("stored"));
+    assertTrue(group.client(1).call(1, "put", "k", "v").startsWith("client::reject(1, \"failed\""));
+    group.focus(new Shard(0, 2));
+    assertEquals("stored(1)", group.client(1).call(1, "put", "k", "v"));
+    group.focus(CHILD);
+    assertEquals("absent(1)", group.client(2).call(1, "get", "k"));
   }
 }

@@ -1,16 +1,18 @@
 package dev.dedalus.library;
 
-import static dev.dedalus.library.ReplicaGroup.process;
-import static dev.dedalus.library.ReplicaGroup.replica;
+import static dev.dedalus.faults.FaultyCluster.process;
+import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.evaluate.sim.SimulationSettings;
-import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.faults.RetryingClient;
+import dev.dedalus.placement.Shard;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
+import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +30,7 @@ class StateTransferTest {
 
   @Test
   void anAbsentReplicaIsAbandonedAndDropsWhatWasDeletedMeanwhile() {
-    ReplicaGroup store = new ReplicaGroup(LibraryVariant.small("kv", 1), 0);
+    PaxosCluster store = new PaxosCluster(LibraryVariant.small("kv", 1), 0);
     put(store, "deleted", 1);
     put(store, "kept", 1);
     store.network().freeze(replica(1), true);
@@ -36,14 +38,17 @@ class StateTransferTest {
     put(store, "overwritten", 14);
     store.rounds(3);
 
-    assertTrue(store.rows(0, "paxos::log").size() <= 4);
+    assertTrue(store.rows(replica(0), "paxos::log").size() <= 4);
     assertTrue(retained(store, "acceptor", "paxos::accepted") <= 4);
     assertTrue(retained(store, "proposer", "paxos::chosen") <= 4);
-    assertEquals(2, store.rows(0, "data").size(), "the tombstone is forgotten");
+    assertEquals(2, store.rows(replica(0), "data").size(), "the tombstone is forgotten");
 
     store.network().freeze(replica(1), false);
     store.rounds(
-        12, () -> assertFalse(store.rows(1, "data").size() < 2 && store.isReady(replica(1))));
+        12,
+        () ->
+            assertFalse(
+                store.rows(replica(1), "data").size() < 2 && store.network().isReady(replica(1))));
     store.awaitReady();
     store.network().crash(replica(0));
     assertTrue(call(store, "get", "deleted").startsWith("absent"));
@@ -54,7 +59,7 @@ class StateTransferTest {
   @CsvSource({"kv, data, 1", "kv, data, 2", "lock, locks, 1", "lock, locks, 2", "log, entries, 2"})
   @Tag("slow-simulation")
   void anEmptyReplicaFetchesEveryRow(String library, String table, int f) {
-    ReplicaGroup service = new ReplicaGroup(LibraryVariant.small(library, f), 0);
+    PaxosCluster service = new PaxosCluster(LibraryVariant.small(library, f), 0);
     for (int i = 0; i < 10; i++) {
       switch (library) {
         case "kv" -> call(service, "put", "k" + i, "v");
@@ -65,21 +70,21 @@ class StateTransferTest {
 
     wipe(service);
 
-    assertEquals(10, service.rows(1, table).size());
-    service.assertAgreement(table);
+    assertEquals(10, service.rows(replica(1), table).size());
+    service.assertAgreement("replica", table);
   }
 
   @Test
   @Tag("slow-simulation")
   void locksThatEndedDuringTheAbsenceAreFree() {
-    ReplicaGroup locks = new ReplicaGroup(LibraryVariant.small("lock", 1), 0);
+    PaxosCluster locks = new PaxosCluster(LibraryVariant.small("lock", 1), 0);
     int released = token(call(locks, "acquire", "released", FOR_EVER));
     int shortened = token(call(locks, "acquire", "shortened", FOR_EVER));
     call(locks, "acquire", "held", FOR_EVER);
     locks.network().crash(replica(1));
     call(locks, "release", "released", released);
     call(locks, "renew", "shortened", shortened, 1);
-    locks.await(() -> locks.rows(0, "locks").size() == 1, "the ended locks are forgotten");
+    locks.await(() -> locks.rows(replica(0), "locks").size() == 1, "the ended locks are forgotten");
 
     takeOver(locks);
 
@@ -91,19 +96,19 @@ class StateTransferTest {
   /** A replica in a transfer may hold the row of a lock from before its release. */
   @Test
   void aReleasedLockLeavesATombstoneForAReplicaThatIsBehind() {
-    ReplicaGroup locks = new ReplicaGroup(SimulatedService.asWritten("lock"), 0);
+    PaxosCluster locks = new PaxosCluster(LibraryVariant.asWritten("lock"), 0);
     int token = token(call(locks, "acquire", "a", FOR_EVER));
     locks.network().crash(replica(1));
     call(locks, "release", "a", token);
     locks.rounds(5);
 
-    assertEquals(1, locks.rows(0, "locks").size());
+    assertEquals(1, locks.rows(replica(0), "locks").size());
   }
 
   @Test
   @Tag("slow-simulation")
   void entriesThatWereTrimmedDuringTheAbsenceAreGone() {
-    ReplicaGroup log = new ReplicaGroup(LibraryVariant.small("log", 1), 0);
+    PaxosCluster log = new PaxosCluster(LibraryVariant.small("log", 1), 0);
     call(log, "append", Value.bytes("first"));
     log.network().crash(replica(1));
     for (int i = 0; i < 12; i++) {
@@ -115,19 +120,19 @@ class StateTransferTest {
 
     assertEquals("trimmed(15, 5)", call(log, "read", 0));
     assertEquals("entry(16, 5, 0x7834)", call(log, "read", 5));
-    assertEquals(8, log.rows(1, "entries").size());
+    assertEquals(8, log.rows(replica(1), "entries").size());
   }
 
   @Test
   @Tag("slow-simulation")
   void aReplicaThatWasRolledBackCatchesUp() {
-    ReplicaGroup store = new ReplicaGroup(LibraryVariant.small("kv", 1), 0);
+    PaxosCluster store = new PaxosCluster(LibraryVariant.small("kv", 1), 0);
     put(store, "deleted", 1);
-    List<Fact> copy = store.network().state(process(1)).facts();
+    List<Fact> copy = store.network().state(process(replica(1))).facts();
     call(store, "delete", "deleted");
     put(store, "later", 3);
     store.rounds(3);
-    store.network().rollBack(process(1), copy);
+    store.network().rollBack(process(replica(1)), copy);
 
     takeOver(store);
 
@@ -138,30 +143,30 @@ class StateTransferTest {
   @Test
   @Tag("slow-simulation")
   void theServiceStopsIfTheOnlyCurrentCopyIsLost() {
-    ReplicaGroup store = new ReplicaGroup(LibraryVariant.small("kv", 1), 0);
+    PaxosCluster store = new PaxosCluster(LibraryVariant.small("kv", 1), 0);
     put(store, "key", 1);
     store.network().crash(replica(1));
     put(store, "key", 14);
-    store.network().wipe(replica(0));
-    store.network().start(replica(0));
+    store.replaceDisk(replica(0));
     store.network().start(replica(1));
 
-    assertEquals(Optional.empty(), store.attempt(25, 1, 100, "get", "key"));
-    assertFalse(store.isReady(replica(0)));
-    assertFalse(store.isReady(replica(1)));
+    assertEquals(Optional.empty(), store.client(1).attempt(25, 100, "get", "key"));
+    assertFalse(store.network().isReady(replica(0)));
+    assertFalse(store.network().isReady(replica(1)));
   }
 
   /** Without timeouts, execution pauses at the bound until the slow replica has caught up. */
   @Test
   @Tag("slow-simulation")
   void aSlowReplicaIsWaitedForAndNeedsNoTransfer() {
-    ReplicaGroup store =
-        new ReplicaGroup(
+    PaxosCluster store =
+        new PaxosCluster(
             LibraryVariant.small("kv", 1),
+            Shard.WHOLE,
             SimulationSettings.of(0).withTimerFirings(3).withoutWaiting());
     store.network().freeze(replica(1), true);
     int answered = 0;
-    while (answered < 20 && store.attempt(3, 1, ++id, "put", "k" + id, "v").isPresent()) {
+    while (answered < 20 && store.client(1).attempt(3, ++id, "put", "k" + id, "v").isPresent()) {
       answered++;
     }
     assertTrue(answered >= 4 && answered <= 8, "answered " + answered);
@@ -169,33 +174,34 @@ class StateTransferTest {
     store.network().freeze(replica(1), false);
     put(store, "later", 1);
 
-    store.assertAgreement("data");
-    assertEquals(0, store.sent("paxos::fetch"));
+    store.assertAgreement("replica", "data");
+    assertEquals(0, store.sent("paxos::fetch").size());
   }
 
   /** The store is moved a billion slots ahead, with one old row and one recent row. */
   @Test
   void aTransferDoesNotDependOnTheNumberOfCommands() {
-    ReplicaGroup store = new ReplicaGroup(LibraryVariant.small("kv", 1), 0);
+    PaxosCluster store = new PaxosCluster(LibraryVariant.small("kv", 1), 0);
     put(store, "old", 1);
     store.rounds(2);
-    List<Fact> state = new ArrayList<>(store.network().state(process(0)).facts());
+    List<Fact> state = new ArrayList<>(store.network().state(process(replica(0))).facts());
     Value far = Value.of(1_000_000_000);
     List<String> moved = List.of("paxos::at", "paxos::trimmed");
     state.removeIf(fact -> moved.contains(fact.relation()));
     moved.forEach(register -> state.add(new Fact(register, Row.of(List.of(far)))));
     state.add(
         new Fact(
-            "data", Row.of(SimulatedService.values("recent", 999_999_999, "v", Value.of(true)))));
-    store.network().rollBack(process(0), state);
+            "data", Row.of(RetryingClient.values("recent", 999_999_999, "v", Value.of(true)))));
+    store.network().rollBack(process(replica(0)), state);
     store.network().wipe(replica(1));
     store.network().start(replica(0));
     store.network().start(replica(1));
 
-    store.await(() -> store.number(1, "paxos::at") == 1_000_000_000, "the transfer ends");
+    store.await(() -> store.number(replica(1), "paxos::at") == 1_000_000_000, "the transfer ends");
 
-    assertEquals(2, store.rows(1, "data").size());
-    assertTrue(store.sent("paxos::fetch") < 12, "fetches: " + store.sent("paxos::fetch"));
+    assertEquals(2, store.rows(replica(1), "data").size());
+    assertTrue(
+        store.sent("paxos::fetch").size() < 12, "fetches: " + store.sent("paxos::fetch").size());
   }
 
   /** The released {@code kv}, with its variable renamed, cannot discard its state. */
@@ -209,54 +215,49 @@ class StateTransferTest {
             .replace(" f, t", " lo, t")
             .replace("a >= f", "a >= lo")
             .replace("wants(f)", "wants(lo)");
-    ReplicaGroup store = new ReplicaGroup(LibraryVariant.small(text, Map.of()), 0);
+    PaxosCluster store = new PaxosCluster(LibraryVariant.small(text, Map.of()), 0);
     store.network().crash(replica(1));
     for (int i = 0; i < 12; i++) {
       put(store, "k" + i, 1);
     }
-    assertTrue(store.rows(0, "paxos::log").size() >= 12);
+    assertTrue(store.rows(replica(0), "paxos::log").size() >= 12);
     store.network().start(replica(1));
-    store.assertAgreement("data");
-    assertEquals(0, store.sent("paxos::fetch"));
+    store.assertAgreement("replica", "data");
+    assertEquals(0, store.sent("paxos::fetch").size());
     store.rounds(3);
 
     wipe(store);
 
-    assertEquals(12, store.rows(1, "data").size());
-    assertTrue(store.sent("paxos::fetch") > 1);
+    assertEquals(12, store.rows(replica(1), "data").size());
+    assertTrue(store.sent("paxos::fetch").size() > 1);
   }
 
-  private static void wipe(ReplicaGroup service) {
-    service.network().wipe(replica(1));
-    service.network().start(replica(1));
+  private static void wipe(PaxosCluster service) {
+    service.replaceDisk(replica(1));
     service.awaitReady();
   }
 
   /** Starts replica 1, and stops replica 0 once the other is ready. */
-  private static void takeOver(ReplicaGroup service) {
+  private static void takeOver(PaxosCluster service) {
     service.network().start(replica(1));
-    assertFalse(service.isReady(replica(1)));
+    assertFalse(service.network().isReady(replica(1)));
     service.awaitReady();
-    assertTrue(service.sent("paxos::fetch") > 0);
+    assertTrue(service.sent("paxos::fetch").size() > 0);
     service.network().crash(replica(0));
   }
 
-  private static int retained(ReplicaGroup service, String component, String relation) {
-    return service
-        .network()
-        .state(new PhysicalNode(component, component, 0, 0))
-        .rows(relation)
-        .size();
+  private static int retained(PaxosCluster service, String component, String relation) {
+    return service.rows(new NodeValue(component, 0), relation).size();
   }
 
-  private void put(ReplicaGroup store, String key, int times) {
+  private void put(PaxosCluster store, String key, int times) {
     for (int i = 0; i < times; i++) {
       call(store, "put", key, "v" + i);
     }
   }
 
-  private String call(ReplicaGroup service, String request, Object... columns) {
-    return service.call(1, ++id, request, columns);
+  private String call(PaxosCluster service, String request, Object... columns) {
+    return service.client(1).call(++id, request, columns);
   }
 
   private static int token(String acquired) {

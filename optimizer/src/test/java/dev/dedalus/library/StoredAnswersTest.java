@@ -1,9 +1,14 @@
 package dev.dedalus.library;
 
+import static dev.dedalus.faults.FaultyCluster.process;
+import static dev.dedalus.library.PaxosCluster.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.evaluate.sim.SimulationSettings;
+import dev.dedalus.evaluate.sim.StepFunctionCache;
+import dev.dedalus.faults.FaultyCluster;
+import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.StoredAnswers;
@@ -17,7 +22,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,16 +30,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Retry-only requests and the expiry of answers. */
 class StoredAnswersTest {
   private static final long RETRY_ONLY = StoredAnswers.RETRY_ONLY;
+  private static final int ROUNDS_MAX = 150;
 
   /** Returns the distinct replies to a request, without letting time pass. */
   private static String send(
-      ReplicaGroup group, int client, long id, long low, List<Object> request) {
-    int before = group.network().replies().size();
-    List<Value> values = SimulatedService.values(id, low);
-    values.addAll(SimulatedService.values(request.subList(1, request.size()).toArray()));
-    group.network().submit(new ClientValue(0, client), request.getFirst().toString(), values);
-    assertTrue(group.network().run());
-    return group.network().replies().stream()
+      FaultyCluster group, int client, long id, long low, List<Object> request) {
+    int before = group.replies().size();
+    Object[] fields = request.subList(1, request.size()).toArray();
+    group.client(client).withLow(low).submit(id, request.getFirst().toString(), fields);
+    group.deliver();
+    return group.replies().stream()
         .skip(before)
         .map(reply ->
             reply.relation().equals("client::reject")
@@ -54,29 +58,35 @@ class StoredAnswersTest {
     };
   }
 
-  private static ReplicaGroup start(Placement placement) {
-    ReplicaGroup group = new ReplicaGroup(placement, SimulationSettings.of(0).withManualTimers());
+  private static FaultyCluster start(Placement placement) {
+    FaultyCluster group =
+        new FaultyCluster(
+            new StepFunctionCache(placement),
+            1,
+            SimulationSettings.of(0).withManualTimers(),
+            ROUNDS_MAX);
+    group.awaitReady();
     group.rounds(3);
     return group;
   }
 
   /** A Paxos leader omits a minute while the previous one is in flight. */
-  private static void minutes(String library, ReplicaGroup group, int count) {
+  private static void minutes(String library, FaultyCluster group, int count) {
     for (int minute = 0; minute < count; minute++) {
       if (library.equals("kv")) {
-        List<Row> before = group.rows(0, "paxos::started");
-        group.await(() -> !before.equals(group.rows(0, "paxos::started")), "a minute");
+        List<Row> before = group.rows(replica(0), "paxos::started");
+        group.await(() -> !before.equals(group.rows(replica(0), "paxos::started")), "a minute");
       } else {
         group.rounds(library.equals("raft") ? 1 : 6);
       }
     }
   }
 
-  private static int storedRows(Placement placement, ReplicaGroup group) {
+  private static int storedRows(Placement placement, FaultyCluster group) {
     int rows = 0;
     for (PhysicalNode node : placement.nodes()) {
       for (String table : StoredAnswers.tables(placement.program(), node.component())) {
-        rows += group.network().state(node).carried().getOrDefault(table, new TreeSet<>()).size();
+        rows += group.retained(node.logical(), table).size();
       }
     }
     return rows;
@@ -85,8 +95,8 @@ class StoredAnswersTest {
   @ParameterizedTest
   @ValueSource(strings = {"kv", "raft", "lock", "sharded-lock", "log", "chain", "twopc"})
   void aRetryOnlyRequestGetsItsAnswerOrHasNoEffect(String library) {
-    Placement placement = SimulatedService.asWritten(library);
-    ReplicaGroup group = start(placement);
+    Placement placement = LibraryVariant.asWritten(library);
+    FaultyCluster group = start(placement);
     String answer = send(group, 1, 1, 1, write(library, "a"));
     group.rounds(1);
     int rows = storedRows(placement, group);
@@ -103,8 +113,8 @@ class StoredAnswersTest {
   @ParameterizedTest
   @ValueSource(strings = {"kv", "raft", "chain", "twopc"})
   void anAnswerLastsTenMinutesAndLittleLonger(String library) {
-    Placement placement = SimulatedService.asWritten(library);
-    ReplicaGroup group = start(placement);
+    Placement placement = LibraryVariant.asWritten(library);
+    FaultyCluster group = start(placement);
     for (int client = 1; client <= 2; client++) {
       send(group, client, 1, 1, write(library, "a"));
       minutes(library, group, 1);
@@ -132,7 +142,7 @@ class StoredAnswersTest {
   /** The rebuilt replica has seen fewer minutes than its peer. */
   @Test
   void replicasExpireAnAnswerAtTheSameSlotAfterATransfer() {
-    ReplicaGroup group =
+    FaultyCluster group =
         start(
             LibraryVariant.check(
                 ProgramLibrary.text("kv").orElseThrow(),
@@ -143,8 +153,7 @@ class StoredAnswersTest {
     List<Object> create = List.of("create", "a", "v");
     assertEquals("was_created(1)", send(group, 1, 1, 1, create));
     group.rounds(4);
-    group.network().wipe(ReplicaGroup.replica(1));
-    group.network().start(ReplicaGroup.replica(1));
+    group.replaceDisk(replica(1));
     group.awaitReady();
     List<String> replies = new ArrayList<>();
     for (int minute = 0; minute < 32; minute++) {
@@ -164,12 +173,12 @@ class StoredAnswersTest {
             Map.of(
                 "lib/paxos/reads/proposer.ded",
                 Map.of("leads(_), usable(_).", "leads(_), usable(nobody).")));
-    ReplicaGroup group = start(placement);
-    long slot = group.number(0, "paxos::at");
+    FaultyCluster group = start(placement);
+    long slot = group.number(replica(0), "paxos::at");
     assertEquals("absent(2)", send(group, 1, 2, 1, List.of("get", "a")));
     assertEquals("absent(1)", send(group, 2, 1, RETRY_ONLY - 1, List.of("get", "a")));
     assertEquals("answer-budget", send(group, 3, 1, RETRY_ONLY, List.of("get", "a")));
-    assertEquals(slot + 3, group.number(0, "paxos::at"));
+    assertEquals(slot + 3, group.number(replica(0), "paxos::at"));
     assertEquals(0, storedRows(placement, group));
   }
 
@@ -177,7 +186,7 @@ class StoredAnswersTest {
   void aStateMachineWithoutChunksHonorsTheBudget() throws IOException {
     String text =
         Files.readString(Path.of("src/test/resources/dev/dedalus/library/one-message.ded"));
-    ReplicaGroup group = start(LibraryVariant.check(text, Map.of(), Map.of()));
+    FaultyCluster group = start(LibraryVariant.check(text, Map.of(), Map.of()));
     assertEquals("stored(1)", send(group, 1, 1, 1, List.of("put", "a", "v")));
     assertEquals("stored(1)", send(group, 1, 1, RETRY_ONLY, List.of("put", "a", "v")));
     assertEquals("answer-budget", send(group, 2, 1, RETRY_ONLY, List.of("delete", "a")));
@@ -187,23 +196,22 @@ class StoredAnswersTest {
   /** Revision 3 numbered the periods by tens of minutes. */
   @Test
   void sessionsOfRevisionThreeLastAndThenExpire() {
-    Placement placement = SimulatedService.asWritten("kv");
-    ReplicaGroup group = start(placement);
+    Placement placement = LibraryVariant.asWritten("kv");
+    FaultyCluster group = start(placement);
     // Writes advance the log. Minutes would leave an expiry in flight, which revision 3 never has.
     for (int id = 1; id <= 30; id++) {
       assertEquals("stored(" + id + ")", send(group, 2, id, id, write("kv", "b")));
     }
     assertEquals("stored(5)", send(group, 1, 5, 5, write("kv", "a")));
     for (int replica = 0; replica < 2; replica++) {
-      List<Fact> facts =
-          new ArrayList<>(group.network().state(ReplicaGroup.process(replica)).facts());
+      List<Fact> facts = new ArrayList<>(group.network().state(process(replica(replica))).facts());
       facts.removeIf(fact ->
           List.of("paxos::era", "paxos::session", "paxos::started").contains(fact.relation()));
-      long slot = group.number(replica, "paxos::at") - 1;
+      long slot = group.number(replica(replica), "paxos::at") - 1;
       facts.add(new Fact("paxos::era", Row.of(tuple(29, slot, 12))));
       facts.add(new Fact("paxos::session", Row.of(new ClientValue(0, 1), tuple(2, 5))));
-      group.network().rollBack(ReplicaGroup.process(replica), facts);
-      group.network().start(ReplicaGroup.replica(replica));
+      group.network().rollBack(process(replica(replica)), facts);
+      group.network().start(replica(replica));
     }
     group.rounds(10);
     assertEquals("stored(5)", send(group, 1, 5, RETRY_ONLY, write("kv", "a")));
@@ -212,6 +220,6 @@ class StoredAnswersTest {
   }
 
   private static Value tuple(Object... values) {
-    return new Value.TupleValue(SimulatedService.values(values));
+    return new Value.TupleValue(RetryingClient.values(values));
   }
 }

@@ -1,18 +1,9 @@
 package dev.dedalus.library;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
-
 import dev.dedalus.history.PaxosService;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.semantics.LibraryFiles;
-import dev.dedalus.semantics.check.CheckResult;
-import dev.dedalus.semantics.check.Checker;
-import dev.dedalus.syntax.IncludedText;
-import dev.dedalus.syntax.IncludedTexts;
-import dev.dedalus.syntax.Parser;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * A service with a mistake.
@@ -101,29 +92,11 @@ record WrongService(
 
   /** As written, with the mistake; nodes that crash come back with nothing. */
   Placement placement() {
-    String name = service.program();
-    String text = ProgramLibrary.text(name).orElseThrow();
-    String program = file.equals(name + ".ded") ? changed(text) : text;
-    CheckResult checked =
-        Checker.check(Parser.parse(name, program).program().orElseThrow(), Map.of(), this::find);
-    return Placement.asWritten(checked.program().orElseThrow().ephemeral());
-  }
-
-  private IncludedTexts.Found find(String from, String path) {
-    return path.equals(file)
-        ? new IncludedTexts.Present(
-            new IncludedText(path, changed(ProgramLibrary.file(path).orElseThrow())))
-        : new LibraryFiles().find(from, path);
-  }
-
-  private String changed(String text) {
-    String result = text;
-    for (Map.Entry<String, String> change : changes.entrySet()) {
-      String before = change.getKey();
-      assertEquals(2, result.split(Pattern.quote(before), -1).length, "occurs once: " + before);
-      result = result.replace(before, change.getValue());
-    }
-    return result;
+    String text = ProgramLibrary.text(service.program()).orElseThrow();
+    return LibraryVariant.ephemeral(
+        file.equals(service.program() + ".ded")
+            ? LibraryVariant.check(LibraryVariant.replace(text, changes), Map.of(), Map.of())
+            : LibraryVariant.check(text, Map.of(), Map.of(file, changes)));
   }
 
   @Override

@@ -6,9 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.evaluate.sim.SimulationSettings;
+import dev.dedalus.faults.RandomFaults;
+import dev.dedalus.faults.RandomFaults.Limit;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
-import dev.dedalus.library.Faults;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Key;
@@ -187,7 +188,8 @@ class WrittenNodesTest {
                 .withTimerFirings(FIRINGS)
                 .withMaxEvents(EVENTS_MAX),
             written);
-    Faults faults = new Faults(placement.program(), network, random);
+    RandomFaults faults =
+        new RandomFaults(placement.program(), () -> List.of(network), Limit.UNTIL_STARTED, random);
     for (List<Conversation.Call> phase :
         Conversation.random(placement.program(), PHASES, random).phases()) {
       for (int round = 0; round < ROUNDS; round++) {
@@ -195,13 +197,13 @@ class WrittenNodesTest {
           network.submit(call.client(), call.request(), call.columns());
           var _ = network.run(random.nextInt(1 << random.nextInt(8)), () -> {});
           if (random.nextInt(FAULT_ONE_IN) == 0) {
-            faults.happen();
+            faults.step();
           }
         }
         network.armTimers(1);
       }
     }
-    faults.repair();
+    faults.repairAll();
     assertTrue(network.run(), "is never quiet");
     written.requireAllSent();
     crashes += faults.crashes();

@@ -1,0 +1,91 @@
+package dev.dedalus.faults;
+
+import dev.dedalus.evaluate.Message;
+import dev.dedalus.evaluate.sim.SimulatedNetwork;
+import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Shard;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Value.NodeValue;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+
+/**
+ * Makes chosen steps fail. As on a real node, a failed step leaves no trace, and the node restarts
+ * from the state of its previous step.
+ */
+final class StepFailures {
+  private final Map<PhysicalNode, List<Fact>> committed = new HashMap<>();
+  private Optional<Choice> choice = Optional.empty();
+  private int count;
+
+  private record Choice(
+      Shard shard,
+      SimulatedNetwork network,
+      List<NodeValue> nodes,
+      BiPredicate<NodeValue, Message> matches) {}
+
+  private static final class FailedStep extends RuntimeException {
+    private static final long serialVersionUID = 1;
+
+    private final transient PhysicalNode node;
+
+    private FailedStep(PhysicalNode node) {
+      this.node = node;
+    }
+  }
+
+  /** Replaces the earlier choice. */
+  void begin(
+      Shard shard,
+      SimulatedNetwork network,
+      List<NodeValue> nodes,
+      BiPredicate<NodeValue, Message> matches) {
+    choice = Optional.of(new Choice(shard, network, nodes, matches));
+  }
+
+  int count() {
+    return count;
+  }
+
+  /** Interrupts the current {@link #run} if this step is to fail. */
+  void failIfChosen(Shard shard, PhysicalNode node, List<Message> sends) {
+    if (choice.isPresent()
+        && choice.get().shard().equals(shard)
+        && choice.get().nodes().contains(node.logical())
+        && sends.stream().anyMatch(send -> choice.get().matches().test(node.logical(), send))) {
+      throw new FailedStep(node);
+    }
+  }
+
+  /**
+   * Runs a simulation, and resumes it after each failed step.
+   *
+   * @param simulation takes the action before each event, and returns whether it has become quiet
+   */
+  boolean run(Runnable beforeEvent, Predicate<Runnable> simulation) {
+    while (true) {
+      try {
+        return simulation.test(() -> {
+          beforeEvent.run();
+          choice.ifPresent(this::recordCommitted);
+        });
+      } catch (FailedStep failed) {
+        count++;
+        SimulatedNetwork network = choice.orElseThrow().network();
+        network.rollBack(failed.node, committed.getOrDefault(failed.node, List.of()));
+        network.start(failed.node.logical());
+      }
+    }
+  }
+
+  private void recordCommitted(Choice chosen) {
+    for (NodeValue node : chosen.nodes()) {
+      PhysicalNode process = FaultyCluster.process(node);
+      committed.put(process, chosen.network().state(process).facts());
+    }
+  }
+}
