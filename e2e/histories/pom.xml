@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>test-histories</artifactId>
-  <description>History checkers and test certificates. Other modules use it in test scope only.</description>
+  <description>History checkers, load clients and test certificates. Other modules use it in test scope only.</description>
 
   <dependencies>
     <dependency>

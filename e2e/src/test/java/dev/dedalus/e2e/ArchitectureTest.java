@@ -37,6 +37,7 @@ class ArchitectureTest {
                   resideInAnyPackage(
                       "dev.dedalus.testcluster",
                       "dev.dedalus.history",
+                      "dev.dedalus.load",
                       "dev.dedalus.certificates")));
 
   @Test

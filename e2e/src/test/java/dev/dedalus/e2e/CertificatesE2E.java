@@ -23,8 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
 class CertificatesE2E {
   private static final String NAMESPACE = "certificates";
   private static final String NAME = "store";
-  private static final String FIELDS =
-      "{\"item\": \"LOOP\", \"version\": VERSION, \"content\": \"YQ==\"}";
   private static final String SPEC =
       """
       program: {library: quorum-write}
@@ -61,7 +59,7 @@ class CertificatesE2E {
     Path bundle = folder.resolve("ca.crt");
     String first = protocol.copyBundle(bundle);
     String pods = protocol.incarnations();
-    try (RequestLoops clients = startClients(bundle)) {
+    try (ItemWriters clients = startClients(bundle)) {
       clients.await(20);
       // Each wait ends when every pod serves a certificate that was issued during the wait.
       for (int renewal = 0; renewal < 2; renewal++) {
@@ -70,7 +68,7 @@ class CertificatesE2E {
       }
       replaceCa(bundle);
       clients.await(20);
-      assertEquals(List.of(), clients.outcomes().stream().filter(one -> !one.answered()).toList());
+      assertEquals(List.of(), clients.failures());
     }
     String last = protocol.copyBundle(bundle);
     assertFalse(last.contains(first));
@@ -82,7 +80,7 @@ class CertificatesE2E {
     scaleOperator(1);
     protocol.await("new certificates", () -> servedUntil().isAfter(Instant.now()));
     protocol.awaitTlsReason("MutualTls");
-    try (RequestLoops clients = startClients(bundle)) {
+    try (ItemWriters clients = startClients(bundle)) {
       clients.await(20);
     }
     assertEquals(pods, protocol.incarnations());
@@ -133,16 +131,12 @@ class CertificatesE2E {
   }
 
   /** Every request opens a connection, and so verifies the certificate that is served now. */
-  private RequestLoops startClients(Path bundle) throws Exception {
-    return RequestLoops.start(
+  private ItemWriters startClients(Path bundle) {
+    return ItemWriters.ofService(
         cluster,
-        1,
         "https://" + protocol.host() + ":8080",
-        FIELDS,
-        "60",
-        "1",
-        "--noproxy",
-        "*",
+        1,
+        60,
         "--cacert",
         bundle.toString(),
         "--connect-to",

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 class MoveE2E {
   private static final String NAMESPACE = "move";
   private static final String NAME = "store";
-  private static final String SECONDS_MAX = "120";
-  private static final String LOOPS = "2";
+  private static final int TIMEOUT_SECONDS = 120;
+  private static final int CLIENTS = 2;
   private static final int ANSWERS = 50;
 
   private final TestCluster cluster;
@@ -79,13 +79,12 @@ class MoveE2E {
 
   private void scale(int first, int... sizes) throws Exception {
     KeyValues store = KeyValues.ofItems(cluster, NAMESPACE);
-    String fields = "{\"item\": \"LOOP\", \"version\": VERSION, \"content\": \"YQ==\"}";
     store.run(NAME, spec(first));
     store.fill(NAME);
     String service =
         store.kubectl("get", "service", NAME, "--output=jsonpath={.spec.clusterIP}") + ":8080";
-    try (RequestLoops clients =
-        RequestLoops.start(cluster, 1, service, fields, SECONDS_MAX, LOOPS)) {
+    try (ItemWriters clients =
+        ItemWriters.ofService(cluster, "http://" + service, CLIENTS, TIMEOUT_SECONDS)) {
       for (int pods : sizes) {
         clients.await(ANSWERS);
         String plan = store.activePlan(NAME);
@@ -94,15 +93,8 @@ class MoveE2E {
         store.requireAll(NAME);
       }
       clients.await(ANSWERS);
-      List<RequestLoops.Outcome> outcomes = clients.outcomes();
-      System.err.printf(
-          "moved %d times: %d requests, %d refused, the slowest took %.1f s%n",
-          sizes.length,
-          outcomes.size(),
-          outcomes.stream().filter(RequestLoops.Outcome::refused).count(),
-          outcomes.stream().mapToDouble(RequestLoops.Outcome::seconds).max().orElse(0));
-      assertEquals(
-          List.of(), outcomes.stream().filter(one -> !one.answered() && !one.refused()).toList());
+      clients.report("migrated " + sizes.length + " times");
+      assertEquals(List.of(), clients.lost());
     }
   }
 

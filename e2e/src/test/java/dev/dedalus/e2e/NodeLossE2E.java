@@ -67,7 +67,7 @@ class NodeLossE2E {
 
   @Test
   void aMachineIsDrained() throws Exception {
-    try (ClosedLoop client = client()) {
+    try (ItemWriters client = client()) {
       client.await(ANSWERS);
       cluster.kubectl(
           "drain", node(), "--ignore-daemonsets", "--delete-emptydir-data", "--timeout=120s");
@@ -75,13 +75,13 @@ class NodeLossE2E {
       cluster.kubectl("uncordon", node());
       awaitReady();
       client.await(ANSWERS);
-      tellPause("drained", client);
+      client.report("drained");
     }
   }
 
   @Test
   void aMachineDies() throws Exception {
-    try (ClosedLoop client = client()) {
+    try (ItemWriters client = client()) {
       client.await(ANSWERS);
       faults.kill(victim);
       awaitNode("Unknown");
@@ -90,13 +90,13 @@ class NodeLossE2E {
       awaitNode("True");
       awaitReady();
       client.await(ANSWERS);
-      tellPause("killed", client);
+      client.report("killed");
     }
   }
 
   @Test
   void aMachineHangs() throws Exception {
-    try (ClosedLoop client = client()) {
+    try (ItemWriters client = client()) {
       client.await(ANSWERS);
       faults.freeze(victim);
       awaitNode("Unknown");
@@ -105,13 +105,13 @@ class NodeLossE2E {
       awaitNode("True");
       awaitReady();
       client.await(ANSWERS);
-      tellPause("frozen", client);
+      client.report("frozen");
     }
   }
 
   @Test
   void aMachineIsCutOff() throws Exception {
-    try (ClosedLoop client = client()) {
+    try (ItemWriters client = client()) {
       client.await(ANSWERS);
       others().forEach(other -> faults.cut(victim, other));
       awaitNode("Unknown");
@@ -120,7 +120,7 @@ class NodeLossE2E {
       awaitNode("True");
       awaitReady();
       client.await(ANSWERS);
-      tellPause("cut off", client);
+      client.report("cut off");
     }
   }
 
@@ -130,15 +130,8 @@ class NodeLossE2E {
     return others;
   }
 
-  private ClosedLoop client() throws Exception {
-    return ClosedLoop.start(cluster, alive, routers);
-  }
-
-  /** The figure of docs/performance.md; how long it may be depends on the machine. */
-  private static void tellPause(String what, ClosedLoop client) throws Exception {
-    System.err.printf(
-        "%s: %d answers, the longest pause %d ms%n",
-        what, client.answers().size(), client.longestPauseMillis());
+  private ItemWriters client() {
+    return ItemWriters.withFailover(cluster, alive, routers, false);
   }
 
   private void awaitReady() {

@@ -54,7 +54,7 @@ class RolloutE2E {
   @Test
   void oneReplicaAfterTheOtherIsReplacedWhileRequestsAreAnswered() throws Exception {
     String before = pods("{.metadata.uid}");
-    try (ClosedLoop client = ClosedLoop.start(cluster, 1, routers())) {
+    try (ItemWriters client = ItemWriters.withFailover(cluster, 1, routers(), false)) {
       client.await(ANSWERS);
       kubectl(
           "patch",
@@ -71,9 +71,7 @@ class RolloutE2E {
       }
       client.await(ANSWERS);
       assertTrue(mostDown <= 1, mostDown + " replicas were down at once");
-      System.err.printf(
-          "rollout: %d answers, the longest pause %d ms%n",
-          client.answers().size(), client.longestPauseMillis());
+      client.report("rollout");
     }
     for (String uid : before.lines().toList()) {
       assertTrue(!pods("{.metadata.uid}").contains(uid), uid + " was not replaced");
@@ -86,26 +84,22 @@ class RolloutE2E {
   void routersComeAndGoWhileRequestsAreAnsweredAndNoNodeIsRestarted() throws Exception {
     String nodes = nodes();
     List<String> first = routers();
-    try (ClosedLoop client = ClosedLoop.start(cluster, 1, first);
-        ClosedLoop keyed = ClosedLoop.startWithKeys(cluster, 1, first)) {
+    try (ItemWriters client = ItemWriters.withFailover(cluster, 1, first, false);
+        ItemWriters keyed = ItemWriters.withFailover(cluster, 1, first, true)) {
       client.await(ANSWERS);
       keyed.await(ANSWERS);
       setRouters(3);
       String third = address("store-router-2");
-      try (ClosedLoop one = ClosedLoop.start(cluster, 1, List.of(third));
-          ClosedLoop other = ClosedLoop.startWithKeys(cluster, 1, List.of(third))) {
+      try (ItemWriters one = ItemWriters.withFailover(cluster, 1, List.of(third), false);
+          ItemWriters other = ItemWriters.withFailover(cluster, 1, List.of(third), true)) {
         one.await(ANSWERS);
         other.await(ANSWERS);
       }
       setRouters(2);
       client.await(ANSWERS);
       keyed.await(ANSWERS);
-      System.err.printf(
-          "routers: %d and %d answers, the longest pauses %d and %d ms%n",
-          client.answers().size(),
-          keyed.answers().size(),
-          client.longestPauseMillis(),
-          keyed.longestPauseMillis());
+      client.report("routers, without keys");
+      keyed.report("routers, with keys");
     }
     assertEquals(nodes, nodes());
   }
@@ -144,7 +138,7 @@ class RolloutE2E {
   void routersAreReplacedAndNoRequestThatWasTakenIsLost() throws Exception {
     String service =
         kubectl("get", "service/store", "--output=jsonpath={.spec.clusterIP}") + ":8080";
-    try (RequestLoops clients = RequestLoops.start(cluster, 1, service)) {
+    try (ItemWriters clients = ItemWriters.ofService(cluster, "http://" + service, 8, 10)) {
       for (String router : routerPods()) {
         clients.await(ANSWERS);
         kubectl("delete", router, "--wait");
@@ -152,12 +146,8 @@ class RolloutE2E {
         kubectl("wait", "--for=condition=Ready", router, "--timeout=120s");
       }
       clients.await(ANSWERS);
-      List<RequestLoops.Outcome> outcomes = clients.outcomes();
-      List<RequestLoops.Outcome> failed =
-          outcomes.stream().filter(one -> !one.answered() && !one.refused()).toList();
-      long refused = outcomes.stream().filter(RequestLoops.Outcome::refused).count();
-      System.err.printf("routers replaced: %d requests, %d refused%n", outcomes.size(), refused);
-      assertEquals(List.of(), failed);
+      clients.report("routers replaced");
+      assertEquals(List.of(), clients.lost());
     }
   }
 

@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Test;
 class TlsUpgradeE2E {
   private static final String NAMESPACE = "tls-upgrade";
   private static final String NAME = "store";
-  private static final String FIELDS =
-      "{\"item\": \"LOOP\", \"version\": VERSION, \"content\": \"YQ==\"}";
 
   /** Where {@code e2e/slow} builds that release, with the image tag {@code first-release}. */
   private static final Path RELEASE = Repository.ROOT.resolve("target/first-release");
@@ -47,8 +45,8 @@ class TlsUpgradeE2E {
     store.fill(NAME);
     String pods = protocol.incarnations();
 
-    try (RequestLoops clients =
-        RequestLoops.start(cluster, 1, protocol.serviceAddress(), FIELDS, "120", "2")) {
+    try (ItemWriters clients =
+        ItemWriters.ofService(cluster, "http://" + protocol.serviceAddress(), 2, 120)) {
       clients.await(20);
       new Charts(cluster).installOperator();
       protocol.awaitTlsReason("TlsNeedsNewerImage");
@@ -59,7 +57,7 @@ class TlsUpgradeE2E {
       protocol.patch("{\"plan\":{\"nodeImage\":\"Follow\"}}");
       protocol.awaitTlsReason("MutualTls");
       clients.await(20);
-      assertEquals(List.of(), clients.outcomes().stream().filter(one -> !one.answered()).toList());
+      assertEquals(List.of(), clients.failures());
     }
     store.requireAll(NAME);
   }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.cli.Outcome;
-import dev.dedalus.cli.process.KnownKeys.Kind;
+import dev.dedalus.load.Load;
 import dev.dedalus.transfer.BackupFile;
 import dev.dedalus.value.Value;
 import java.io.IOException;
@@ -42,13 +42,12 @@ class ChangingFIT {
   void aStoreGrowsToleratesTwoFailuresAndShrinksAgain() throws Exception {
     String data = work.resolve("data").toString();
     try (Running running = Running.start(temporary, "--data", data, manifest(1));
-        KeyClients clients = new KeyClients(running.router(), KEYS);
-        SessionClient session = new SessionClient(running.router())) {
-      clients.each(Kind.PUT, OUTSTANDING);
-      StoreLoad history =
-          new StoreLoad((_, request, key, value) -> session.ask(request, key, value));
-      try (AskingClients _ = new AskingClients(history, 1)) {
-        clients.begin(OUTSTANDING);
+        KnownKeysWorkload keys = new KnownKeysWorkload(running.router(), KEYS);
+        SessionClient session = new SessionClient(running.router(), 1)) {
+      keys.putAll(OUTSTANDING);
+      RegisterWorkload history = new RegisterWorkload(session);
+      try (Load _ = new Load(CheckedWorkload.CLIENTS, 1, history);
+          Load clients = keys.start(OUTSTANDING)) {
         apply(running, clients, 2);
         failTwoAcceptors(running, clients);
 
@@ -61,11 +60,9 @@ class ChangingFIT {
 
         long position = stored("replica-0-0", "paxos::at");
         running.command().await(() -> stored("acceptor-0-0", "paxos::base") > position, "trimming");
-        clients.end();
       }
-      clients.each(Kind.GET, OUTSTANDING);
-      assertEquals("lost 0, doubled 0, wrong 0", clients.judgement());
-      System.out.println(history.judge(work));
+      keys.checkAll(OUTSTANDING);
+      System.out.println(history.check(work));
       running.command().stop();
       assertEquals(0, running.command().status());
     }
@@ -77,30 +74,30 @@ class ChangingFIT {
   }
 
   /** The acceptors are frozen first, because {@code run} restarts a killed process at once. */
-  private static void failTwoAcceptors(Running running, KeyClients clients) throws Exception {
+  private static void failTwoAcceptors(Running running, Load clients) throws Exception {
     List<String> old = List.of("acceptor-0-0", "acceptor-1-0");
-    var _ = clients.served(true);
+    var _ = clients.takeWaits();
     signal(running, "STOP", old);
     clients.awaitAnswers(KEYS);
     signal(running, "KILL", old);
     clients.awaitAnswers(KEYS);
     System.out.printf(
         "two acceptors down: longest client wait %,d ms%n",
-        clients.served(true).longestWaitMillis());
+        clients.takeWaits().longestWaitMillis());
     for (String name : old) {
       assertTrue(running.awaitAgain(name, 1, "stops").isPresent(), running.command().errors());
     }
   }
 
-  private void apply(Running running, KeyClients clients, int f) throws Exception {
-    var _ = clients.served(true);
+  private void apply(Running running, Load clients, int f) throws Exception {
+    var _ = clients.takeWaits();
     try (CliProcess apply = CliProcess.start(temporary, "apply", "--output", "json", manifest(f))) {
       assertEquals(0, apply.status(MIGRATION_MAX), apply + running.command().errors());
       long cutover = new ObjectMapper().readTree(apply.out()).path("waitedMillis").asLong();
       clients.awaitAnswers(KEYS);
       System.out.printf(
           "to f = %d: cutover %,d ms, longest client wait %,d ms%n",
-          f, cutover, clients.served(true).longestWaitMillis());
+          f, cutover, clients.takeWaits().longestWaitMillis());
     }
   }
 

@@ -10,6 +10,8 @@ import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
+import dev.dedalus.load.Load;
+import dev.dedalus.load.RetryingClient;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
@@ -69,13 +71,18 @@ class KillsIT {
       String run, @TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
     Plan plan = plan(run);
     try (LocalCluster cluster = LocalCluster.start(options(plan, folder), ClusterListener.NONE);
-        PatientClient client = new PatientClient(cluster.clientPorts())) {
-      Load load = run.startsWith("twopc") ? new BankLoad(client) : new StoreLoad(client);
-      try {
-        int kills = drive(load, cluster, client::disturbed);
-        String judgement = load.judge(folder);
+        RetryingClient client = RetryingClient.local(cluster.clientPorts())) {
+      CheckedWorkload workload =
+          run.startsWith("twopc")
+              ? new BankWorkload(client)
+              : new RegisterWorkload(RegisterWorkload.overHttp(client));
+      try (Load load = new Load(CheckedWorkload.CLIENTS, SEED, workload)) {
+        int kills = kill(cluster, load.failure(), client::restartDeadlines);
+        load.stop();
+        String checked = workload.check(folder);
         assertEquals(List.of(), cluster.failures());
-        System.out.println(run + ": " + kills + " kills, " + client.summary() + "; " + judgement);
+        System.out.printf(
+            "%s: %d kills, %s, %s; %s%n", run, kills, client.summary(), load.takeWaits(), checked);
       } finally {
         copy(cluster.runDirectory(), folder);
       }
@@ -116,14 +123,7 @@ class KillsIT {
         RESTARTS_MAX);
   }
 
-  /** Lets clients ask while processes are killed, until all is answered; how many were killed. */
-  private static int drive(Load load, LocalCluster cluster, Runnable listener) throws Exception {
-    try (AskingClients clients = new AskingClients(load, SEED)) {
-      return kill(cluster, clients.failure(), listener);
-    }
-  }
-
-  /** Goes on as long as clients are to ask, unless one of them fails. */
+  /** Kills processes until the time is over or a client fails. Returns the number of kills. */
   private static int kill(LocalCluster cluster, CompletableFuture<?> failure, Runnable listener)
       throws Exception {
     SplittableRandom random = new SplittableRandom(SEED);

@@ -3,7 +3,7 @@ package dev.dedalus.cli.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.dedalus.cli.process.KnownKeys.Kind;
+import dev.dedalus.load.Load;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -69,45 +69,43 @@ class MovePauseIT {
     String sample = StoreSteps.sample().toString();
     long start = System.nanoTime();
     try (Running running = Running.start(temporary, "--data", data, "--steps", steps, sample);
-        KeyClients clients = new KeyClients(running.router(), keys)) {
-      clients.each(Kind.PUT, LOADING);
+        KnownKeysWorkload workload = new KnownKeysWorkload(running.router(), keys)) {
+      workload.putAll(LOADING);
       System.out.printf("%,d keys are there after %d s%n", keys, seconds(start));
       for (int i = 1; i < pods.size(); i++) {
-        clients.begin(OUTSTANDING);
         String line = "%d to %d pods".formatted(pods.get(i - 1), pods.get(i));
-        long waited = move(running, clients, pods.get(i), "%,d keys, %s".formatted(keys, line));
-        MEASURED.add(new PausePlot.Point(line, keys, waited));
-        clients.end();
-        clients.each(Kind.GET, OUTSTANDING);
-        assertEquals("lost 0, doubled 0, wrong 0", clients.judgement());
+        try (Load clients = workload.start(OUTSTANDING)) {
+          long waited = move(running, clients, pods.get(i), "%,d keys, %s".formatted(keys, line));
+          MEASURED.add(new PausePlot.Point(line, keys, waited));
+        }
+        workload.checkAll(OUTSTANDING);
       }
     }
   }
 
   /** How long one client had no answer at most, in milliseconds. */
-  private long move(Running running, KeyClients clients, int pods, String what) throws Exception {
+  private long move(Running running, Load clients, int pods, String what) throws Exception {
     String steps = StoreSteps.write(folder, pods).toString();
     String sample = StoreSteps.sample().toString();
-    var _ = clients.served(true);
+    var _ = clients.takeWaits();
     long start = System.nanoTime();
     try (CliProcess apply =
         CliProcess.start(temporary, "apply", "--output", "json", "--steps", steps, sample)) {
       assertEquals(0, apply.status(MOVE_MAX), apply + running.command().errors());
       long waited = new ObjectMapper().readTree(apply.out()).path("waitedMillis").asLong();
       clients.awaitAnswers(OUTSTANDING);
-      KeyClients.Service service = clients.served(true);
+      Load.Waits waits = clients.takeWaits();
       System.out.printf(
           "%s: prepared in %d s; clients waited %,d ms: one had no answer for %,d ms, nobody had one"
-              + " for %,d ms; %,d answers to %d clients meanwhile; %s%n",
+              + " for %,d ms; %,d answers to %d clients meanwhile%n",
           what,
           seconds(start) - TimeUnit.MILLISECONDS.toSeconds(waited),
           waited,
-          service.longestWaitMillis(),
-          service.longestSilenceMillis(),
-          service.answers(),
-          OUTSTANDING,
-          clients.judgement());
-      return service.longestWaitMillis();
+          waits.longestWaitMillis(),
+          waits.longestSilenceMillis(),
+          waits.answers(),
+          OUTSTANDING);
+      return waits.longestWaitMillis();
     }
   }
 

@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.dedalus.load.Load;
+import dev.dedalus.load.RetryingClient;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +27,7 @@ class MovesIT {
   private static final List<String> PODS =
       List.of(System.getProperty("moves.pods", "8,12").split(","));
   private static final int ANSWERS = 200;
+  private static final Duration ANSWERS_WAIT_MAX = Duration.ofMinutes(5);
 
   private static String[] steps(Path folder, String pods) throws Exception {
     Path steps = StoreSteps.write(folder, Integer.parseInt(pods));
@@ -37,12 +41,12 @@ class MovesIT {
     String data = folder.resolve("data").toString();
     String[] first = steps(folder, PODS.getFirst());
     try (Running running = Running.start(temporary, "--data", data, first[0], first[1], first[2]);
-        PatientClient client = new PatientClient(List.of(running.clientPort()))) {
-      Load load = new StoreLoad(client);
+        RetryingClient client = RetryingClient.local(List.of(running.clientPort()))) {
+      RegisterWorkload history = new RegisterWorkload(RegisterWorkload.overHttp(client));
       List<Long> waited = new ArrayList<>();
-      try (AskingClients clients = new AskingClients(load, 1)) {
+      try (Load load = new Load(CheckedWorkload.CLIENTS, 1, history)) {
         for (String pods : PODS.subList(1, PODS.size())) {
-          client.awaitAnswers(ANSWERS);
+          load.awaitAnswers(ANSWERS, ANSWERS_WAIT_MAX);
           String[] next = steps(folder, pods);
           CliProcess applied =
               CliProcess.run(temporary, "apply", "--output", "json", next[0], next[1], next[2]);
@@ -50,20 +54,14 @@ class MovesIT {
           long millis = new ObjectMapper().readTree(applied.out()).path("waitedMillis").asLong();
           assertTrue(millis > 0, applied::out);
           waited.add(millis);
-          client.disturbed();
+          client.restartDeadlines();
         }
-        client.awaitAnswers(ANSWERS);
-        assertEquals(false, clients.failure().isDone());
+        load.awaitAnswers(ANSWERS, ANSWERS_WAIT_MAX);
+        assertEquals(false, load.failure().isDone());
       }
-      System.out.println(
-          "kv with "
-              + PODS
-              + " pods, clients waited "
-              + waited
-              + " ms: "
-              + client.summary()
-              + "; "
-              + load.judge(folder));
+      System.out.printf(
+          "kv with %s pods, clients waited %s ms: %s; %s%n",
+          PODS, waited, client.summary(), history.check(folder));
     }
   }
 }

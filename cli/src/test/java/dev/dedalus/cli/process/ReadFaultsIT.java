@@ -10,6 +10,7 @@ import dev.dedalus.cli.local.LocalCluster;
 import dev.dedalus.cli.local.LocalOptions;
 import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
+import dev.dedalus.load.Load;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
@@ -18,7 +19,6 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,38 +60,29 @@ class ReadFaultsIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path work = Path.of("");
 
-  private final List<SessionClient> readers = new ArrayList<>();
-  private final List<SessionClient> writers = new ArrayList<>();
-  private final StoreLoad history =
-      new StoreLoad((client, operation, key, value) ->
-          (client > SESSIONS ? readers : writers)
-              .get(client % SESSIONS)
-              .ask(operation, key, value));
-
   @Test
   void historiesAreLinearizable() throws Exception {
     try (LocalCluster cluster = LocalCluster.start(options(), ClusterListener.NONE);
         PartitionedNetwork network = new PartitionedNetwork(cluster)) {
       // The restarted processes connect through the proxies.
       cluster.processes().keySet().forEach(name -> cluster.handle(name).destroyForcibly());
-      for (int i = 0; i < SESSIONS; i++) {
-        readers.add(new SessionClient(router(cluster, 0)));
-        writers.add(new SessionClient(router(cluster, 1)));
-      }
-      try (AskingClients _ = new AskingClients(history.readsOnly(SESSIONS), 1)) {
-        for (int round = 0; round < ROUNDS; round++) {
-          partitionLeader(cluster, network, round);
-          pause(cluster, leader(cluster));
-          pause(cluster, REPLICAS.get(round % 2));
-          cluster.handle(leader(cluster)).destroyForcibly();
-          write();
+      try (SessionClient readers = new SessionClient(router(cluster, 0), SESSIONS);
+          SessionClient writers = new SessionClient(router(cluster, 1), SESSIONS)) {
+        RegisterWorkload history =
+            new RegisterWorkload((client, operation, fields) ->
+                (client > SESSIONS ? readers : writers).ask(client, operation, fields));
+        try (Load _ = new Load(SESSIONS, 1, history.readsOnly(SESSIONS))) {
+          for (int round = 0; round < ROUNDS; round++) {
+            partitionLeader(cluster, network, history, round);
+            pause(cluster, history, leader(cluster));
+            pause(cluster, history, REPLICAS.get(round % 2));
+            cluster.handle(leader(cluster)).destroyForcibly();
+            write(history);
+          }
         }
+        System.out.println(history.check(work));
       }
-      System.out.println(history.judge(work));
       assertEquals(List.of(), cluster.failures());
-    } finally {
-      readers.forEach(SessionClient::close);
-      writers.forEach(SessionClient::close);
     }
   }
 
@@ -99,44 +90,45 @@ class ReadFaultsIT {
    * No write is in flight when the partition starts. The old leader's replica has then executed all
    * slots that the old leader knows, and only the acceptors keep it from answering with old values.
    */
-  private void partitionLeader(LocalCluster cluster, PartitionedNetwork network, int round)
+  private static void partitionLeader(
+      LocalCluster cluster, PartitionedNetwork network, RegisterWorkload history, int round)
       throws Exception {
     String replica = REPLICAS.get(round % 2);
-    write();
+    write(history);
     awaitReadsAt(cluster, replica);
     String leader = leader(cluster);
     network.isolate(Set.of("router-0", leader, replica, "acceptor-" + round % 3 + "-0"));
     try {
-      write();
-      try (KeyClients filling = new KeyClients(router(cluster, 1), OUTSTANDING)) {
-        filling.begin(OUTSTANDING);
+      write(history);
+      try (KnownKeysWorkload keys = new KnownKeysWorkload(router(cluster, 1), OUTSTANDING);
+          Load filling = keys.start(OUTSTANDING)) {
         filling.awaitAnswers(BEYOND_RETENTION);
-        filling.end();
       }
       // The commands that were held back for the old incarnation are then lost.
       cluster.handle(replica).destroyForcibly();
     } finally {
       network.isolate(Set.of());
     }
-    write();
+    write(history);
     awaitReadsAt(cluster, replica);
     assertTrue(sent(cluster, replica, "paxos::fetch") > 0, "no state transfer has happened");
   }
 
-  private void pause(LocalCluster cluster, String node) throws Exception {
+  private static void pause(LocalCluster cluster, RegisterWorkload history, String node)
+      throws Exception {
     CliProcess.signal("STOP", cluster.handle(node).pid());
     try {
-      write();
+      write(history);
     } finally {
       CliProcess.signal("CONT", cluster.handle(node).pid());
     }
-    write();
+    write(history);
   }
 
   /** Writes and reads, and returns when all requests have been answered. */
-  private void write() {
+  private static void write(RegisterWorkload history) {
     long until = history.writes() + WRITES_PER_FAULT;
-    try (AskingClients clients = new AskingClients(history, until)) {
+    try (Load clients = new Load(SESSIONS, until, history)) {
       await(() -> history.writes() >= until || clients.failure().isDone());
     }
   }

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cli.Outcome;
-import dev.dedalus.cli.process.KnownKeys.Kind;
+import dev.dedalus.load.Load;
+import dev.dedalus.load.RetryingClient;
 import dev.dedalus.plan.Plan;
 import java.io.IOException;
 import java.net.BindException;
@@ -70,11 +71,11 @@ class ShardGrowthIT {
     Path data = work.resolve("data");
     String backup = work.resolve("kv.backup").toString();
     int shards;
-    try (KeyClients clients = new KeyClients(router(), KEYS)) {
-      try (Running running = startReleasedStore(data, clients)) {
+    try (KnownKeysWorkload keys = new KnownKeysWorkload(router(), KEYS)) {
+      try (Running running = startReleasedStore(data, keys)) {
         assertTrue(running.command().errors().contains(HINT), running.command().errors());
         assertTrue(InProcess.run(temporary, "status", "kv").out().contains(HINT));
-        shards = migrateUnderLoad(running, data, clients);
+        shards = migrateUnderLoad(running, data, keys);
         Outcome taken = InProcess.run(temporary, "backup", "kv", "-o", backup);
         assertTrue(taken.out().contains(" with " + shards + " shards"), taken.toString());
         stop(running.command());
@@ -86,7 +87,7 @@ class ShardGrowthIT {
       String manifest = manifest(PODS.getFirst());
       try (Running _ = start(copy, "--base", "--restore", backup, manifest)) {
         assertEquals(shards, plan(copy).placement().shards());
-        readBack(clients);
+        keys.checkAll(BULK_OUTSTANDING);
       }
     }
   }
@@ -103,7 +104,7 @@ class ShardGrowthIT {
   }
 
   /** Writes all keys with the released plan, and returns this build running that plan. */
-  private Running startReleasedStore(Path data, KeyClients clients) throws Exception {
+  private Running startReleasedStore(Path data, KnownKeysWorkload keys) throws Exception {
     if (RELEASED.isEmpty()) {
       ReleasedDataIT.unpack("kv", data);
     } else {
@@ -120,7 +121,7 @@ class ShardGrowthIT {
               manifest(PODS.getFirst()));
       try (CliProcess released = CliProcess.startOtherBuild(temporary, run)) {
         var _ = released.awaitLine("{\"protocol\"");
-        clients.each(Kind.PUT, BULK_OUTSTANDING);
+        keys.putAll(BULK_OUTSTANDING);
         stop(released);
       }
     }
@@ -128,7 +129,7 @@ class ShardGrowthIT {
     Running running = start(data, plan.toString());
     try {
       if (RELEASED.isEmpty()) {
-        clients.each(Kind.PUT, BULK_OUTSTANDING);
+        keys.putAll(BULK_OUTSTANDING);
       }
       return running;
     } catch (Exception | AssertionError failed) {
@@ -153,44 +154,44 @@ class ShardGrowthIT {
   /**
    * Performs all migrations, of which the first adopts the revision. Returns the last shard count.
    */
-  private int migrateUnderLoad(Running running, Path data, KeyClients clients) throws Exception {
+  private int migrateUnderLoad(Running running, Path data, KnownKeysWorkload keys)
+      throws Exception {
     int shards = 1;
-    try (PatientClient http = new PatientClient(List.of(port));
-        SessionClient session = new SessionClient(router())) {
-      StoreLoad history = history(http, session);
+    try (RetryingClient http = RetryingClient.local(List.of(port));
+        SessionClient session = new SessionClient(router(), 1)) {
+      RegisterWorkload history = history(http, session);
       for (int pods : PODS) {
         String before = describe(plan(data));
-        try (AskingClients _ = new AskingClients(history, pods)) {
-          clients.begin(OUTSTANDING);
-          String waits = migrate(running, clients, pods);
-          clients.begin(OUTSTANDING);
-          Outcome compared = InProcess.run(temporary, "compare", "kv");
-          clients.end();
-          assertEquals(0, compared.status(), compared.toString());
+        try (Load _ = new Load(CheckedWorkload.CLIENTS, pods, history)) {
+          String waits = migrate(running, keys, pods);
+          try (Load _ = keys.start(OUTSTANDING)) {
+            Outcome compared = InProcess.run(temporary, "compare", "kv");
+            assertEquals(0, compared.status(), compared.toString());
+          }
           System.out.printf("%,d keys, %s to %s: %s%n", KEYS, before, describe(plan(data)), waits);
         }
         assertTrue(plan(data).placement().shards() >= shards);
         shards = plan(data).placement().shards();
-        readBack(clients);
+        keys.checkAll(BULK_OUTSTANDING);
       }
-      System.out.println(history.judge(work));
+      System.out.println(history.check(work));
     }
     assertTrue(shards > 1, "no plan had several shards");
     return shards;
   }
 
   /**
-   * Returns the load that records the history. One of its clients sends idempotency keys, at a
+   * Returns the workload that records the history. One of its clients sends idempotency keys, at a
    * limited rate: every new shard gets a copy of the stored replies, and the last plan has all
    * shards in one process.
    */
-  private static StoreLoad history(PatientClient http, SessionClient session) {
-    return new StoreLoad((client, operation, key, value) -> {
+  private static RegisterWorkload history(RetryingClient http, SessionClient session) {
+    return new RegisterWorkload((client, operation, fields) -> {
       if (client != 1) {
-        return session.ask(operation, key, value);
+        return session.ask(client, operation, fields);
       }
       LockSupport.parkNanos(IDEMPOTENCY_KEY_PERIOD.toNanos());
-      return StoreLoad.overHttp(http, operation, key, value);
+      return RegisterWorkload.overHttp(http).ask(client, operation, fields);
     });
   }
 
@@ -198,25 +199,20 @@ class ShardGrowthIT {
     return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
   }
 
-  private String migrate(Running running, KeyClients clients, int pods) throws Exception {
-    var _ = clients.served(true);
+  private String migrate(Running running, KnownKeysWorkload keys, int pods) throws Exception {
     long start = System.nanoTime();
-    try (CliProcess apply =
-        CliProcess.start(temporary, "apply", "--output", "json", manifest(pods))) {
+    try (Load clients = keys.start(OUTSTANDING);
+        CliProcess apply =
+            CliProcess.start(temporary, "apply", "--output", "json", manifest(pods))) {
       assertEquals(0, apply.status(MIGRATION_MAX), apply + running.command().errors());
       long cutover = new ObjectMapper().readTree(apply.out()).path("waitedMillis").asLong();
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
       // A request that has waited since the cutover counts only once it is answered.
-      clients.end();
-      KeyClients.Service service = clients.served(true);
+      clients.stop();
+      Load.Waits waits = clients.takeWaits();
       return "took %d s, cutover %,d ms, longest client wait %,d ms, %,d answers meanwhile"
-          .formatted(seconds, cutover, service.longestWaitMillis(), service.answers());
+          .formatted(seconds, cutover, waits.longestWaitMillis(), waits.answers());
     }
-  }
-
-  private static void readBack(KeyClients clients) throws Exception {
-    clients.each(Kind.GET, BULK_OUTSTANDING);
-    assertEquals("lost 0, doubled 0, wrong 0", clients.judgement());
   }
 
   private String manifest(int pods) throws IOException {

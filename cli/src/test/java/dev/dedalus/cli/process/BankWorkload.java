@@ -3,7 +3,7 @@ package dev.dedalus.cli.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.IOException;
+import dev.dedalus.load.RetryingClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -15,17 +15,17 @@ import java.util.concurrent.atomic.AtomicLong;
 /**
  * Deposits and transfers: each account has what the answers say, so no money is lost or doubled.
  */
-final class BankLoad implements Load {
+final class BankWorkload implements CheckedWorkload {
   private static final int ACCOUNTS = 12;
   private static final int AMOUNT_MAX = 10;
 
-  private final PatientClient service;
+  private final RetryingClient service;
   private final Map<String, Long> expected = new ConcurrentSkipListMap<>();
   private final AtomicLong deposited = new AtomicLong();
   private final AtomicLong done = new AtomicLong();
   private final AtomicLong refused = new AtomicLong();
 
-  BankLoad(PatientClient service) {
+  BankWorkload(RetryingClient service) {
     this.service = service;
     for (int account = 0; account < ACCOUNTS; account++) {
       expected.put("account" + account, 0L);
@@ -33,7 +33,7 @@ final class BankLoad implements Load {
   }
 
   @Override
-  public void ask(int client, SplittableRandom random) throws IOException, InterruptedException {
+  public void ask(int client, SplittableRandom random) throws Exception {
     int source = random.nextInt(ACCOUNTS);
     long amount = random.nextInt(1, AMOUNT_MAX);
     if (random.nextBoolean()) {
@@ -51,18 +51,22 @@ final class BankLoad implements Load {
     }
   }
 
-  private boolean isDone(String request, Map<String, ?> fields)
-      throws IOException, InterruptedException {
-    String reply = service.ask(request, fields).path("reply").asText();
+  private boolean isDone(String request, Map<String, ?> fields) throws Exception {
+    String reply = ask(request, fields).path("reply").asText();
     (reply.equals("done") ? done : refused).incrementAndGet();
     return reply.equals("done");
   }
 
+  /** {@code twopc} replies {@code busy} while a transfer has locked the account. */
+  private JsonNode ask(String request, Map<String, ?> fields) throws Exception {
+    return service.ask(request, fields, reply -> !reply.path("reply").asText().equals("busy"));
+  }
+
   @Override
-  public String judge(Path folder) throws IOException, InterruptedException {
+  public String check(Path folder) throws Exception {
     Map<String, Long> found = new TreeMap<>();
     for (String account : expected.keySet()) {
-      JsonNode reply = service.ask("balance", Map.of("account", account));
+      JsonNode reply = ask("balance", Map.of("account", account));
       found.put(account, reply.path("fields").path("amount").asLong());
     }
     Files.writeString(
