@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stores are scaled by their manifests alone: every key comes along, and clients are answered. */
+@Tag("slow-cluster-changes")
 @NeedsCluster(nodes = 3)
 class MoveE2E {
   private static final String NAMESPACE = "move";
@@ -42,14 +43,12 @@ class MoveE2E {
     scale(6, 8);
   }
 
-  @Tag("slow-cluster-changes")
   @Test
   void everyItemComesAlongEachTime() throws Exception {
     scale(8, 14, 20, 8);
   }
 
   /** The protocol goes on without it, and the move once it is back. */
-  @Tag("slow-cluster-changes")
   @Test
   void aMachineDiesMeanwhile() throws Exception {
     KeyValues store = KeyValues.ofItems(cluster, NAMESPACE);
