@@ -68,7 +68,7 @@
       </dependencies>
     </profile>
     <profile>
-      <!-- With a user's functions on the class path: docs/functions.md. -->
+      <!-- With a user's functions on the class path: docs/write/functions.md. -->
       <id>functions</id>
       <activation>
         <property>

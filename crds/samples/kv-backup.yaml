@@ -1,6 +1,6 @@
 # A key-value store with a nightly backup to S3-compatible storage. Adjust the destination, and create its Secret:
 #   kubectl create secret generic s3 --from-literal=accessKeyId=... --from-literal=secretAccessKey=...
-# docs/scheduled-backups.md explains how to restore.
+# docs/operate/backups.md#scheduled-backups explains how to restore.
 apiVersion: dedalus.dev/v1alpha1
 kind: DedalusProtocol
 metadata: {name: kv-backup}

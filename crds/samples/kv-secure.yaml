@@ -1,4 +1,4 @@
-# A key-value store that only named callers can use, and only over TLS (docs/tls.md).
+# A key-value store that only named callers can use, and only over TLS (docs/operate/tls.md).
 apiVersion: dedalus.dev/v1alpha1
 kind: DedalusProtocol
 metadata: {name: kv-secure}

@@ -9,7 +9,7 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>images</artifactId>
-  <description>Container images, only built with ./build images; see docs/images.md.</description>
+  <description>Container images, only built with ./build images; see docs/internals/images.md.</description>
 
   <properties>
     <jib.skip>false</jib.skip>

@@ -42,7 +42,7 @@ resources:
 metrics:
   service: true
 
-# Prometheus and Grafana: see docs/monitoring.md. Each part can be enabled separately.
+# Prometheus and Grafana: see docs/operate/monitoring.md. Each part can be enabled separately.
 monitoring:
   # The pods that every protocol's NetworkPolicies admit to the metrics port. Without a namespace, none are admitted.
   # Without podLabels, all pods of the namespace are admitted.
@@ -61,7 +61,7 @@ monitoring:
     enabled: false
     # The labels by which your Prometheus selects rules.
     labels: {}
-    # The URL of your copy of docs/troubleshooting.md, for the annotation runbook_url.
+    # The URL of your copy of docs/operate/troubleshooting.md, for the annotation runbook_url.
     troubleshootingUrl: ""
     # The names of alerts to omit.
     disabled: []

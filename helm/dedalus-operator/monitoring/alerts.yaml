@@ -1,5 +1,5 @@
 # Prometheus alert rules. The chart wraps them in a PrometheusRule, and Prometheus can also load this file directly.
-# They expect the target labels that the chart's PodMonitors set: see docs/monitoring.md.
+# They expect the target labels that the chart's PodMonitors set: see docs/operate/monitoring.md.
 groups:
 - name: dedalus
   rules:
@@ -17,7 +17,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: "{{ $labels.namespace }}/{{ $labels.protocol }} has no ready router, or more nodes down than it survives."
-      runbook_url: "docs/troubleshooting.md#requests-fail"
+      runbook_url: "docs/operate/troubleshooting.md#requests-fail"
 
   - alert: DedalusProtocolNotReady
     # A migration and a plan that awaits approval can take long while the protocol serves requests.
@@ -30,7 +30,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.namespace }}/{{ $labels.protocol }} is not ready."
-      runbook_url: "docs/troubleshooting.md#a-protocol-is-not-ready"
+      runbook_url: "docs/operate/troubleshooting.md#a-protocol-is-not-ready"
 
   - alert: DedalusRedundancyLost
     expr: |
@@ -41,7 +41,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.namespace }}/{{ $labels.protocol }} may not survive another failure of {{ $labels.component }}."
-      runbook_url: "docs/troubleshooting.md#redundancy-is-lost"
+      runbook_url: "docs/operate/troubleshooting.md#redundancy-is-lost"
 
   - alert: DedalusQuorumInOneZone
     expr: |
@@ -52,7 +52,7 @@ groups:
     labels: {severity: info}
     annotations:
       summary: "{{ $labels.namespace }}/{{ $labels.protocol }} would not survive the loss of a zone."
-      runbook_url: "docs/troubleshooting.md#one-zone-holds-a-quorum"
+      runbook_url: "docs/operate/troubleshooting.md#one-zone-holds-a-quorum"
 
   - alert: DedalusDiskLost
     expr: max by (namespace, protocol, pod) (dedalus_storage_lost) == 1
@@ -60,7 +60,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: "{{ $labels.namespace }}/{{ $labels.pod }} has lost its durable state and waits for a decision."
-      runbook_url: "docs/troubleshooting.md#pods-are-running-but-not-ready"
+      runbook_url: "docs/operate/troubleshooting.md#pods-are-running-but-not-ready"
 
   - alert: DedalusQuotaNearlyExceeded
     expr: |
@@ -69,7 +69,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.namespace }}/{{ $labels.pod }} uses {{ $value | humanizePercentage }} of its {{ $labels.resource }} quota."
-      runbook_url: "docs/troubleshooting.md#a-node-is-near-its-quota"
+      runbook_url: "docs/operate/troubleshooting.md#a-node-is-near-its-quota"
 
   - alert: DedalusQuotaExceeded
     expr: max by (namespace, protocol, pod, resource) (dedalus_quota_exceeded) == 1
@@ -77,7 +77,7 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: "{{ $labels.namespace }}/{{ $labels.pod }} has exceeded its {{ $labels.resource }} quota."
-      runbook_url: "docs/troubleshooting.md#a-node-is-near-its-quota"
+      runbook_url: "docs/operate/troubleshooting.md#a-node-is-near-its-quota"
 
   - alert: DedalusSlowFsync
     expr: |
@@ -86,7 +86,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "The 99th percentile of the fsync latency of {{ $labels.namespace }}/{{ $labels.pod }} is {{ $value | humanizeDuration }}."
-      runbook_url: "docs/troubleshooting.md#fsyncs-are-slow"
+      runbook_url: "docs/operate/troubleshooting.md#fsyncs-are-slow"
 
   - alert: DedalusMigrationStalled
     # A migration that keeps failing does not count as blocked during each retry.
@@ -97,7 +97,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "The live migration of {{ $labels.namespace }}/{{ $labels.protocol }} keeps failing or waits for pods."
-      runbook_url: "docs/troubleshooting.md#a-migration-is-stuck"
+      runbook_url: "docs/operate/troubleshooting.md#a-migration-is-stuck"
 
   - alert: DedalusBackupOld
     # The timestamp is 0 before the first backup, which then counts as old once one has failed.
@@ -111,7 +111,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.namespace }}/{{ $labels.protocol }} has no backup from the last 26 hours."
-      runbook_url: "docs/troubleshooting.md#scheduled-backups-fail"
+      runbook_url: "docs/operate/troubleshooting.md#scheduled-backups-fail"
 
   - alert: DedalusCertificateExpiring
     # The pods' own metric works while the operator, which renews the certificates, is down.
@@ -124,7 +124,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "A certificate of {{ $labels.namespace }}/{{ $labels.protocol }} expires in {{ $value | humanizeDuration }}."
-      runbook_url: "docs/troubleshooting.md#a-certificate-is-about-to-expire"
+      runbook_url: "docs/operate/troubleshooting.md#a-certificate-is-about-to-expire"
 
   - alert: DedalusRequestsRejected
     expr: |
@@ -137,7 +137,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "{{ $labels.namespace }}/{{ $labels.protocol }} rejects {{ $value | humanizePercentage }} of its requests because of overload or a quota."
-      runbook_url: "docs/troubleshooting.md#requests-fail"
+      runbook_url: "docs/operate/troubleshooting.md#requests-fail"
 
   - alert: DedalusRequestsTimingOut
     expr: |
@@ -147,7 +147,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.namespace }}/{{ $labels.protocol }} time out."
-      runbook_url: "docs/troubleshooting.md#requests-fail"
+      runbook_url: "docs/operate/troubleshooting.md#requests-fail"
 
   - alert: DedalusScrapeFailing
     expr: max by (namespace, protocol) (up{protocol!="", role=~"node|router"}) == 0
@@ -155,7 +155,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "Prometheus cannot scrape any pod of {{ $labels.namespace }}/{{ $labels.protocol }}."
-      runbook_url: "docs/troubleshooting.md#prometheus-cannot-scrape-the-pods"
+      runbook_url: "docs/operate/troubleshooting.md#prometheus-cannot-scrape-the-pods"
 
   - alert: DedalusReconcileFailing
     expr: |
@@ -167,7 +167,7 @@ groups:
     labels: {severity: warning}
     annotations:
       summary: "The operator's reconciles of {{ $labels.namespace }}/{{ $labels.protocol }} fail or hang."
-      runbook_url: "docs/troubleshooting.md#a-protocol-is-not-ready"
+      runbook_url: "docs/operate/troubleshooting.md#a-protocol-is-not-ready"
 
   - alert: DedalusOperatorAbsent
     expr: absent(dedalus_operator_reconcile_oldest_seconds)
@@ -175,4 +175,4 @@ groups:
     labels: {severity: critical}
     annotations:
       summary: "Prometheus has no metrics of the operator, so the alerts about the status of protocols cannot fire."
-      runbook_url: "docs/troubleshooting.md#the-operator-does-not-start"
+      runbook_url: "docs/operate/troubleshooting.md#the-operator-does-not-start"

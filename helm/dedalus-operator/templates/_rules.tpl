@@ -29,7 +29,7 @@ where there is nothing yet.
 - apiGroups: [""]
   resources: [configmaps]
   verbs: [get, list, watch, create, patch, delete]
-# Certificates (docs/tls.md). The operator reads each Secret by name, and cannot list, watch or delete any.
+# Certificates (docs/operate/tls.md). The operator reads each Secret by name, and cannot list, watch or delete any.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [get, create, update]
@@ -49,7 +49,7 @@ where there is nothing yet.
 - apiGroups: [""]
   resources: [pods/portforward]
   verbs: [get, create]
-# Backups and restores run in Jobs (docs/scheduled-backups.md). Their Role has a subset of the operator's permissions.
+# Backups and restores run in Jobs (docs/operate/backups.md#scheduled-backups). Their Role has a subset of the operator's permissions.
 - apiGroups: [batch]
   resources: [cronjobs, jobs]
   verbs: [get, list, watch, create, patch, delete]

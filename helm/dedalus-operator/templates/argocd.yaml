@@ -1,6 +1,6 @@
 {{- /* Values that an upgrade reuses may be of a chart that did not have this one. */}}
 {{- if dig "health" true (.Values.argocd | default dict) }}
-# Argo CD reads its own argocd-cm only: docs/gitops.md says how this entry gets there.
+# Argo CD reads its own argocd-cm only: docs/operate/gitops.md says how this entry gets there.
 apiVersion: v1
 kind: ConfigMap
 metadata:

@@ -57,7 +57,7 @@ final class StartupBanner {
     }
     if (files.access().isPresent()) {
       text.append(
-          "The routers require a token or a client certificate (docs/authentication.md).\n");
+          "The routers require a token or a client certificate (docs/operate/authentication.md).\n");
     }
     text.append("OpenAPI description: ").append(router).append("/openapi.json\n");
     page.ifPresent(url -> text.append("Dashboard: ").append(url).append('\n'));

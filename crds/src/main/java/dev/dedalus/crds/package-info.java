@@ -6,7 +6,7 @@
  * {@code status} has the status that the operator writes.
  *
  * <p>A field's {@code @JsonPropertyDescription} is its only documentation. {@code CrdYamlTest}
- * copies it into the CRDs and into docs/custom-resources.md.
+ * copies it into the CRDs and into docs/reference/resources.md.
  */
 @NullMarked
 package dev.dedalus.crds;

@@ -65,6 +65,6 @@ class MeasuredPlansTest {
         "pods %d, shards %d, routers %d, %s"
             .formatted(
                 plan.predicted().pods(), plan.placement().shards(), plan.routers(), partitions),
-        "the plan has changed: measure it again, and update the README and docs/performance.md");
+        "the plan has changed: measure it again, and update the README and docs/reference/performance.md");
   }
 }

@@ -170,7 +170,7 @@ class AccessE2E {
     cluster.kubectl(scope, "wait", "--for=condition=Ready", "pod/" + account, "--timeout=120s");
   }
 
-  /** A pod with the projected token that docs/tls.md shows. */
+  /** A pod with the projected token that docs/operate/tls.md shows. */
   private static String callerPod(String namespace, String account) {
     return """
     apiVersion: v1
@@ -249,7 +249,7 @@ class AccessE2E {
     return frame.getShort(16);
   }
 
-  /** A HELLO as docs/wire.md specifies it. */
+  /** A HELLO as docs/internals/peer-protocol.md specifies it. */
   private static byte[] hello(String sender) {
     ByteBuffer frame = ByteBuffer.allocate(256).order(ByteOrder.LITTLE_ENDIAN);
     frame.put(new byte[] {'D', 'E', 'D', 'L', 1, 1, 0, 0}).position(16);

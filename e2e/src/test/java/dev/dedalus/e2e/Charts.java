@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-/** The charts of this build, installed as docs/install.md says. */
+/** The charts of this build, installed as docs/start/installation.md says. */
 final class Charts {
   static final String NAMESPACE = "dedalus";
 

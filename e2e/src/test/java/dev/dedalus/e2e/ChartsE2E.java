@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Installing, changing and removing the charts, as docs/install.md says. */
+/** Installing, changing and removing the charts, as docs/start/installation.md says. */
 @NeedsCluster(nodes = 3)
 class ChartsE2E {
   private static final String OPERATOR = "--selector=app.kubernetes.io/name=dedalus-operator";

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The procedures of docs/operations.md for one lost disk and for the loss of a quorum. */
+/** The procedures of docs/operate/failures.md for one lost disk and for the loss of a quorum. */
 @Tag("slow-cluster-faults")
 @NeedsCluster(nodes = 3)
 class ReplaceE2E {

@@ -211,7 +211,7 @@ class ScheduledBackupE2E {
     after.requireAll(NAME);
   }
 
-  /** Prints the figures of docs/performance.md. Both replicas are in the backup. */
+  /** Prints the figures of docs/reference/performance.md. Both replicas are in the backup. */
   @Test
   void aBackupOfAGigabyteFitsTheJobsMemoryLimit() throws Exception {
     String large =

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Tracks whether a node is ready and, if not, what it waits for (docs/processes.md). Each
+ * Tracks whether a node is ready and, if not, what it waits for (docs/internals/processes.md). Each
  * incarnation becomes ready once and stays ready until shutdown. The node's thread updates the
  * state, and any thread may read it.
  *

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A node's budget for the answers that it stores for retries (docs/quota.md). The node's thread
+ * A node's budget for the answers that it stores for retries (docs/operate/storage.md#storage-quota). The node's thread
  * updates it, and any thread may read its metrics.
  */
 public final class AnswerBudget {

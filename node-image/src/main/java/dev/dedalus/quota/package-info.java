@@ -1,5 +1,5 @@
 /**
- * The storage quota (docs/quota.md). Each node compares its memory and disk usage with its limits
+ * The storage quota (docs/operate/storage.md#storage-quota). Each node compares its memory and disk usage with its limits
  * and divides the headroom among the routers ({@link dev.dedalus.quota.NodeQuota}). A router sends
  * a request only if the credit of every node covers it ({@link dev.dedalus.quota.RouterCredit}).
  */

@@ -65,7 +65,7 @@ public record ReplicaAlignment(Plan recorded, List<ReplicatedLog> logs, Duration
           throw new IOException(
               ("the program cannot change, because after %d s under the recorded program %s. Start"
                       + " the data with its recorded program, repair that node, and then change the"
-                      + " program; see docs/replicas.md")
+                      + " program; see docs/operate/replicas.md")
                   .formatted(elapsed.toSeconds(), obstacle.get()));
         }
       }

@@ -1,5 +1,5 @@
 /**
- * Keeps replicas equal, and checks that they are (docs/replicas.md).
+ * Keeps replicas equal, and checks that they are (docs/operate/replicas.md).
  *
  * <p>{@link ReplicaAlignment} brings stored replicas to one log position before their rules change.
  * {@link ReplicaComparison} compares running replicas.

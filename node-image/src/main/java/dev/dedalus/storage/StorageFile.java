@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Stores a {@link StorageState} as JSON in the file {@code storage} (docs/node-log.md). */
+/** Stores a {@link StorageState} as JSON in the file {@code storage} (docs/internals/wal.md). */
 public final class StorageFile {
   /** The name of the file in a node's directory. */
   public static final String NAME = "storage";

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards the durable state of a running node (docs/restarts.md). Used by the node's thread, except
+ * Guards the durable state of a running node (docs/internals/recovery.md). Used by the node's thread, except
  * where a method says otherwise.
  *
  * <p>A part that starts blank after its own loss <em>leads</em>: it keeps its restart group from

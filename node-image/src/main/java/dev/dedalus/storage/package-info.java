@@ -1,6 +1,6 @@
 /**
  * Detects that a node has lost its durable state, and decides how the node continues
- * (docs/restarts.md).
+ * (docs/internals/recovery.md).
  *
  * <p>{@link NodeStorage} opens the WAL at the start. It finds an empty, truncated or corrupt
  * directory, waits for a decision where one is needed, and starts the node blank. {@link

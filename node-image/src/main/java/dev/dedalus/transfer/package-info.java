@@ -8,7 +8,7 @@
  *
  * <p>{@link Backup} writes a local {@link BackupFile}, and {@link OfflineRestore} creates WALs
  * without running nodes. The coordinator is in {@code dev.dedalus.admin.transfer}. See
- * docs/backups.md and docs/moves.md.
+ * docs/operate/backups.md and docs/operate/migration.md.
  */
 @NullMarked
 package dev.dedalus.transfer;

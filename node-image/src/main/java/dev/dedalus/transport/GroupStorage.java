@@ -9,7 +9,7 @@ import io.netty.buffer.ByteBuf;
 
 /**
  * The frame in which a part of a restart group tells another part about its disk, so that all parts
- * start blank together after a loss (docs/restarts.md).
+ * start blank together after a loss (docs/internals/recovery.md).
  *
  * @param loss the ID of the loss for which the other parts must still start blank, or empty
  * @param cause the cause of that loss, or empty

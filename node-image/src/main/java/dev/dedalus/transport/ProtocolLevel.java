@@ -1,7 +1,7 @@
 package dev.dedalus.transport;
 
 /**
- * The frames and relations that a peer understands (docs/wire.md). A process closes a connection on
+ * The frames and relations that a peer understands (docs/internals/peer-protocol.md). A process closes a connection on
  * anything that it does not know, so a sender must check the level before it sends an extension.
  */
 public enum ProtocolLevel {

@@ -9,7 +9,7 @@ import io.netty.buffer.ByteBuf;
 
 /**
  * The first frame of a connection on which a node that has lost its disk asks a peer for help
- * (docs/wire.md). The peer answers with a {@link RepairOutput}.
+ * (docs/internals/peer-protocol.md). The peer answers with a {@link RepairOutput}.
  *
  * @param plan the plan's hash
  * @param from the sender's physical name

@@ -8,7 +8,7 @@ import io.netty.buffer.ByteBuf;
 
 /**
  * How far a node's WAL is durable. A node reports its position to its peers, and a peer returns the
- * last report when the node connects again (docs/restarts.md).
+ * last report when the node connects again (docs/internals/recovery.md).
  *
  * @param lineage the random ID of the WAL; a node that starts blank or from a backup has a new one
  * @param run the random ID of the start of the node that wrote this position

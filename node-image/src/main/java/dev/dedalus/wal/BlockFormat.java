@@ -6,7 +6,7 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format of WAL files (docs/node-log.md): blocks that start at multiples of 512 bytes, each
+ * The format of WAL files (docs/internals/wal.md): blocks that start at multiples of 512 bytes, each
  * with a 32-byte header.
  */
 final class BlockFormat {

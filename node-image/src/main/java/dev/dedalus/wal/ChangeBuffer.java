@@ -5,7 +5,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
 /**
- * Changes to a node's durable rows, encoded as the body of a block (docs/node-log.md). Each change
+ * Changes to a node's durable rows, encoded as the body of a block (docs/internals/wal.md). Each change
  * consists of the relation's number with a bit that marks a deletion (2 bytes), the length of the
  * row (4 bytes), and the row.
  */

@@ -116,7 +116,7 @@ class ChartsIT {
     assertFalse(without.contains("kind:"), without);
   }
 
-  /** The commands of docs/gitops.md. */
+  /** The commands of docs/operate/gitops.md. */
   @Test
   void theHealthCheckIsMergedIntoTheConfigurationOfArgo() throws IOException {
     String space = "--namespace=argocd";

@@ -55,7 +55,7 @@ class OperatorProcessIT {
     }
   }
 
-  /** The words are those of docs/troubleshooting.md. */
+  /** The words are those of docs/operate/troubleshooting.md. */
   @Test
   void missingRightsToItsLeaseAreNamed() throws Exception {
     Path leaseless = kubeconfigOf("leaseless");

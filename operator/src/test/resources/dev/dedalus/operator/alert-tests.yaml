@@ -221,7 +221,7 @@ tests:
     - exp_labels: {severity: critical}
       exp_annotations:
         summary: Prometheus has no metrics of the operator, so the alerts about the status of protocols cannot fire.
-        runbook_url: docs/troubleshooting.md#the-operator-does-not-start
+        runbook_url: docs/operate/troubleshooting.md#the-operator-does-not-start
 
 - name: a summary names the pod and the value
   interval: 1m
@@ -235,4 +235,4 @@ tests:
     - exp_labels: {severity: warning, namespace: shop, protocol: kv, pod: kv-replica-0-0, resource: disk}
       exp_annotations:
         summary: shop/kv-replica-0-0 uses 90% of its disk quota.
-        runbook_url: docs/troubleshooting.md#a-node-is-near-its-quota
+        runbook_url: docs/operate/troubleshooting.md#a-node-is-near-its-quota

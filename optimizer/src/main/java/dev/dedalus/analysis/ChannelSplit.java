@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 
 /**
  * The precondition of {@code splitting}, which gives the messages of some rules their own channel
- * (docs/rewrites.md#splitting).
+ * (docs/internals/rewrites.md#splitting).
  *
  * <ul>
  *   <li>No message can belong to both channels: the head of each named rule and the head of each

@@ -60,7 +60,7 @@ public final class EdbRelations {
    * <p>Behind an acknowledged gate, replicated relations also count as EDB. They are the channels
    * of the gate, and the relations that {@code :-} and {@code :+} rules derive from these channels
    * and the EDB alone. They do change, but they have the same rows on all partitions whenever a
-   * partition takes arrivals, so they need no key (docs/rewrites.md#partial-partitioning).
+   * partition takes arrivals, so they need no key (docs/internals/rewrites.md#partial-partitioning).
    *
    * <p>{@link #idbRules} omits the rules that send on {@link SealedChannels}, because the part
    * before the gate assembles and sends those messages.

@@ -23,7 +23,7 @@ import java.util.TreeSet;
 
 /**
  * Divides the body of a sending rule into two halves for {@code factoring}
- * (docs/rewrites.md#factoring).
+ * (docs/internals/rewrites.md#factoring).
  *
  * <p>The sending half selects the destinations. It consists of the items that mention the
  * destination, and of the items that need variables which only the sending half binds. It must read

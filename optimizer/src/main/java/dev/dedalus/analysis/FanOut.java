@@ -18,7 +18,7 @@ import java.util.Set;
 
 /**
  * Divides the body of a sending rule into two halves for {@code sharing}
- * (docs/rewrites.md#sharing).
+ * (docs/internals/rewrites.md#sharing).
  *
  * <p>The sending half selects the destinations. It consists of the items that are connected to the
  * destination through variables other than the head's columns. The local half is the rest of the

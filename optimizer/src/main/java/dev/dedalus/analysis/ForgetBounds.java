@@ -19,7 +19,7 @@ import java.util.TreeSet;
  * </pre>
  *
  * Such a channel needs no partition key, because its messages can go to every partition
- * (docs/rewrites.md#garbage-collection-messages).
+ * (docs/internals/rewrites.md#garbage-collection-messages).
  *
  * <p>Precondition: every rule of the logical node that reads the channel is a {@code forget} rule
  * of this part. Its only changing literals are the rows to forget and one positive literal of the

@@ -13,7 +13,7 @@ import java.util.TreeSet;
 
 /**
  * Checks that rules are functional: they process each fact on its own, and hold no state
- * (docs/rewrites.md#functional-decoupling).
+ * (docs/internals/rewrites.md#functional-decoupling).
  *
  * <p>Each rule must have exactly one changing literal, which is positive and is not an unkeyed
  * timer. Literals count, not relations, so {@code r(x), r(y)} is a join. No rule may aggregate or

@@ -20,7 +20,7 @@ import java.util.TreeSet;
 
 /**
  * Checks that all rules of a part agree on its partition keys, so that the facts that meet in a
- * rule are always in the same partition (docs/rewrites.md#co-hash-partitioning). Two keys agree if
+ * rule are always in the same partition (docs/internals/rewrites.md#co-hash-partitioning). Two keys agree if
  * {@link RuleValues} proves them equal.
  *
  * <ul>

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * Checks that rules are monotone over persistent state: once they derive or send a fact, the fact
- * holds from then on (docs/rewrites.md#monotone-decoupling).
+ * holds from then on (docs/internals/rewrites.md#monotone-decoupling).
  *
  * <ul>
  *   <li>No rule negates a changing relation, forgets rows or uses a timer.

@@ -10,7 +10,7 @@ import dev.dedalus.syntax.Span;
 /**
  * A violated precondition, and the place that violates it.
  *
- * @param condition the short name of the condition (docs/rewrites.md#refusal-conditions)
+ * @param condition the short name of the condition (docs/internals/rewrites.md#refusal-conditions)
  * @param rule the id of the rule; empty if no single rule is at fault
  * @param text the literal or head as it appears in the program; may be empty
  * @param place its position in the source; {@link Span#NONE} for generated rules

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * Checks an asymmetric decoupling (docs/rewrites.md#asymmetric-decoupling).
+ * Checks an asymmetric decoupling (docs/internals/rewrites.md#asymmetric-decoupling).
  *
  * <p>The moved rules must read no relation that the remaining rules derive, and the remaining rules
  * must read something from the moved rules. The halves must not send the same relation, unless it

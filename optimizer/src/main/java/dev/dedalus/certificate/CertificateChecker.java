@@ -10,7 +10,7 @@ import dev.dedalus.syntax.Parser;
 import java.util.Optional;
 
 /**
- * Checks the certificate of a plan (docs/plans.md#the-certificate-checker).
+ * Checks the certificate of a plan (docs/internals/planner.md#the-certificate-checker).
  *
  * <p>The checker starts from the program and the parameters in the plan's JSON, and applies every
  * step itself. It checks each precondition with the keys and arguments that the step states. The
@@ -26,7 +26,7 @@ public final class CertificateChecker {
   /**
    * Checks a plan.
    *
-   * @param plan the plan as JSON (docs/plans.md#plan-format)
+   * @param plan the plan as JSON (docs/internals/planner.md#plan-format)
    */
   public static Certificate check(String plan) {
     int number = 0;

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The placement that the steps produce, in the JSON form of a plan (docs/plans.md#plan-format). */
+/** The placement that the steps produce, in the JSON form of a plan (docs/internals/planner.md#plan-format). */
 final class DerivedPlan {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final int HASH_BYTES = 16;
@@ -190,7 +190,7 @@ final class DerivedPlan {
         .put("kind", kind);
   }
 
-  /** The hash of the plan (docs/plans.md#hash). */
+  /** The hash of the plan (docs/internals/planner.md#hash). */
   String hash(StatedPlan stated, int routers) {
     ObjectNode json = JSON.objectNode();
     json.put("format", 1);

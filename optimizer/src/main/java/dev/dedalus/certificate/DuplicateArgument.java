@@ -19,7 +19,7 @@ import java.util.TreeSet;
 
 /**
  * Checks condition S1 by verifying the argument that the evidence gives for each message
- * (docs/rewrites.md#s1-duplicate-messages). Every message that a moved rule derives from a
+ * (docs/internals/rewrites.md#s1-duplicate-messages). Every message that a moved rule derives from a
  * forwarded relation needs one of two arguments:
  *
  * <ul>

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * Checks a factoring, which divides a sending rule into a rule that derives a new relation and a
- * rule that sends it (docs/rewrites.md#factoring).
+ * rule that sends it (docs/internals/rewrites.md#factoring).
  *
  * <p>The new relation has every variable that the two halves share, and each half binds its other
  * variables itself ({@link RuleHalves}). The two rules therefore send the same messages as the

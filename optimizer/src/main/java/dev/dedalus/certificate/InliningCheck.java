@@ -17,7 +17,7 @@ import java.util.TreeSet;
 
 /**
  * Checks an inlining, which replaces each literal of a relation with the bodies of the relation's
- * rules (docs/rewrites.md#inlining).
+ * rules (docs/internals/rewrites.md#inlining).
  *
  * <p>The relation has a row exactly when one of these bodies holds for it ({@link Substitution}).
  * Every reader is positive and has no aggregate, so the number of derivations of a row does not

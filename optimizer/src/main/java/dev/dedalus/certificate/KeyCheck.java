@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks a co-hash partitioning (docs/rewrites.md#co-hash-partitioning).
+ * Checks a co-hash partitioning (docs/internals/rewrites.md#co-hash-partitioning).
  *
  * <ul>
  *   <li>Every rule agrees on the keys that the step states ({@link RuleKey}). The agreement may
@@ -120,7 +120,7 @@ final class KeyCheck implements StepCheck {
   /**
    * Requires that a relation without a key is a channel which the logical node reads only in {@code
    * forget} rules of this part. Each such rule may join it with no changing relation other than the
-   * rows to forget (docs/rewrites.md#garbage-collection-messages).
+   * rows to forget (docs/internals/rewrites.md#garbage-collection-messages).
    */
   private static void requirePermission(PartView view, String name) throws UnprovenException {
     for (Part part : view.placement().parts()) {

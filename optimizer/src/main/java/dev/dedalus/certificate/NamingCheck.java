@@ -20,7 +20,7 @@ import java.util.TreeSet;
 
 /**
  * Checks a naming, which replaces a join that several rules share with a new relation
- * (docs/rewrites.md#naming).
+ * (docs/internals/rewrites.md#naming).
  *
  * <p>The new relation has every variable of the join that some rule uses elsewhere. No rule
  * aggregates, so the number of matches does not matter. Each rule therefore derives the same facts

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Checks a partial partitioning (docs/rewrites.md#partial-partitioning).
+ * Checks a partial partitioning (docs/internals/rewrites.md#partial-partitioning).
  *
  * <p>The relations that come through the acknowledged gate, and those derived from them and the EDB
  * alone, are replicated. All other relations need keys as in co-hash partitioning ({@link

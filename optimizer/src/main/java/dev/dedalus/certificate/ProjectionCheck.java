@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 /**
  * Checks a projection, which drops columns from a channel in all its senders and readers
- * (docs/rewrites.md#projection).
+ * (docs/internals/rewrites.md#projection).
  *
  * <p>The rules derive the same facts as before if three conditions hold. No reader uses a dropped
  * column to bind or test anything. No sender computes a dropped column, because the computation

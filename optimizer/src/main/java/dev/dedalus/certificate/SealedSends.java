@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks the channels that the evidence lists as sealed (docs/rewrites.md#sealing).
+ * Checks the channels that the evidence lists as sealed (docs/internals/rewrites.md#sealing).
  *
  * <p>The sending rules of such a channel may read only the generated relations that collect its
  * messages and their rows. Every rule that derives one of these relations must be a {@code :-} rule

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * Checks a sharing, in which several sending rules derive a new relation instead, and a single rule
- * sends that relation (docs/rewrites.md#sharing).
+ * sends that relation (docs/internals/rewrites.md#sharing).
  *
  * <p>Each body consists of a half that selects rows and a half that selects destinations, and the
  * halves share only columns of the row ({@link Receivers}). The second half is the same in all

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /**
  * Checks a splitting, which gives the messages of some rules their own channel
- * (docs/rewrites.md#splitting).
+ * (docs/internals/rewrites.md#splitting).
  *
  * <p>Constants in the heads place each message on exactly one of the two channels. A literal that
  * can match only one channel reads that channel, and a negated literal that can match both negates

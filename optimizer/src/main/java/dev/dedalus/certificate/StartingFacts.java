@@ -11,7 +11,7 @@ import java.util.TreeSet;
 /**
  * Finds the relations that may have rows in a step without arrivals, other than a step that derives
  * only repeats. Condition S1 needs this, because the unoptimized node sends each message of such a
- * step only once (docs/rewrites.md#s1-duplicate-messages).
+ * step only once (docs/internals/rewrites.md#s1-duplicate-messages).
  *
  * <p>A node's first step is such a step. It starts from the EDB, the rows of {@code init} and,
  * after a crash, the durable relations. The durable relations count only if some retained relation

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * Checks a state-machine decoupling (docs/rewrites.md#state-machine-decoupling).
+ * Checks a state-machine decoupling (docs/internals/rewrites.md#state-machine-decoupling).
  *
  * <p>The remaining rules must read no relation that the moved rules derive. The halves must not
  * send the same relation, unless it answers a request. No timer may wait for rows of the moved

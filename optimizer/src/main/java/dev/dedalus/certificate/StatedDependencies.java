@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /**
  * Verifies the functional dependencies that the evidence states
- * (docs/rewrites.md#functional-dependencies). A dependency such as {@code store.bucket: h =
+ * (docs/internals/rewrites.md#functional-dependencies). A dependency such as {@code store.bucket: h =
  * hash(k)} claims that one column is a function of other columns in every fact of a component's
  * relation, or of a channel.
  *

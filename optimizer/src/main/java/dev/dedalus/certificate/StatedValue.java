@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 
-/** A parameter's value, in the forms of docs/plans.md. */
+/** A parameter's value, in the forms of docs/internals/planner.md. */
 final class StatedValue {
   private StatedValue() {}
 

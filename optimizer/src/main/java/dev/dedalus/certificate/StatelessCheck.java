@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Checks an any-partitioning (docs/rewrites.md#any-partitioning). All rules of the part must be
+ * Checks an any-partitioning (docs/internals/rewrites.md#any-partitioning). All rules of the part must be
  * functional, so that no two arrivals ever meet.
  */
 final class StatelessCheck implements StepCheck {

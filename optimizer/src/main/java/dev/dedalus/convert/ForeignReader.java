@@ -108,7 +108,7 @@ final class ForeignReader {
         text,
         TokenSpans.of(found),
         "found " + what + ", expected " + expected,
-        "see docs/converting.md for the supported syntax");
+        "see docs/write/converting.md for the supported syntax");
   }
 
   /** Whether a statement may end before this token: it was ended, or a line begins with it. */

@@ -189,7 +189,7 @@ final class PaperDialect {
               + columns
               + " columns, not "
               + literal.arguments().size(),
-          "its arguments and results are listed in docs/language.md; a key is an argument");
+          "its arguments and results are listed in docs/write/language.md; a key is an argument");
     }
   }
 

@@ -19,7 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The bytes that stand for a value in keys and hashes, the same on every machine (docs/wire.md,
+ * The bytes that stand for a value in keys and hashes, the same on every machine (docs/internals/peer-protocol.md,
  * with test vectors).
  *
  * <ul>

@@ -2,7 +2,7 @@ package dev.dedalus.evaluate;
 
 /**
  * The limits that stop a runaway step, as they apply to one arrival at a node without stored rows.
- * {@link #forStep} scales them to an actual step. See "Limits of a step" in docs/language.md.
+ * {@link #forStep} scales them to an actual step. See "Limits of a step" in docs/write/language.md.
  *
  * @param ticks the number of ticks in a step
  * @param rows the number of rows that a relation may gain in a tick, and of values in a range

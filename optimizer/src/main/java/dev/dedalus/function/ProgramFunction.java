@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * A function that programs may declare: {@code function upper(text: string) -> (upper: string)
  * pure;}. The language's own are in {@link StandardFunctions}; a user's are found by {@link
- * java.util.ServiceLoader} in the jars of the class path (docs/functions.md).
+ * java.util.ServiceLoader} in the jars of the class path (docs/write/functions.md).
  *
  * <p>It must be pure (nothing but the arguments decides the result, and nothing else changes),
  * total (it returns for all arguments, in little time) and the same on every machine and in every

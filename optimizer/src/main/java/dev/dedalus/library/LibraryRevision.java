@@ -2,7 +2,7 @@ package dev.dedalus.library;
 
 /**
  * A released state of the library's texts. A running protocol stays on its revision until its
- * manifest asks for another one (docs/upgrades.md).
+ * manifest asks for another one (docs/operate/upgrades.md).
  *
  * <p>The texts of the latest revision are in the resource directory {@code library}. For an earlier
  * revision N, {@code library-revisions/N} holds the files that revision N + 1 changed. Those files

@@ -5,7 +5,7 @@ import dev.dedalus.value.Value;
 import java.util.List;
 
 /**
- * One of the independent copies of a sharded program (docs/shards.md). A shard owns a contiguous
+ * One of the independent copies of a sharded program (docs/operate/scaling.md#shards). A shard owns a contiguous
  * range of key slots. The count is a power of two, so a split divides each range evenly, and a key
  * that a shard does not own is owned by none of its descendants.
  *

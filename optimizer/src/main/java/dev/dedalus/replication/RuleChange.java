@@ -73,7 +73,7 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
         : Optional.of(
             ("the rules change in %s, with several durable instances and no `log position`. If the"
                     + " instances are replicas, one that lags will apply earlier commands under the"
-                    + " new rules; see docs/replicas.md")
+                    + " new rules; see docs/operate/replicas.md")
                 .formatted(String.join(" and ", changed)));
   }
 

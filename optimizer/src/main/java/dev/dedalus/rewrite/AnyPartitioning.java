@@ -19,7 +19,7 @@ import java.util.Optional;
  *           p2a@a(s, x) :~ chosen(s, x), ..
  * </pre>
  *
- * Precondition (docs/rewrites.md#any-partitioning): the part is functional ({@link Functionality}),
+ * Precondition (docs/internals/rewrites.md#any-partitioning): the part is functional ({@link Functionality}),
  * and {@link Partitions#requirePartitionable} accepts it.
  *
  * <p>Proof: no two arrivals ever meet in a rule, and the part holds no state. Every partition

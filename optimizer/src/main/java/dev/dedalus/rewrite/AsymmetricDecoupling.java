@@ -34,7 +34,7 @@ import java.util.TreeSet;
  * asymmetric decoupling too, but there a reply from U can reach a client before D has the facts
  * behind it.
  *
- * <p>Precondition (docs/rewrites.md#asymmetric-decoupling):
+ * <p>Precondition (docs/internals/rewrites.md#asymmetric-decoupling):
  *
  * <ul>
  *   <li>U reads no relation that D derives ({@link Independence#dependence}), and D reads at least

@@ -26,7 +26,7 @@ import java.util.SortedMap;
  *                                                                            graph::known'back@me(b) :~ known(b), ..
  * </pre>
  *
- * Precondition (docs/rewrites.md#both-monotone-decoupling):
+ * Precondition (docs/internals/rewrites.md#both-monotone-decoupling):
  *
  * <ul>
  *   <li>no arrival is read by both halves;

@@ -15,7 +15,7 @@ import dev.dedalus.placement.Placement;
  *           done(id) :- votes(..
  * </pre>
  *
- * Precondition (docs/rewrites.md#co-hash-partitioning):
+ * Precondition (docs/internals/rewrites.md#co-hash-partitioning):
  *
  * <ul>
  *   <li>Each changing relation has one key, on which all rules agree ({@link KeyAgreement}). A key
@@ -37,7 +37,7 @@ import dev.dedalus.placement.Placement;
  * rows to be forgotten goes to every partition ({@link ForgetBounds}).
  *
  * <p>A part before an acknowledged gate can be partitioned in the same way, if a single node is
- * behind the gate (docs/rewrites.md#partitioning-before-a-gate). Each partition numbers its own
+ * behind the gate (docs/internals/rewrites.md#partitioning-before-a-gate). Each partition numbers its own
  * batches. A row belongs to one partition, so no row passes the gate from two partitions, and a
  * deletion by one partition cannot remove a row of another. The unsplit node takes the partitions'
  * steps in the order in which the node behind the gate applies their batches. The first batches of

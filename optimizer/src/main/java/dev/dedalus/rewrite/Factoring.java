@@ -24,7 +24,7 @@ import java.util.SequencedMap;
  *         p2a@a(b, s, x) :~ p2a's1(b, s, x), acceptor(a).
  * </pre>
  *
- * Precondition (docs/rewrites.md#factoring): the rule has at least two changing literals and no
+ * Precondition (docs/internals/rewrites.md#factoring): the rule has at least two changing literals and no
  * aggregate, and the items that select its destinations read no changing relation ({@link
  * Factorization}).
  *

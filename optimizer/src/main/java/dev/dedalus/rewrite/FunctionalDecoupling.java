@@ -26,7 +26,7 @@ import java.util.TreeMap;
  *                                                      self(me).
  * </pre>
  *
- * Precondition (docs/rewrites.md#functional-decoupling):
+ * Precondition (docs/internals/rewrites.md#functional-decoupling):
  *
  * <ul>
  *   <li>C1, which stays, is independent of C2 ({@link Independence});

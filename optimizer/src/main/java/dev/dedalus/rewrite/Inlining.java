@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
  * after:                                          done@c(x) :~ ask(c, x, k), item(x, k2), wanted(k2).
  * </pre>
  *
- * Precondition (docs/rewrites.md#inlining): see {@link InlinableRelation}.
+ * Precondition (docs/internals/rewrites.md#inlining): see {@link InlinableRelation}.
  *
  * <p>Proof: the relation has a row exactly when the body of one of its rules holds for that row.
  * Each reader becomes one rule for each of these bodies, so the new rules together derive and send

@@ -27,7 +27,7 @@ import java.util.TreeSet;
  *                           n >= 2, slot(s, x).                             done@c(s, x) :~ ..
  * </pre>
  *
- * Precondition (docs/rewrites.md#monotone-decoupling):
+ * Precondition (docs/internals/rewrites.md#monotone-decoupling):
  *
  * <ul>
  *   <li>C1, which stays, is independent of C2 ({@link Independence});

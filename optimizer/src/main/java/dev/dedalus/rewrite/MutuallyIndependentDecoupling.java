@@ -17,7 +17,7 @@ import java.util.Optional;
  *           votes(c) :- vote(c).
  * </pre>
  *
- * Precondition (docs/rewrites.md#mutually-independent-decoupling):
+ * Precondition (docs/internals/rewrites.md#mutually-independent-decoupling):
  *
  * <ul>
  *   <li>each half is independent of the other ({@link Independence});

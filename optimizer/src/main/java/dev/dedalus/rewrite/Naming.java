@@ -27,7 +27,7 @@ import java.util.SequencedMap;
  *         done@c(id) :~ kept's1(j, y), asked(c, id, y).
  * </pre>
  *
- * Precondition (docs/rewrites.md#naming): the rules have at least two changing literals in common
+ * Precondition (docs/internals/rewrites.md#naming): the rules have at least two changing literals in common
  * ({@link CommonBody}). No rule aggregates, because the new relation has only the columns that some
  * rule uses elsewhere, and can have fewer rows than the join.
  *

@@ -28,7 +28,7 @@ import java.util.SortedSet;
  * A relation is <i>replicated</i> if it comes through the gate, or if {@code :-} and {@code :+}
  * rules derive it from replicated relations and the EDB alone.
  *
- * <p>Precondition (docs/rewrites.md#partial-partitioning):
+ * <p>Precondition (docs/internals/rewrites.md#partial-partitioning):
  *
  * <ul>
  *   <li>The precondition of co-hash partitioning holds, with replicated relations counted as EDB

@@ -27,7 +27,7 @@ import java.util.stream.IntStream;
  * after:  heard's1@p(x) :~ slot(s, x), peer(p).      seen(x) :- heard's1(x).
  * </pre>
  *
- * Precondition (docs/rewrites.md#projection): the channel keeps all {@link NeededColumns}, and no
+ * Precondition (docs/internals/rewrites.md#projection): the channel keeps all {@link NeededColumns}, and no
  * part that sends or reads it is partitioned or at a gate.
  *
  * <p>Proof: only messages from one step to one receiver are merged. The original messages could

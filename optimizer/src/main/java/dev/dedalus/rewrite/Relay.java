@@ -22,7 +22,7 @@ import java.util.TreeSet;
  *                                                       ask@p(c, id) :~ relay::command(c, id), ..
  * </pre>
  *
- * Precondition (docs/rewrites.md#relay): the part reads a request, its component has not been
+ * Precondition (docs/internals/rewrites.md#relay): the part reads a request, its component has not been
  * split, and it has no generated rules.
  *
  * <p>Proof: the relay only delays requests and regroups them into steps, as the network could have

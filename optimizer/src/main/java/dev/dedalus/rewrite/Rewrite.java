@@ -4,7 +4,7 @@ import dev.dedalus.placement.Placement;
 
 /**
  * A transformation of a placement that gives clients no new behavior to observe
- * (docs/rewrites.md#correctness-guarantee).
+ * (docs/internals/rewrites.md#correctness-guarantee).
  */
 public interface Rewrite {
   /** The name of the rewrite in plans, such as {@code co-hash-partitioning}. */

@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * before: replica hosts shards 0-7      after: replica 0 hosts 0-2, 1 hosts 3-5, 2 hosts 6-7
  * </pre>
  *
- * Precondition (docs/rewrites.md#shard-partitioning): the plan is sharded, and every partition gets
+ * Precondition (docs/internals/rewrites.md#shard-partitioning): the plan is sharded, and every partition gets
  * a shard. Shards share no row and no message, so it does not matter which process runs which
  * shard.
  */

@@ -28,7 +28,7 @@ import java.util.SequencedMap;
  *         p2a@a(b, s, x) :~ p2a's1(b, s, x), acceptor(a).
  * </pre>
  *
- * Precondition (docs/rewrites.md#sharing): the rules send the same relation. The halves of their
+ * Precondition (docs/internals/rewrites.md#sharing): the rules send the same relation. The halves of their
  * bodies that select the destinations are equal up to variable names, and read no changing relation
  * ({@link FanOut}).
  *

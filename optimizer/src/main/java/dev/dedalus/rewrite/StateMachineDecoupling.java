@@ -25,7 +25,7 @@ import java.util.SequencedMap;
  *                                                     open(x1) :- ledger::open(x1).
  * </pre>
  *
- * Precondition (docs/rewrites.md#state-machine-decoupling):
+ * Precondition (docs/internals/rewrites.md#state-machine-decoupling):
  *
  * <ul>
  *   <li>C1, which stays, reads no relation that C2 derives ({@link Independence#dependence});

@@ -1,6 +1,6 @@
 /**
  * The rewrites, which transform a placement without letting clients observe any new behavior
- * (docs/rewrites.md).
+ * (docs/internals/rewrites.md).
  *
  * <p>Start at {@link RewriteCatalogue}, which lists every {@link Rewrite}; {@code
  * MonotoneDecoupling} is a typical example. Applying a {@link Step} yields a new placement with

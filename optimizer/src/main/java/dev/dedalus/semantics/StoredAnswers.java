@@ -4,7 +4,7 @@ import dev.dedalus.syntax.Declaration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The {@code stores answers} clauses of a program (docs/language.md). */
+/** The {@code stores answers} clauses of a program (docs/write/language.md). */
 public final class StoredAnswers {
   /**
    * A request with this {@code low}, or a lesser one, may get a stored answer but must not add one.

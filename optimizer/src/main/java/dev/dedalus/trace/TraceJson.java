@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Prints a run as the JSON document that docs/traces.md describes. */
+/** Prints a run as the JSON document that docs/write/testing.md#traces describes. */
 public final class TraceJson {
   private static final int VERSION = 1;
 

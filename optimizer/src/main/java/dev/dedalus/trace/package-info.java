@@ -1,5 +1,5 @@
 /**
- * Records one simulated run, and explains it (docs/traces.md).
+ * Records one simulated run, and explains it (docs/write/testing.md#traces).
  *
  * <p>A {@link RunRecorder} listens to the simulator and produces a {@link RecordedRun}. {@link
  * ExplainedRun} adds the derivation of each row and message. {@link TraceText}, {@link TraceJson}

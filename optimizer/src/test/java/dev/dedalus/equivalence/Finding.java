@@ -57,7 +57,7 @@ record Finding(long seed, Placement base, Chain chain, Difference difference) {
   String describe() {
     List<String> lines =
         List.of(
-            "seed " + seed + "; docs/verification.md says how to begin at it",
+            "seed " + seed + "; docs/internals/verification.md says how to begin at it",
             Printer.print(chain.placement().program().source()),
             "steps: "
                 + chain.steps().stream().map(Step::toString).collect(Collectors.joining("\n  ")),

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What commit c53a493 stored for the samples opens in this version, and is the same plan
- * (docs/upgrades.md). These files never change; each later format gets files of its own.
+ * (docs/operate/upgrades.md). These files never change; each later format gets files of its own.
  */
 class ReleasedPlansTest {
   private static final Path FOLDER = Path.of("src/test/resources/dev/dedalus/plan/released");

@@ -89,7 +89,7 @@ final class Replacement {
                       ? ""
                       : "; first recover "
                           + names
-                          + ", or see docs/operations.md#loss-of-a-quorum"));
+                          + ", or see docs/operate/failures.md#loss-of-a-quorum"));
     }
   }
 

@@ -50,7 +50,7 @@ public final class ComparisonReport {
       throw CommandException.failed(
           name
               + " has no replicas to compare: no component with several instances and a WAL declares"
-              + " `log position` and `log state`; see docs/replicas.md");
+              + " `log position` and `log state`; see docs/operate/replicas.md");
     }
     Result result;
     try (TemporaryDirectory scratch = TemporaryDirectory.create()) {
@@ -74,7 +74,7 @@ public final class ComparisonReport {
   private static String text(String name, Result result) {
     List<String> lines = new ArrayList<>();
     if (!result.differences().isEmpty()) {
-      lines.add(name + ": the replicas differ; see docs/replicas.md#repair-diverged-replicas");
+      lines.add(name + ": the replicas differ; see docs/operate/replicas.md#repair-diverged-replicas");
       result.differences().forEach(pair -> lines.add(difference(pair)));
     } else if (!result.gaps().isEmpty()) {
       lines.add(

@@ -32,7 +32,7 @@ class ReplacementTest {
     assertEquals(ALLOWED, replace(store, "store-0-0", "store-1-0"));
     assertEquals(
         "replacing store-0-0 would leave 3 of the logical nodes of store down, but it survives 2;"
-            + " first recover store-1-0, store-4-0, or see docs/operations.md#loss-of-a-quorum",
+            + " first recover store-1-0, store-4-0, or see docs/operate/failures.md#loss-of-a-quorum",
         replace(store, "store-1-0", "store-4-0"));
   }
 

@@ -97,7 +97,7 @@ class RuleChangeIT {
     }
   }
 
-  /** The repair is that of docs/replicas.md. */
+  /** The repair is that of docs/operate/replicas.md. */
   @Test
   void divergenceIsReportedAndRepaired() throws Exception {
     String manifest = counter(4, "skew: 1");

@@ -2,7 +2,7 @@
  * The status that the operator writes to a {@code DedalusProtocol}.
  *
  * <p>Start at {@link ProtocolStatus}. {@link ConditionType} and {@link Reason} list the conditions
- * and their stable reasons, which docs/conditions.md describes.
+ * and their stable reasons, which docs/reference/conditions.md describes.
  */
 @NullMarked
 package dev.dedalus.crds.status;

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's TLS settings and credentials (docs/authentication.md). Immutable. All files are in the
+ * A client's TLS settings and credentials (docs/operate/authentication.md). Immutable. All files are in the
  * PEM format, and are read again for each new connection.
  */
 public final class ClientSecurity {

@@ -1,7 +1,7 @@
 package dev.dedalus.frame;
 
 /**
- * What came over a connection is not what docs/wire.md describes. The connection is closed; nothing
+ * What came over a connection is not what docs/internals/peer-protocol.md describes. The connection is closed; nothing
  * else suffers. The message says what was expected and what came, and never holds the other side's
  * bytes.
  */

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The flat encoding of the values of one type (docs/wire.md). Reading past the end of the buffer
+ * The flat encoding of the values of one type (docs/internals/peer-protocol.md). Reading past the end of the buffer
  * raises {@link IndexOutOfBoundsException}; {@link RowCodec} turns it into a malformed frame.
  */
 public sealed interface ValueCodec {

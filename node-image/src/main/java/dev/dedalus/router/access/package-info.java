@@ -1,5 +1,5 @@
 /**
- * TLS, authentication and authorization on a router's client port (docs/authentication.md).
+ * TLS, authentication and authorization on a router's client port (docs/operate/authentication.md).
  *
  * <p>{@link ClientPortSecurity} loads and reloads the files. If there is an access file, {@link
  * AccessControl} verifies credentials and applies the rules, and each connection has a {@link

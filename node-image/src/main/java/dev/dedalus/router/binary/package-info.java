@@ -1,5 +1,5 @@
 /**
- * The router's side of the binary client protocol (docs/wire-clients.md).
+ * The router's side of the binary client protocol (docs/reference/client-api.md).
  *
  * <p>A {@link BinaryConnection} carries one session, decodes its request frames, and batches its
  * replies. {@link BinaryApi} opens sessions and submits the requests. The frame types are in {@code

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Advances a live migration (docs/moves.md) by one step per reconcile. Clients talk only to
+ * Advances a live migration (docs/operate/migration.md) by one step per reconcile. Clients talk only to
  * routers, so once the old plan's routers have stopped, the last changes of its nodes can be copied
  * and nothing that those nodes do afterwards is observable.
  *

@@ -1,5 +1,5 @@
 /**
- * Certificates, access rules and the switch to TLS (docs/tls.md).
+ * Certificates, access rules and the switch to TLS (docs/operate/tls.md).
  *
  * <p>{@link dev.dedalus.operator.tls.ProtocolTls} is the entry point. All progress is in one
  * Secret, the {@code TlsState}. Every other Secret is derived from it, so a reconcile may stop

@@ -1,4 +1,4 @@
-// The syntax of Dedalus programs (docs/language.md).
+// The syntax of Dedalus programs (docs/write/language.md).
 //
 // There is no rule for a whole program: dev.dedalus.syntax.StatementReader asks for one statement
 // at a time, so an error costs one statement and the rest of the file is read all the same. It also

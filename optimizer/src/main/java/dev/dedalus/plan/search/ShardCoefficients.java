@@ -1,7 +1,7 @@
 package dev.dedalus.plan.search;
 
 /**
- * The constants of the cost model and the search for sharded plans (docs/plans.md). All other
+ * The constants of the cost model and the search for sharded plans (docs/internals/planner.md). All other
  * coefficients come from the machine profile.
  */
 final class ShardCoefficients {

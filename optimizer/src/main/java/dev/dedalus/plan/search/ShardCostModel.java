@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Predicts the CPU time per request on the nodes of a sharded plan (docs/plans.md).
+ * Predicts the CPU time per request on the nodes of a sharded plan (docs/internals/planner.md).
  *
  * <p>A node does the work of the shards that it hosts. For each batch it also pays one step, one
  * fsync, a fixed cost for each hosted shard, and a socket operation for each peer. Its peers are

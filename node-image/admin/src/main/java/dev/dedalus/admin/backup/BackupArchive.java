@@ -24,7 +24,7 @@ import java.util.zip.ZipFile;
 
 /**
  * A backup: a ZIP file with the {@link BackupManifest}, the active plan, and a snapshot of each
- * copied node (docs/backups.md).
+ * copied node (docs/operate/backups.md).
  */
 public final class BackupArchive implements SnapshotSource, Closeable {
   static final String MANIFEST = "backup.json";

@@ -5,7 +5,7 @@
  * <p>{@link BackupCut} pauses and copies the nodes that are available. {@link FaultTolerance} and
  * {@link LogCoverage} decide whether the others may be omitted. {@link BackupWriter} streams the
  * copies to a {@link BackupDestination}, and {@link BackupArchive} reads them back. See
- * docs/backups.md.
+ * docs/operate/backups.md.
  */
 @NullMarked
 package dev.dedalus.admin.backup;

@@ -4,7 +4,7 @@ import dev.dedalus.value.Sha256;
 import java.util.regex.Pattern;
 
 /**
- * The DNS names that identify the processes of a protocol in their certificates (docs/wire.md). The
+ * The DNS names that identify the processes of a protocol in their certificates (docs/internals/peer-protocol.md). The
  * names are never resolved. They depend on neither the plan nor the cluster domain.
  */
 public final class PeerIdentity {

@@ -143,7 +143,7 @@ public final class PreCopyTransfer implements Closeable {
     for (Optional<String> obstacle = check.get(); obstacle.isPresent(); obstacle = check.get()) {
       if (scheduler.nanos() - from > patience.limit().toNanos()) {
         throw new IOException(
-            "the %s cannot change yet, because after %d s %s; see docs/replicas.md"
+            "the %s cannot change yet, because after %d s %s; see docs/operate/replicas.md"
                 .formatted(
                     resize.isPresent() ? "number of nodes" : "program",
                     patience.limit().toSeconds(),

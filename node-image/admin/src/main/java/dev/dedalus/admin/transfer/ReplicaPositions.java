@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 
 /**
  * The log positions in the copies of some nodes, and whether other rules may continue from these
- * copies. docs/replicas.md gives the safety argument.
+ * copies. docs/operate/replicas.md gives the safety argument.
  *
  * <p>The positions come from the copied rows themselves, so nodes of any release can be the source.
  */

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /**
  * Decides from the source nodes' reports whether the copied state allows a {@link PaxosResize}.
- * docs/changing-f.md explains the conditions.
+ * docs/operate/scaling.md#change-the-number-of-replicas explains the conditions.
  */
 final class ResizeGuard {
   private final PaxosResize resize;

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Reads the rows of a snapshot or delta (docs/node-log.md) while its bytes pass through a
+ * Reads the rows of a snapshot or delta (docs/internals/wal.md) while its bytes pass through a
  * coordinator. It holds one block at a time, and decodes no row.
  */
 final class SnapshotScanner extends OutputStream {

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * One end of a state transfer connection, which carries short text lines followed by the bytes of
- * files (docs/backups.md).
+ * files (docs/operate/backups.md).
  */
 public final class TransferConnection implements Closeable {
   private static final int LINE_BYTES_MAX = 1024;

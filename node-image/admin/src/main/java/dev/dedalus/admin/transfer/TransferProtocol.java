@@ -3,7 +3,7 @@ package dev.dedalus.admin.transfer;
 /**
  * The words of the line protocol in which a coordinator (the operator or the command line) copies
  * durable state out of a node and restores it into one. The words are a released wire format; see
- * docs/backups.md.
+ * docs/operate/backups.md.
  */
 public final class TransferProtocol {
   /** The port that a node serves in a pod. The image sets it with {@code -Ddedalus.copy.port}. */

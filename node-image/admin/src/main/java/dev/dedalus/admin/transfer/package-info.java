@@ -8,7 +8,7 @@
  * then deltas, and finally the start of the new nodes.
  *
  * <p>{@link TransferProtocol} defines the line protocol. The node's side is in {@code
- * dev.dedalus.transfer}. See docs/backups.md and docs/moves.md.
+ * dev.dedalus.transfer}. See docs/operate/backups.md and docs/operate/migration.md.
  */
 @NullMarked
 package dev.dedalus.admin.transfer;
