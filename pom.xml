@@ -32,6 +32,8 @@
   <properties>
     <accept>false</accept>
     <argLine/>
+    <!-- Further JVM options for unit tests. -->
+    <test.jvm/>
     <!-- Of one test; continuous integration allows less. -->
     <test.timeout>2h</test.timeout>
     <!-- The JUnit tags that unit and integration tests must match. Tests tagged slow-* run only in ./build slow. -->
@@ -367,7 +369,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>-XX:+UseSerialGC</argLine>
+          <argLine>-XX:+UseSerialGC ${test.jvm}</argLine>
           <groups>${test.tags}</groups>
           <excludes>
             <exclude>**/*$*</exclude>

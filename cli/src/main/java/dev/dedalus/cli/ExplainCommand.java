@@ -1,8 +1,8 @@
 package dev.dedalus.cli;
 
-import dev.dedalus.cli.table.ExplanationOptions;
 import dev.dedalus.advice.Advice;
 import dev.dedalus.cli.table.Explanation;
+import dev.dedalus.cli.table.ExplanationOptions;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.inputs.ShardedRevision;

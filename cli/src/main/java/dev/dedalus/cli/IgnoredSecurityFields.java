@@ -39,7 +39,9 @@ final class IgnoredSecurityFields {
     }
     if (spec.tls() != null && spec.tls().peers() == Tls.Peers.Enabled) {
       lines.add(
-          warning("spec.tls", "peers use plaintext unless you set up TLS (docs/internals/processes.md)"));
+          warning(
+              "spec.tls",
+              "peers use plaintext unless you set up TLS (docs/internals/processes.md)"));
     }
     return lines;
   }

@@ -23,7 +23,8 @@ class IgnoredSecurityFieldsTest {
                 + "spec.access.tls; clients use plaintext unless you pass --tls-cert and --tls-key",
             PREFIX
                 + "spec.access.rules; every caller may send every request unless you pass --access",
-            PREFIX + "spec.tls; peers use plaintext unless you set up TLS (docs/internals/processes.md)"),
+            PREFIX
+                + "spec.tls; peers use plaintext unless you set up TLS (docs/internals/processes.md)"),
         warnings("access: {tls: {}, rules: []}, tls: {}", "127.0.0.1", ClientPortFiles.NONE));
     ClientPortFiles rules = new ClientPortFiles(Optional.empty(), Optional.of(Path.of("a.json")));
     assertEquals(

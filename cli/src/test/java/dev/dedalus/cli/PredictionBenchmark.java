@@ -22,8 +22,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What plans bring on small machines, beside what was predicted: a row of docs/reference/performance.md for
- * each, in a minute. Needs root on Linux; {@code -Dplans=voting:8,kv:20} chooses samples and pods.
+ * What plans bring on small machines, beside what was predicted: a row of
+ * docs/reference/performance.md for each, in a minute. Needs root on Linux; {@code
+ * -Dplans=voting:8,kv:20} chooses samples and pods.
  */
 class PredictionBenchmark {
   private static final String PLANS =

@@ -13,7 +13,8 @@
  *   <li>The {@code MessageSender} sends the step's messages.
  * </ol>
  *
- * <p>Rules run on a single thread. See docs/concepts/architecture.md and docs/internals/processes.md.
+ * <p>Rules run on a single thread. See docs/concepts/architecture.md and
+ * docs/internals/processes.md.
  */
 @NullMarked
 package dev.dedalus.node;

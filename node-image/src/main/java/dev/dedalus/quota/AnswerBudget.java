@@ -11,8 +11,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * A node's budget for the answers that it stores for retries (docs/operate/storage.md#storage-quota). The node's thread
- * updates it, and any thread may read its metrics.
+ * A node's budget for the answers that it stores for retries
+ * (docs/operate/storage.md#storage-quota). The node's thread updates it, and any thread may read
+ * its metrics.
  */
 public final class AnswerBudget {
   /** What a row counts as, besides its values of variable length. */

@@ -7,8 +7,8 @@
  * package. Both submit requests to the {@code request} package, which sends them through {@code
  * PeerLinks}. Replies return through {@code InboundDecoder}.
  *
- * <p>A router has no durable state and handles all requests on one thread. See docs/concepts/architecture.md
- * and docs/reference/client-api.md.
+ * <p>A router has no durable state and handles all requests on one thread. See
+ * docs/concepts/architecture.md and docs/reference/client-api.md.
  */
 @NullMarked
 package dev.dedalus.router;

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Guards the durable state of a running node (docs/internals/recovery.md). Used by the node's thread, except
- * where a method says otherwise.
+ * Guards the durable state of a running node (docs/internals/recovery.md). Used by the node's
+ * thread, except where a method says otherwise.
  *
  * <p>A part that starts blank after its own loss <em>leads</em>: it keeps its restart group from
  * forming until every other part with a WAL has durably <em>followed</em>, that is, given up its

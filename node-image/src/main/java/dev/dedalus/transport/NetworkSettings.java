@@ -13,7 +13,8 @@ import java.util.Set;
  * @param port the port to listen on, or 0 for any free port
  * @param siblings the other parts of this logical node; channels to them never drop messages
  * @param group the other parts that lose their volatile state together with this part
- * @param unconfirmedBytesMax the limit of unacknowledged bytes per channel (docs/internals/peer-protocol.md)
+ * @param unconfirmedBytesMax the limit of unacknowledged bytes per channel
+ *     (docs/internals/peer-protocol.md)
  * @param silenceMillisMax how long a peer may acknowledge nothing before the connection is reopened
  * @param tls the credentials for mutual TLS, or empty for plaintext only
  */

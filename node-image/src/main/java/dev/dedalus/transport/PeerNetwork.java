@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The channels between one process and its peers (docs/internals/peer-protocol.md). All work runs on the event loop's
- * thread, and methods must be called on that thread unless they say otherwise.
+ * The channels between one process and its peers (docs/internals/peer-protocol.md). All work runs
+ * on the event loop's thread, and methods must be called on that thread unless they say otherwise.
  *
  * <p>In each pass of its loop, the owner consumes the messages that {@link Receiver#arrived}
  * delivered, calls {@link #taken}, sends its own messages, and calls {@link #flush}.

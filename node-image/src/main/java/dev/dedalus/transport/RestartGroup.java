@@ -11,10 +11,10 @@ import java.util.TreeMap;
 
 /**
  * One part's view of the parts of a logical node that lose their volatile state together
- * (docs/internals/recovery.md). The group's epoch is the list of its parts' epochs. A part runs once every
- * other part has reported the same list. If it then sees a newer incarnation of another part, its
- * own incarnation ends. Two parts therefore never run with different lists. A part that is alone in
- * its group always runs.
+ * (docs/internals/recovery.md). The group's epoch is the list of its parts' epochs. A part runs
+ * once every other part has reported the same list. If it then sees a newer incarnation of another
+ * part, its own incarnation ends. Two parts therefore never run with different lists. A part that
+ * is alone in its group always runs.
  */
 final class RestartGroup {
   private final String self;

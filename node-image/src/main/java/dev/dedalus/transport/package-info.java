@@ -1,5 +1,6 @@
 /**
- * The peer protocol, with which nodes and routers exchange messages over TCP (docs/internals/peer-protocol.md).
+ * The peer protocol, with which nodes and routers exchange messages over TCP
+ * (docs/internals/peer-protocol.md).
  *
  * <p>Start reading at {@link PeerNetwork}. The messages to each peer are numbered and acknowledged.
  * After a broken connection the sender retransmits, and the receiver discards duplicates. Messages

@@ -6,8 +6,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format of WAL files (docs/internals/wal.md): blocks that start at multiples of 512 bytes, each
- * with a 32-byte header.
+ * The format of WAL files (docs/internals/wal.md): blocks that start at multiples of 512 bytes,
+ * each with a 32-byte header.
  */
 final class BlockFormat {
   /** The version of all blocks, except the header blocks of a plan with several shards. */

@@ -5,9 +5,9 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 
 /**
- * Changes to a node's durable rows, encoded as the body of a block (docs/internals/wal.md). Each change
- * consists of the relation's number with a bit that marks a deletion (2 bytes), the length of the
- * row (4 bytes), and the row.
+ * Changes to a node's durable rows, encoded as the body of a block (docs/internals/wal.md). Each
+ * change consists of the relation's number with a bit that marks a deletion (2 bytes), the length
+ * of the row (4 bytes), and the row.
  */
 public final class ChangeBuffer {
   /** The bit that marks a deletion. */

@@ -8,8 +8,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * The write-ahead log (WAL) that holds a node's durable state (docs/internals/wal.md). One thread writes
- * the WAL. Another thread compacts complete segments into snapshots.
+ * The write-ahead log (WAL) that holds a node's durable state (docs/internals/wal.md). One thread
+ * writes the WAL. Another thread compacts complete segments into snapshots.
  */
 public final class WriteAheadLog implements Closeable {
   private final Disk disk;

@@ -2,7 +2,8 @@
  * The write-ahead log (WAL) that holds a node's durable state.
  *
  * <p>A WAL is a directory of numbered segments and snapshots. It records insertions and deletions
- * of rows, not requests, so recovery evaluates no rules. docs/internals/wal.md describes the format.
+ * of rows, not requests, so recovery evaluates no rules. docs/internals/wal.md describes the
+ * format.
  *
  * <h2>Lifecycle</h2>
  *

@@ -39,9 +39,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /**
- * A live migration by the product's {@link PreCopyTransfer}, in the order of docs/operate/migration.md, with
- * injected faults. If the coordinator fails before the commit, its successor restores the old
- * routers and then retries or rolls back. After the commit, the successor releases the new nodes.
+ * A live migration by the product's {@link PreCopyTransfer}, in the order of
+ * docs/operate/migration.md, with injected faults. If the coordinator fails before the commit, its
+ * successor restores the old routers and then retries or rolls back. After the commit, the
+ * successor releases the new nodes.
  */
 final class SimulatedMigration implements AutoCloseable {
   private static final int SLICES_MAX = 128;

@@ -14,9 +14,9 @@ import java.util.TreeSet;
 /**
  * Finds the rules that can fire in a step that has no arrivals, with a result that is not a repeat.
  *
- * <p>This matters for condition S1 (docs/internals/rewrites.md#s1-duplicate-messages). If two nodes send the
- * same message, each in response to an arrival, the unoptimized node could have taken the two
- * arrivals in separate steps and sent the message twice as well. That argument fails for
+ * <p>This matters for condition S1 (docs/internals/rewrites.md#s1-duplicate-messages). If two nodes
+ * send the same message, each in response to an arrival, the unoptimized node could have taken the
+ * two arrivals in separate steps and sent the message twice as well. That argument fails for
  * derivations that need no arrival: the unoptimized node makes them all in one step, and sends the
  * message once.
  *

@@ -23,8 +23,8 @@ import java.util.Set;
 
 /**
  * The join that several rules have in common, which {@code naming} extracts
- * (docs/internals/rewrites.md#naming). It consists of positive changing literals that occur in every rule, up
- * to a one-to-one renaming of variables.
+ * (docs/internals/rewrites.md#naming). It consists of positive changing literals that occur in
+ * every rule, up to a one-to-one renaming of variables.
  *
  * <p>The search is greedy. It takes the literals of the first rule in order, and pairs each with
  * the first matching literal of every other rule. A literal that some rule lacks is left out.

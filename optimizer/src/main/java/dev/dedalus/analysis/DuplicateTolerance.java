@@ -14,7 +14,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks condition S1 for functional rules that move (docs/internals/rewrites.md#s1-duplicate-messages).
+ * Checks condition S1 for functional rules that move
+ * (docs/internals/rewrites.md#s1-duplicate-messages).
  *
  * <p>A step sends equal messages only once. Two facts that met in one step can reach the new part
  * in different steps, so one message can become two. For each message that a moved rule derives

@@ -1,7 +1,6 @@
 package dev.dedalus.analysis;
 
-import java.util.ArrayList;
-import java.util.HashSet;
+import org.jspecify.annotations.Nullable;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
@@ -10,6 +9,8 @@ import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,12 +25,14 @@ import java.util.Set;
  * negate and aggregate, because equal inputs give equal results in every tick.
  */
 public final class EdbRelations {
+  /** The latest result of {@link #of}. The planner tries hundreds of steps on one part in a row. */
+  private static volatile @Nullable EdbRelations latest;
+
   private final Placement placement;
   private final Part part;
   private final Component component;
   private final Set<String> replicated;
   private final Set<String> sealed;
-  // The planner classifies a part for every candidate step. These sets are never iterated.
   private final Set<String> names = new HashSet<>();
   private final Set<String> ofIncarnation = new HashSet<>();
 
@@ -51,7 +54,17 @@ public final class EdbRelations {
 
   /** Classifies the relations of a part. */
   public static EdbRelations of(Placement placement, Part part) {
-    return new EdbRelations(placement, part, Set.of(), Set.of());
+    EdbRelations edb = latest;
+    if (edb == null || !edb.classifies(placement, part)) {
+      edb = new EdbRelations(placement, part, Set.of(), Set.of());
+      latest = edb;
+    }
+    return edb;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // Comparing the contents costs as much as classifying.
+  private boolean classifies(Placement otherPlacement, Part otherPart) {
+    return placement == otherPlacement && part == otherPart;
   }
 
   /**
@@ -60,7 +73,8 @@ public final class EdbRelations {
    * <p>Behind an acknowledged gate, replicated relations also count as EDB. They are the channels
    * of the gate, and the relations that {@code :-} and {@code :+} rules derive from these channels
    * and the EDB alone. They do change, but they have the same rows on all partitions whenever a
-   * partition takes arrivals, so they need no key (docs/internals/rewrites.md#partial-partitioning).
+   * partition takes arrivals, so they need no key
+   * (docs/internals/rewrites.md#partial-partitioning).
    *
    * <p>{@link #idbRules} omits the rules that send on {@link SealedChannels}, because the part
    * before the gate assembles and sends those messages.

@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 
 /**
  * Finds the columns that are a known function of other columns in every fact of a relation
- * (docs/internals/rewrites.md#functional-dependencies). The function can be a computation, as in {@code
- * bucket: h = hash(k)}, a constant, or another column.
+ * (docs/internals/rewrites.md#functional-dependencies). The function can be a computation, as in
+ * {@code bucket: h = hash(k)}, a constant, or another column.
  *
  * <p>A dependency holds if all rows of {@code init} satisfy it, and if every rule that derives or
  * sends the relation establishes it. A rule may assume the dependencies of its positive literals.

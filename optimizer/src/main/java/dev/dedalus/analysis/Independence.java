@@ -9,7 +9,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Checks that one half of a part is independent of the other (docs/internals/rewrites.md#decouplings).
+ * Checks that one half of a part is independent of the other
+ * (docs/internals/rewrites.md#decouplings).
  *
  * <p>C1 is independent of C2 if no rule of C1 reads a relation that is the head of a rule of C2,
  * and no arrival is read by both halves. EDB relations do not count, because each half has its own

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 
 /**
  * Checks that all rules of a part agree on its partition keys, so that the facts that meet in a
- * rule are always in the same partition (docs/internals/rewrites.md#co-hash-partitioning). Two keys agree if
- * {@link RuleValues} proves them equal.
+ * rule are always in the same partition (docs/internals/rewrites.md#co-hash-partitioning). Two keys
+ * agree if {@link RuleValues} proves them equal.
  *
  * <ul>
  *   <li>Each rule has a positive changing literal, whose key selects the partition that evaluates

@@ -15,7 +15,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Finds the columns of a channel that {@code projection} must keep (docs/internals/rewrites.md#projection).
+ * Finds the columns of a channel that {@code projection} must keep
+ * (docs/internals/rewrites.md#projection).
  *
  * <p>A reader needs a column unless it writes the column as {@code _}, or as a variable that occurs
  * nowhere else in the rule. A sender needs a column that it computes, because it sends nothing if

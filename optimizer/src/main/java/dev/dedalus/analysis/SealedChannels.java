@@ -16,8 +16,8 @@ import java.util.TreeSet;
 
 /**
  * Finds the channels with rows whose messages can be assembled from the rows of several partitions
- * (docs/internals/rewrites.md#sealing). Each partition behind an acknowledged gate sends its rows to the node
- * before the gate, which sends one message with all of them.
+ * (docs/internals/rewrites.md#sealing). Each partition behind an acknowledged gate sends its rows
+ * to the node before the gate, which sends one message with all of them.
  *
  * <p>Precondition: every rule that adds a row to the message, or sends the message without rows,
  * has a positive literal of an arrival that comes through the gate.

@@ -8,9 +8,9 @@ import java.util.Optional;
 
 /**
  * Checks that the readers of a keyed timer stay with the rows that the timer waits for
- * (docs/internals/rewrites.md#s10-timers). The timer fires only on the node that has these rows, so a reader
- * on another node would never see it. A rule on the same node can derive a relation from the timer,
- * and that relation can be forwarded.
+ * (docs/internals/rewrites.md#s10-timers). The timer fires only on the node that has these rows, so
+ * a reader on another node would never see it. A rule on the same node can derive a relation from
+ * the timer, and that relation can be forwarded.
  */
 public final class TimerReaders {
   private TimerReaders() {}

@@ -9,9 +9,9 @@ import java.util.TreeSet;
 
 /**
  * Checks a decoupling of two halves that read each other's results
- * (docs/internals/rewrites.md#both-monotone-decoupling). The halves must share no arrival, and each must be
- * monotone ({@link MonotoneRules}). Either all or none of the relations that the part retains must
- * be durable.
+ * (docs/internals/rewrites.md#both-monotone-decoupling). The halves must share no arrival, and each
+ * must be monotone ({@link MonotoneRules}). Either all or none of the relations that the part
+ * retains must be durable.
  */
 final class BothMonotoneCheck implements StepCheck {
   @Override

@@ -13,9 +13,9 @@ public sealed interface Certificate {
    * The certificate is invalid.
    *
    * @param step the number of the first invalid step, from 1; 0 if no particular step is at fault
-   * @param condition the violated condition (docs/internals/rewrites.md#refusal-conditions); {@code evidence}
-   *     or {@code outcome} if the plan states something other than what the checker derived; or
-   *     {@code format}, {@code program} or {@code hash}
+   * @param condition the violated condition (docs/internals/rewrites.md#refusal-conditions); {@code
+   *     evidence} or {@code outcome} if the plan states something other than what the checker
+   *     derived; or {@code format}, {@code program} or {@code hash}
    * @param text the literal, head or plan entry at fault; may be empty
    * @param message one sentence
    */

@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** The placement that the steps produce, in the JSON form of a plan (docs/internals/planner.md#plan-format). */
+/**
+ * The placement that the steps produce, in the JSON form of a plan
+ * (docs/internals/planner.md#plan-format).
+ */
 final class DerivedPlan {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
   private static final int HASH_BYTES = 16;

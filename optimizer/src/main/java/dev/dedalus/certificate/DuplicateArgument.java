@@ -19,8 +19,8 @@ import java.util.TreeSet;
 
 /**
  * Checks condition S1 by verifying the argument that the evidence gives for each message
- * (docs/internals/rewrites.md#s1-duplicate-messages). Every message that a moved rule derives from a
- * forwarded relation needs one of two arguments:
+ * (docs/internals/rewrites.md#s1-duplicate-messages). Every message that a moved rule derives from
+ * a forwarded relation needs one of two arguments:
  *
  * <ul>
  *   <li>{@code onlyCopied} lists the message. Every receiver must only copy it into a durable table

@@ -10,8 +10,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Checks a functional decoupling (docs/internals/rewrites.md#functional-decoupling). The remaining rules must
- * be independent of the moved rules, and the moved rules must be functional ({@link
+ * Checks a functional decoupling (docs/internals/rewrites.md#functional-decoupling). The remaining
+ * rules must be independent of the moved rules, and the moved rules must be functional ({@link
  * FunctionalRules}). The evidence must prove S1 for every message that depends on a forwarded
  * relation ({@link DuplicateArgument}).
  */

@@ -5,10 +5,10 @@ import dev.dedalus.semantics.CheckedRule;
 import java.util.List;
 
 /**
- * Checks a mutually independent decoupling (docs/internals/rewrites.md#mutually-independent-decoupling). Each
- * half must be independent of the other. The halves must not both be able to send the same relation
- * in a step without arrivals, because the unoptimized node would send such a message only once
- * (S1).
+ * Checks a mutually independent decoupling
+ * (docs/internals/rewrites.md#mutually-independent-decoupling). Each half must be independent of
+ * the other. The halves must not both be able to send the same relation in a step without arrivals,
+ * because the unoptimized node would send such a message only once (S1).
  */
 final class IndependentCheck implements StepCheck {
   @Override

@@ -7,9 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeSet;
 
 /**
- * Checks a monotone decoupling (docs/internals/rewrites.md#monotone-decoupling). The remaining rules must be
- * independent of the moved rules, and the moved rules must be monotone ({@link MonotoneRules}).
- * Either all or none of the relations that the new part retains must be durable.
+ * Checks a monotone decoupling (docs/internals/rewrites.md#monotone-decoupling). The remaining
+ * rules must be independent of the moved rules, and the moved rules must be monotone ({@link
+ * MonotoneRules}). Either all or none of the relations that the new part retains must be durable.
  */
 final class MonotoneCheck implements StepCheck {
   @Override

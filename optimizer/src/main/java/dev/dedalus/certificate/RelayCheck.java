@@ -12,8 +12,8 @@ import java.util.TreeMap;
 
 /**
  * Checks a relay, which passes every request that a part reads through a channel to the part itself
- * (docs/internals/rewrites.md#relay). The part must be the only part of its component, and must have no
- * generated rules.
+ * (docs/internals/rewrites.md#relay). The part must be the only part of its component, and must
+ * have no generated rules.
  */
 final class RelayCheck implements StepCheck {
   @Override

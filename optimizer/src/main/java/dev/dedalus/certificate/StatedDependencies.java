@@ -16,8 +16,8 @@ import java.util.Optional;
 
 /**
  * Verifies the functional dependencies that the evidence states
- * (docs/internals/rewrites.md#functional-dependencies). A dependency such as {@code store.bucket: h =
- * hash(k)} claims that one column is a function of other columns in every fact of a component's
+ * (docs/internals/rewrites.md#functional-dependencies). A dependency such as {@code store.bucket: h
+ * = hash(k)} claims that one column is a function of other columns in every fact of a component's
  * relation, or of a channel.
  *
  * <p>Precondition: the rows of {@code init} satisfy the dependency. Every rule that derives or

@@ -7,8 +7,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Checks an any-partitioning (docs/internals/rewrites.md#any-partitioning). All rules of the part must be
- * functional, so that no two arrivals ever meet.
+ * Checks an any-partitioning (docs/internals/rewrites.md#any-partitioning). All rules of the part
+ * must be functional, so that no two arrivals ever meet.
  */
 final class StatelessCheck implements StepCheck {
   @Override

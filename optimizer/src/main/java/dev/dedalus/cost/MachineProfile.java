@@ -29,8 +29,9 @@ public record MachineProfile(
     int outstanding,
     double skew) {
   /**
-   * Measured on two virtual cores, for planning where nothing else was measured: docs/internals/planner.md says
-   * how. Plans need how much more one thing costs than another, less how much.
+   * Measured on two virtual cores, for planning where nothing else was measured:
+   * docs/internals/planner.md says how. Plans need how much more one thing costs than another, less
+   * how much.
    */
   public static final MachineProfile SHIPPED =
       new MachineProfile(

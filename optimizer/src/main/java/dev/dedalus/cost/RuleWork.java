@@ -1,5 +1,6 @@
 package dev.dedalus.cost;
 
+import java.util.ArrayList;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
@@ -34,12 +35,13 @@ public final class RuleWork {
     List<CheckedRule> local = part.rules().stream().filter(RuleWork::isLocal).toList();
     local.forEach(rule -> passing.add(head(rule)));
     local.stream().filter(RuleWork::carries).forEach(rule -> passing.remove(head(rule)));
-    for (boolean fewer = true; fewer; ) {
-      fewer = false;
-      for (CheckedRule rule : local) {
-        fewer |= !isNew(head(rule)) && !readsPassing(rule) && passing.remove(head(rule));
-      }
-    }
+    List<CheckedRule> undecided = new ArrayList<>(local);
+    undecided.removeIf(rule -> isNew(head(rule)));
+    do {
+      undecided.stream()
+          .filter(rule -> !readsPassing(rule))
+          .forEach(rule -> passing.remove(head(rule)));
+    } while (undecided.removeIf(rule -> !passing.contains(head(rule))));
   }
 
   /** The row, unless it leaves as a message, and what the functions take that the rule calls. */
@@ -65,7 +67,7 @@ public final class RuleWork {
   }
 
   private boolean readsPassing(CheckedRule rule) {
-    return !Collections.disjoint(rule.positiveRelations(), passing);
+    return !Collections.disjoint(passing, rule.positiveRelations());
   }
 
   private static boolean isLocal(CheckedRule rule) {

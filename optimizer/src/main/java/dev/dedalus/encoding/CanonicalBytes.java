@@ -19,8 +19,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The bytes that stand for a value in keys and hashes, the same on every machine (docs/internals/peer-protocol.md,
- * with test vectors).
+ * The bytes that stand for a value in keys and hashes, the same on every machine
+ * (docs/internals/peer-protocol.md, with test vectors).
  *
  * <ul>
  *   <li>int: 8 bytes, big-endian, sign bit flipped; bool: 1 byte, 0 or 1

@@ -6,10 +6,10 @@ import dev.dedalus.syntax.Rule;
 import java.util.List;
 
 /**
- * Which parts of a logical node lose what they carry together (docs/internals/recovery.md): those with a
- * {@code :+} rule, those that can tell how often the node has started, and those at a gate, which
- * number what they hand over and remember what stands. Any other part is after a restart what it
- * was before, but for messages that it loses.
+ * Which parts of a logical node lose what they carry together (docs/internals/recovery.md): those
+ * with a {@code :+} rule, those that can tell how often the node has started, and those at a gate,
+ * which number what they hand over and remember what stands. Any other part is after a restart what
+ * it was before, but for messages that it loses.
  */
 public final class CarryingParts {
   private CarryingParts() {}

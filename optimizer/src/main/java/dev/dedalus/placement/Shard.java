@@ -5,9 +5,9 @@ import dev.dedalus.value.Value;
 import java.util.List;
 
 /**
- * One of the independent copies of a sharded program (docs/operate/scaling.md#shards). A shard owns a contiguous
- * range of key slots. The count is a power of two, so a split divides each range evenly, and a key
- * that a shard does not own is owned by none of its descendants.
+ * One of the independent copies of a sharded program (docs/operate/scaling.md#shards). A shard owns
+ * a contiguous range of key slots. The count is a power of two, so a split divides each range
+ * evenly, and a key that a shard does not own is owned by none of its descendants.
  *
  * @param index from 0 to {@code count - 1}
  * @param count the number of shards of the program

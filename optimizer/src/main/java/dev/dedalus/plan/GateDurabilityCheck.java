@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks that neither part at a gate has durable state (docs/internals/recovery.md). Batches that cross a
- * gate are not written to the write-ahead log, so after a crash the receiving part would lack steps
- * that the sending part has taken.
+ * Checks that neither part at a gate has durable state (docs/internals/recovery.md). Batches that
+ * cross a gate are not written to the write-ahead log, so after a crash the receiving part would
+ * lack steps that the sending part has taken.
  */
 public final class GateDurabilityCheck {
   private GateDurabilityCheck() {}

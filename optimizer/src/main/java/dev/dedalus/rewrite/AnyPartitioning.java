@@ -19,8 +19,8 @@ import java.util.Optional;
  *           p2a@a(s, x) :~ chosen(s, x), ..
  * </pre>
  *
- * Precondition (docs/internals/rewrites.md#any-partitioning): the part is functional ({@link Functionality}),
- * and {@link Partitions#requirePartitionable} accepts it.
+ * Precondition (docs/internals/rewrites.md#any-partitioning): the part is functional ({@link
+ * Functionality}), and {@link Partitions#requirePartitionable} accepts it.
  *
  * <p>Proof: no two arrivals ever meet in a rule, and the part holds no state. Every partition
  * therefore responds to an arrival exactly as the unpartitioned part would if it took that arrival

@@ -10,8 +10,8 @@ import java.util.SequencedMap;
  * The reasons why a step's precondition holds. People can read them in the plan, and the
  * certificate checker derives them again.
  *
- * @param claims the findings by name (docs/internals/planner.md#certificate). For example, {@code redirected}
- *     lists the arrivals that go to the new part.
+ * @param claims the findings by name (docs/internals/planner.md#certificate). For example, {@code
+ *     redirected} lists the arrivals that go to the new part.
  */
 public record Evidence(SequencedMap<String, List<String>> claims) implements Verdict {
   public Evidence {

@@ -24,8 +24,8 @@ import java.util.SequencedMap;
  *         p2a@a(b, s, x) :~ p2a's1(b, s, x), acceptor(a).
  * </pre>
  *
- * Precondition (docs/internals/rewrites.md#factoring): the rule has at least two changing literals and no
- * aggregate, and the items that select its destinations read no changing relation ({@link
+ * Precondition (docs/internals/rewrites.md#factoring): the rule has at least two changing literals
+ * and no aggregate, and the items that select its destinations read no changing relation ({@link
  * Factorization}).
  *
  * <p>Proof: the new relation holds in exactly the ticks in which its half of the body held, and it

@@ -27,9 +27,9 @@ import java.util.SequencedMap;
  *         done@c(id) :~ kept's1(j, y), asked(c, id, y).
  * </pre>
  *
- * Precondition (docs/internals/rewrites.md#naming): the rules have at least two changing literals in common
- * ({@link CommonBody}). No rule aggregates, because the new relation has only the columns that some
- * rule uses elsewhere, and can have fewer rows than the join.
+ * Precondition (docs/internals/rewrites.md#naming): the rules have at least two changing literals
+ * in common ({@link CommonBody}). No rule aggregates, because the new relation has only the columns
+ * that some rule uses elsewhere, and can have fewer rows than the join.
  *
  * <p>Proof: the new relation holds in exactly the ticks in which the common literals hold together.
  * Each rule therefore derives or sends the same facts in the same tick.

@@ -27,8 +27,8 @@ import java.util.stream.IntStream;
  * after:  heard's1@p(x) :~ slot(s, x), peer(p).      seen(x) :- heard's1(x).
  * </pre>
  *
- * Precondition (docs/internals/rewrites.md#projection): the channel keeps all {@link NeededColumns}, and no
- * part that sends or reads it is partitioned or at a gate.
+ * Precondition (docs/internals/rewrites.md#projection): the channel keeps all {@link
+ * NeededColumns}, and no part that sends or reads it is partitioned or at a gate.
  *
  * <p>Proof: only messages from one step to one receiver are merged. The original messages could
  * have arrived in one step, or been lost together. In that step, each reader sees the same rows as

@@ -22,8 +22,8 @@ import java.util.TreeSet;
  *                                                       ask@p(c, id) :~ relay::command(c, id), ..
  * </pre>
  *
- * Precondition (docs/internals/rewrites.md#relay): the part reads a request, its component has not been
- * split, and it has no generated rules.
+ * Precondition (docs/internals/rewrites.md#relay): the part reads a request, its component has not
+ * been split, and it has no generated rules.
  *
  * <p>Proof: the relay only delays requests and regroups them into steps, as the network could have
  * done. It needs no S1, because requests that arrived in one step could also have arrived in

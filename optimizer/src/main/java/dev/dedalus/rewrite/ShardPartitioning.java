@@ -15,9 +15,9 @@ import java.util.stream.IntStream;
  * before: replica hosts shards 0-7      after: replica 0 hosts 0-2, 1 hosts 3-5, 2 hosts 6-7
  * </pre>
  *
- * Precondition (docs/internals/rewrites.md#shard-partitioning): the plan is sharded, and every partition gets
- * a shard. Shards share no row and no message, so it does not matter which process runs which
- * shard.
+ * Precondition (docs/internals/rewrites.md#shard-partitioning): the plan is sharded, and every
+ * partition gets a shard. Shards share no row and no message, so it does not matter which process
+ * runs which shard.
  */
 public final class ShardPartitioning implements Rewrite {
   /** The name of this rewrite in plans. */

@@ -18,9 +18,9 @@ import java.util.Set;
  * before: one copy serves all keys      after: copy g of n serves the keys whose shard is g
  * </pre>
  *
- * Precondition (docs/internals/rewrites.md#sharding): the program declares {@code sharded by}. Unlike the
- * other rewrites, this one is not proven by an analysis. The declaration is the author's claim that
- * keys are independent, and the evidence lists it.
+ * Precondition (docs/internals/rewrites.md#sharding): the program declares {@code sharded by}.
+ * Unlike the other rewrites, this one is not proven by an analysis. The declaration is the author's
+ * claim that keys are independent, and the evidence lists it.
  */
 public final class ShardingRewrite implements Rewrite {
   /** The name of this rewrite in plans. */

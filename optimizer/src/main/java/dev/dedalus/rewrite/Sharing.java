@@ -28,9 +28,9 @@ import java.util.SequencedMap;
  *         p2a@a(b, s, x) :~ p2a's1(b, s, x), acceptor(a).
  * </pre>
  *
- * Precondition (docs/internals/rewrites.md#sharing): the rules send the same relation. The halves of their
- * bodies that select the destinations are equal up to variable names, and read no changing relation
- * ({@link FanOut}).
+ * Precondition (docs/internals/rewrites.md#sharing): the rules send the same relation. The halves
+ * of their bodies that select the destinations are equal up to variable names, and read no changing
+ * relation ({@link FanOut}).
  *
  * <p>Proof: the new relation is the union of the rows that the rules select. The destinations of a
  * row depend only on the row, and are the same in every rule. The node therefore sends the same

@@ -1,9 +1,5 @@
 package dev.dedalus.rewrite;
 
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.function.Predicate;
 import dev.dedalus.analysis.EdbRelations;
 import dev.dedalus.analysis.Violation;
 import dev.dedalus.placement.Distribution;
@@ -13,11 +9,15 @@ import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /**
  * The rules of a part, divided into the two halves of a decoupling: C1 stays, and C2 moves to a new
@@ -157,10 +157,11 @@ record Split(
   }
 
   private static boolean isRemembered(Placement placement, CheckedRule forwarder) {
-    return forwarder.generatingStep() > 0 && placement.parts().stream()
-        .flatMap(part -> part.rules().stream())
-        .anyMatch(
-            other -> other.rule().kind() == Rule.Kind.NEXT && forwarder.isGeneratedWith(other));
+    return forwarder.generatingStep() > 0
+        && placement.parts().stream()
+            .flatMap(part -> part.rules().stream())
+            .anyMatch(
+                other -> other.rule().kind() == Rule.Kind.NEXT && forwarder.isGeneratedWith(other));
   }
 
   /** Adds each implied rule that serves at least one moving rule and no staying rule. */

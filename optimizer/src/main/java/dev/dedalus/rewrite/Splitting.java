@@ -25,8 +25,8 @@ import java.util.SequencedMap;
  *                                                all(n, x) :- note's1(n, x).
  * </pre>
  *
- * Precondition (docs/internals/rewrites.md#splitting): see {@link ChannelSplit}. In addition, no part that
- * sends or reads the channel is partitioned or at a gate.
+ * Precondition (docs/internals/rewrites.md#splitting): see {@link ChannelSplit}. In addition, no
+ * part that sends or reads the channel is partitioned or at a gate.
  *
  * <p>Proof: no message belongs to both channels. Each message of the original program therefore
  * corresponds to exactly one message now, which can arrive at the same times. The original channel

@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@code sharded by} and {@code per shard} clauses of a program (docs/operate/scaling.md#shards). Columns are
- * indexes into {@link Relation#columns()}, so the first declared column of a request is 1.
+ * The {@code sharded by} and {@code per shard} clauses of a program
+ * (docs/operate/scaling.md#shards). Columns are indexes into {@link Relation#columns()}, so the
+ * first declared column of a request is 1.
  *
  * @param requests the key column of each request; empty if the program is not sharded
  * @param tables the key column of each table that a split divides, by {@code component.table}

@@ -1,6 +1,9 @@
 package dev.dedalus.syntax;
 
-/** How large programs may be (docs/write/language.md). Everything that is read has one of these ends. */
+/**
+ * How large programs may be (docs/write/language.md). Everything that is read has one of these
+ * ends.
+ */
 public final class Limits {
   /** Of a program, all that it includes counted, as often as it is included. */
   public static final int TEXT_BYTES = 1 << 20;

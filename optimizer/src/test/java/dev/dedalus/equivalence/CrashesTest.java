@@ -31,8 +31,8 @@ import org.junit.jupiter.api.Test;
 /**
  * One crash at any moment of every schedule: what clients see, replies of the phase of the crash
  * that are lost aside, the program as written shows under some crash of its node then. The parts
- * that crash together are those of docs/internals/recovery.md; where only one of them lost what it carries,
- * clients could tell.
+ * that crash together are those of docs/internals/recovery.md; where only one of them lost what it
+ * carries, clients could tell.
  */
 class CrashesTest {
   private static final ClientValue CLIENT = new ClientValue(0, 1);

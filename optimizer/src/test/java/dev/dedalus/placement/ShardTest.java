@@ -15,7 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ShardTest {
   private static final List<Integer> COUNTS = List.of(1, 2, 4, 8, 16, 32, 64);
 
-  /** Stored data depends on these values. The slots are those of docs/internals/peer-protocol.md. */
+  /**
+   * Stored data depends on these values. The slots are those of docs/internals/peer-protocol.md.
+   */
   @Test
   void keysKeepTheirShards() {
     assertEquals(new Shard(42, 64), Shard.ofKey(Value.of(0), 64));

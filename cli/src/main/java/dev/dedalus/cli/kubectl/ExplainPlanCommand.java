@@ -1,7 +1,7 @@
 package dev.dedalus.cli.kubectl;
 
-import dev.dedalus.cli.table.ExplanationOptions;
 import dev.dedalus.cli.table.Explanation;
+import dev.dedalus.cli.table.ExplanationOptions;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.cost.MachineProfile;

@@ -31,8 +31,8 @@ final class JavaCommand {
   private static final int STARTING_PART = 4;
 
   /**
-   * The JIT settings of the image (dist/images/node.args); docs/internals/images.md explains them. With the
-   * JVM's defaults, a node warms up more slowly and is no faster afterwards.
+   * The JIT settings of the image (dist/images/node.args); docs/internals/images.md explains them.
+   * With the JVM's defaults, a node warms up more slowly and is no faster afterwards.
    */
   private static final List<String> COMPILER =
       List.of(

@@ -74,7 +74,8 @@ public final class ComparisonReport {
   private static String text(String name, Result result) {
     List<String> lines = new ArrayList<>();
     if (!result.differences().isEmpty()) {
-      lines.add(name + ": the replicas differ; see docs/operate/replicas.md#repair-diverged-replicas");
+      lines.add(
+          name + ": the replicas differ; see docs/operate/replicas.md#repair-diverged-replicas");
       result.differences().forEach(pair -> lines.add(difference(pair)));
     } else if (!result.gaps().isEmpty()) {
       lines.add(

@@ -19,8 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * How long clients wait while a store with many keys moves to another number of pods (docs/operate/migration.md
- * has the figures), and that nothing is lost: every key is read back after each move.
+ * How long clients wait while a store with many keys moves to another number of pods
+ * (docs/operate/migration.md has the figures), and that nothing is lost: every key is read back
+ * after each move.
  *
  * <p>{@code -Dpause.keys=1000,1000000} says how many keys, in one store after the other, {@code
  * -Dpause.pods=8,24,8} how many pods there are one after the other, {@code -Dpause.outstanding=300}

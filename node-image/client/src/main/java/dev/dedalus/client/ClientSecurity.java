@@ -15,8 +15,8 @@ import javax.net.ssl.SSLParameters;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client's TLS settings and credentials (docs/operate/authentication.md). Immutable. All files are in the
- * PEM format, and are read again for each new connection.
+ * A client's TLS settings and credentials (docs/operate/authentication.md). Immutable. All files
+ * are in the PEM format, and are read again for each new connection.
  */
 public final class ClientSecurity {
   /** Plaintext without credentials. */

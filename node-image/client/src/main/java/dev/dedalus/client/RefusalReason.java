@@ -23,7 +23,9 @@ public enum RefusalReason {
   UNREACHABLE(3),
   /** The request's fields exceed the payload limit. */
   TOO_LARGE(4),
-  /** A frame violates the protocol (docs/reference/client-api.md). The router closes the connection. */
+  /**
+   * A frame violates the protocol (docs/reference/client-api.md). The router closes the connection.
+   */
   MALFORMED(5),
   /** This router cannot serve the session, and closes the connection. */
   SESSION(6),

@@ -10,7 +10,8 @@
  * }</pre>
  *
  * <p>The client neither reconnects nor retries. {@link Link} is the lower-level connection, and the
- * frame classes are shared with the router. See docs/reference/client-api.md and docs/reference/client-api.md.
+ * frame classes are shared with the router. See docs/reference/client-api.md and
+ * docs/reference/client-api.md.
  */
 @NullMarked
 package dev.dedalus.client;

@@ -19,8 +19,9 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The flat encoding of the values of one type (docs/internals/peer-protocol.md). Reading past the end of the buffer
- * raises {@link IndexOutOfBoundsException}; {@link RowCodec} turns it into a malformed frame.
+ * The flat encoding of the values of one type (docs/internals/peer-protocol.md). Reading past the
+ * end of the buffer raises {@link IndexOutOfBoundsException}; {@link RowCodec} turns it into a
+ * malformed frame.
  */
 public sealed interface ValueCodec {
   /** Returns whether a value is of this type, so that {@link #write} can encode it. */

@@ -20,7 +20,10 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Converts the rows of a relation between leaves and the wire format (docs/internals/peer-protocol.md). */
+/**
+ * Converts the rows of a relation between leaves and the wire format
+ * (docs/internals/peer-protocol.md).
+ */
 final class WireRowCodec {
   private final LeafEncoding[] forms;
   private final int[] handles;

@@ -34,7 +34,10 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** A client connection that carries one session over the binary protocol (docs/reference/client-api.md). */
+/**
+ * A client connection that carries one session over the binary protocol
+ * (docs/reference/client-api.md).
+ */
 public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     implements FlushPass.Flushable, Waiter, Session.Listener {
   private static final int BATCH_BYTES = 256 * 1024;

@@ -10,9 +10,10 @@ import java.util.SequencedSet;
 import java.util.function.Consumer;
 
 /**
- * Applies the budget for stored answers to the requests of one shard (docs/operate/storage.md#storage-quota). The router
- * cannot tell a retry from a new request. Beyond the budget it therefore marks a request as
- * retry-only, and the program rejects the request unless it has the answer.
+ * Applies the budget for stored answers to the requests of one shard
+ * (docs/operate/storage.md#storage-quota). The router cannot tell a retry from a new request.
+ * Beyond the budget it therefore marks a request as retry-only, and the program rejects the request
+ * unless it has the answer.
  */
 final class AnswerAdmission {
   /** The size that is reserved for a reply of variable size. */

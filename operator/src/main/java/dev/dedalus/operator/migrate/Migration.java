@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Advances a live migration (docs/operate/migration.md) by one step per reconcile. Clients talk only to
- * routers, so once the old plan's routers have stopped, the last changes of its nodes can be copied
- * and nothing that those nodes do afterwards is observable.
+ * Advances a live migration (docs/operate/migration.md) by one step per reconcile. Clients talk
+ * only to routers, so once the old plan's routers have stopped, the last changes of its nodes can
+ * be copied and nothing that those nodes do afterwards is observable.
  *
  * <p>Each step is derived from the cluster's state. The old routers are stopped only while every
  * precondition of the commit holds; any other step restores them, which is the rollback.

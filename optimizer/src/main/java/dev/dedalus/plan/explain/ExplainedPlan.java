@@ -7,8 +7,8 @@ import dev.dedalus.plan.Prediction;
 import dev.dedalus.plan.Route;
 import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.plan.search.GoalBounds;
-import dev.dedalus.plan.search.PlanningProblem;
 import dev.dedalus.plan.search.LimitDiagnosis;
+import dev.dedalus.plan.search.PlanningProblem;
 import java.util.List;
 import java.util.Optional;
 

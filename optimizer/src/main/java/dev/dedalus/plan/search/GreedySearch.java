@@ -122,7 +122,7 @@ final class GreedySearch {
       return Optional.empty();
     }
     List<SearchState> moved = new ArrayList<>();
-    for (Part part : busiest(current.of(), sizing, WORTH_TRYING)) {
+    for (Part part : worthChanging(current.of(), sizing)) {
       List<SearchState> neighbours = generator.neighbours(current.of(), part);
       moved.addAll(neighbours);
       Predicate<Score> enough = score -> score.improvesOn(current);
@@ -136,6 +136,23 @@ final class GreedySearch {
     }
     return best(
         moved, score -> !current.byPods() && score.micros() < LESS_AT_ALL * current.micros());
+  }
+
+  /**
+   * The parts whose change may improve the plan, the busiest first. While the bottleneck cannot be
+   * partitioned, relieving a less busy part gains no throughput. It can only save pods, and only if
+   * that part has several partitions.
+   */
+  private List<Part> worthChanging(SearchState structure, Sizing sizing) {
+    List<Part> busy = busiest(structure, sizing, WORTH_TRYING);
+    if (busy.isEmpty() || structure.isSplittable(busy.getFirst().name())) {
+      return busy;
+    }
+    List<Part> bottlenecks = busiest(structure, sizing, Sizing.AS_BUSY);
+    return busy.stream()
+        .filter(part ->
+            bottlenecks.contains(part) || sizing.partitions(structure.parts().indexOf(part)) > 1)
+        .toList();
   }
 
   private Optional<Score> best(List<SearchState> neighbours, Predicate<Score> allowed) {

@@ -1,6 +1,5 @@
 package dev.dedalus.plan.search;
 
-import dev.dedalus.plan.PlanResult;
 import static dev.dedalus.plan.search.ShardCoefficients.GAIN_MIN;
 import static dev.dedalus.plan.search.ShardCoefficients.LOAD_TOLERANCE;
 
@@ -8,6 +7,7 @@ import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Prediction;
 import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.rewrite.ShardPartitioning;

@@ -17,8 +17,9 @@ public final class PartNames {
 
   /** A name that no part, component and included file has. */
   public static String invent(Placement placement, Part part, List<String> rules) {
+    Set<String> ids = Set.copyOf(rules);
     List<CheckedRule> moved =
-        part.rules().stream().filter(rule -> rules.contains(rule.id())).toList();
+        part.rules().stream().filter(rule -> ids.contains(rule.id())).toList();
     String relation =
         moved.stream()
             .filter(rule -> rule.rule().kind() == Rule.Kind.SEND)

@@ -1,8 +1,8 @@
 package dev.dedalus.plan.search;
 
 /**
- * The constants of the cost model and the search for sharded plans (docs/internals/planner.md). All other
- * coefficients come from the machine profile.
+ * The constants of the cost model and the search for sharded plans (docs/internals/planner.md). All
+ * other coefficients come from the machine profile.
  */
 final class ShardCoefficients {
   /** The work of a request in a sharded node, relative to the same work in an unsharded node. */

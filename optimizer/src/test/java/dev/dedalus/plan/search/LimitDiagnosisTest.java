@@ -1,6 +1,5 @@
 package dev.dedalus.plan.search;
 
-import java.util.List;
 import static dev.dedalus.plan.ShardedPrograms.STORE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -15,6 +14,7 @@ import dev.dedalus.plan.Programs;
 import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.semantics.CheckedProgram;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

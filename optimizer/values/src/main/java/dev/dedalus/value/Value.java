@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 
 /**
  * A value of the language. Values of one type are totally ordered, the same on every machine:
- * tuples column by column, nodes by component and ordinal, the rest by their bytes in docs/internals/peer-protocol.md.
+ * tuples column by column, nodes by component and ordinal, the rest by their bytes in
+ * docs/internals/peer-protocol.md.
  */
 public sealed interface Value extends Comparable<Value> {
 

@@ -4,8 +4,9 @@ import dev.dedalus.value.Sha256;
 import java.util.regex.Pattern;
 
 /**
- * The DNS names that identify the processes of a protocol in their certificates (docs/internals/peer-protocol.md). The
- * names are never resolved. They depend on neither the plan nor the cluster domain.
+ * The DNS names that identify the processes of a protocol in their certificates
+ * (docs/internals/peer-protocol.md). The names are never resolved. They depend on neither the plan
+ * nor the cluster domain.
  */
 public final class PeerIdentity {
   /** The variable that names the directory with tls.crt, tls.key, ca.crt and mode. */

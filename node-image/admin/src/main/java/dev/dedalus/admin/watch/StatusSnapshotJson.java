@@ -12,7 +12,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Writes a status snapshot as JSON with keys in a fixed order, as docs/reference/commands.md describes.
+ * Writes a status snapshot as JSON with keys in a fixed order, as docs/reference/commands.md
+ * describes.
  */
 public final class StatusSnapshotJson {
   private static final int DIGITS = 3;
