@@ -2,6 +2,8 @@ package dev.dedalus.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,10 +15,21 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Checks that every relative link in a Markdown page leads to an existing file and heading. */
+/**
+ * Checks that every relative link in a Markdown page, and every page of the manual that another
+ * file cites, leads to an existing file and heading.
+ */
 class LinksTest {
   private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]*)#?([^)\\s]*)\\)");
   private static final Pattern HEADING = Pattern.compile("#+ +(.*)");
+  private static final Pattern CITATION = Pattern.compile("(docs/[\\w/-]+\\.md)#?([\\w-]*)");
+
+  /** Released files, which must not change, and this test with its deliberately broken links. */
+  private static final Pattern EXEMPT =
+      Pattern.compile("/library-revisions/|/released/|/LinksTest\\.java$");
+
+  /** Stands for the page of any error code. */
+  private static final String PLACEHOLDER = "docs/errors/CODE.md";
 
   @Test
   void everyLinkHasATarget() {
@@ -43,6 +56,38 @@ class LinksTest {
         brokenLinks(Path.of("docs/page.md"), page));
   }
 
+  @Test
+  void everyCitedPageExists() throws IOException {
+    List<String> broken = new ArrayList<>();
+    for (Path file : Repository.files("")) {
+      Path absolute = Repository.ROOT.resolve(file);
+      if (Files.isRegularFile(absolute) && !EXEMPT.matcher(file.toString()).find()) {
+        // This encoding accepts binary files too.
+        String text = Files.readString(absolute, StandardCharsets.ISO_8859_1);
+        brokenCitations(text).forEach(citation -> broken.add(file + ": " + citation));
+      }
+    }
+    assertEquals("", String.join("\n", broken));
+  }
+
+  @Test
+  void citationsOfMissingPagesAndHeadingsAreFound() {
+    String text = "See docs/index.md#dedalus-operator, docs/index.md#nowhere or docs/nothing.md.";
+    assertEquals(List.of("docs/index.md#nowhere", "docs/nothing.md"), brokenCitations(text));
+  }
+
+  private static List<String> brokenCitations(String text) {
+    List<String> broken = new ArrayList<>();
+    Matcher citation = CITATION.matcher(text);
+    while (citation.find()) {
+      String page = citation.group(1);
+      if (!page.equals(PLACEHOLDER) && !exists(Path.of(page), citation.group(2))) {
+        broken.add(citation.group());
+      }
+    }
+    return broken;
+  }
+
   private static List<String> brokenLinks(Path page, List<String> lines) {
     List<String> broken = new ArrayList<>();
     for (String line : prose(lines)) {
@@ -50,13 +95,17 @@ class LinksTest {
       while (link.find()) {
         Path target = link.group(1).isEmpty() ? page : page.resolveSibling(link.group(1));
         String anchor = link.group(2);
-        if (!Files.exists(Repository.ROOT.resolve(target))
-            || (!anchor.isEmpty() && !anchors(target).contains(anchor))) {
+        if (!exists(target, anchor)) {
           broken.add(page + ": " + link.group(1) + "#" + anchor);
         }
       }
     }
     return broken;
+  }
+
+  private static boolean exists(Path target, String anchor) {
+    return Files.exists(Repository.ROOT.resolve(target))
+        && (anchor.isEmpty() || anchors(target).contains(anchor));
   }
 
   /** Returns the anchors that GitHub derives from the headings of a page. */
