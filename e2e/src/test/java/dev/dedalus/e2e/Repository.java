@@ -13,7 +13,8 @@ import java.util.Set;
 
 /** The files that people write, without what is built from them. */
 final class Repository {
-  private static final Set<String> BUILT = Set.of("target", ".git", ".idea", ".vscode");
+  private static final Set<String> BUILT =
+      Set.of("target", ".git", ".idea", ".vscode", "__pycache__");
 
   /** The top folder of the clone that the tests run in. */
   static final Path ROOT = root();
