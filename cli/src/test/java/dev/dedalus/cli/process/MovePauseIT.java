@@ -6,11 +6,9 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.load.Load;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
@@ -19,24 +17,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * How long clients wait while a store with many keys moves to another number of pods (docs/operate/migration.md
- * has the figures), and that nothing is lost: every key is read back after each move.
+ * How long clients wait while a store with many keys moves to another number of pods, and that
+ * nothing is lost: every key is read back after each move.
  *
  * <p>{@code -Dpause.keys=1000,1000000} says how many keys, in one store after the other, {@code
  * -Dpause.pods=8,24,8} how many pods there are one after the other, {@code -Dpause.outstanding=300}
- * how many clients ask all the time, {@code -Dpause.plot=FILE} where the plot goes.
+ * how many clients ask all the time.
  */
 @Tag("slow-kills")
 @Timeout(value = 4, unit = TimeUnit.HOURS)
 class MovePauseIT {
   private static final int OUTSTANDING = Integer.getInteger("pause.outstanding", 60);
-  private static final String PLOT = System.getProperty("pause.plot", "");
 
   /** More at once are answered faster. */
   private static final int LOADING = 2_000;
 
   private static final Duration MOVE_MAX = Duration.ofMinutes(20);
-  private static final List<PausePlot.Point> MEASURED = new ArrayList<>();
 
   @TempDir private Path temporary = Path.of("");
 
@@ -51,13 +47,6 @@ class MovePauseIT {
     return Arrays.stream(System.getProperty(property, otherwise).split(",", -1))
         .map(Integer::valueOf)
         .toList();
-  }
-
-  @AfterAll
-  static void plot() throws Exception {
-    if (!PLOT.isEmpty()) {
-      PausePlot.write(CliProcess.ROOT.resolve(PLOT), MEASURED);
-    }
   }
 
   @ParameterizedTest
@@ -75,16 +64,15 @@ class MovePauseIT {
       for (int i = 1; i < pods.size(); i++) {
         String line = "%d to %d pods".formatted(pods.get(i - 1), pods.get(i));
         try (Load clients = workload.start(OUTSTANDING)) {
-          long waited = move(running, clients, pods.get(i), "%,d keys, %s".formatted(keys, line));
-          MEASURED.add(new PausePlot.Point(line, keys, waited));
+          move(running, clients, pods.get(i), "%,d keys, %s".formatted(keys, line));
         }
         workload.checkAll(OUTSTANDING);
       }
     }
   }
 
-  /** How long one client had no answer at most, in milliseconds. */
-  private long move(Running running, Load clients, int pods, String what) throws Exception {
+  /** Migrates the store, and prints how long its clients waited. */
+  private void move(Running running, Load clients, int pods, String what) throws Exception {
     String steps = StoreSteps.write(folder, pods).toString();
     String sample = StoreSteps.sample().toString();
     var _ = clients.takeWaits();
@@ -96,8 +84,8 @@ class MovePauseIT {
       clients.awaitAnswers(OUTSTANDING);
       Load.Waits waits = clients.takeWaits();
       System.out.printf(
-          "%s: prepared in %d s; clients waited %,d ms: one had no answer for %,d ms, nobody had one"
-              + " for %,d ms; %,d answers to %d clients meanwhile%n",
+          "%s: prepared in %d s; clients waited %,d ms: one had no answer for %,d ms, nobody had"
+              + " one for %,d ms; %,d answers to %d clients meanwhile%n",
           what,
           seconds(start) - TimeUnit.MILLISECONDS.toSeconds(waited),
           waited,
@@ -105,7 +93,6 @@ class MovePauseIT {
           waits.longestSilenceMillis(),
           waits.answers(),
           OUTSTANDING);
-      return waits.longestWaitMillis();
     }
   }
 
