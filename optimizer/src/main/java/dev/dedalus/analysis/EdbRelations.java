@@ -1,6 +1,5 @@
 package dev.dedalus.analysis;
 
-import org.jspecify.annotations.Nullable;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
@@ -14,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Classifies the relations of a part as constant (EDB) or changing (IDB).

@@ -1,12 +1,12 @@
 package dev.dedalus.cost;
 
-import java.util.ArrayList;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.Rule;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;

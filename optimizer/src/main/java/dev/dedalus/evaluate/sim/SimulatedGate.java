@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,6 +28,8 @@ import java.util.stream.Stream;
 final class SimulatedGate {
   private final boolean acknowledged;
   private final List<Lane> lanes;
+  private final Map<PhysicalNode, List<Lane>> outgoing;
+  private final Map<PhysicalNode, List<Lane>> incoming;
   private final Map<PhysicalNode, WaitingSends> waiting = new HashMap<>();
   private final boolean freezes;
   private final Set<String> sealed;
@@ -40,6 +43,8 @@ final class SimulatedGate {
     this.sealed = gate.sealed();
     this.lanes =
         before.stream().flatMap(from -> behind.stream().map(to -> new Lane(from, to))).toList();
+    this.outgoing = lanes.stream().collect(Collectors.groupingBy(lane -> lane.before));
+    this.incoming = lanes.stream().collect(Collectors.groupingBy(lane -> lane.behind));
     end();
   }
 
@@ -98,11 +103,11 @@ final class SimulatedGate {
   }
 
   private List<Lane> from(PhysicalNode node) {
-    return lanes.stream().filter(lane -> lane.before.equals(node)).toList();
+    return outgoing.getOrDefault(node, List.of());
   }
 
   private List<Lane> to(PhysicalNode node) {
-    return lanes.stream().filter(lane -> lane.behind.equals(node)).toList();
+    return incoming.getOrDefault(node, List.of());
   }
 
   /** How many batches of a node all partitions behind have acknowledged. */
