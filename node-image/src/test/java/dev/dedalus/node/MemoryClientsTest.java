@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.dedalus.library.ProgramLibrary;
 import java.util.List;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,9 +19,19 @@ class MemoryClientsTest {
     return ProgramLibrary.names();
   }
 
+  @Test
+  void votingAnswers() throws Exception {
+    assertAnswers("benchmark/voting");
+  }
+
   @ParameterizedTest
   @MethodSource("programs")
+  @Tag("slow-simulation")
   void everyProgramAnswers(String program) throws Exception {
+    assertAnswers(program);
+  }
+
+  private static void assertAnswers(String program) throws Exception {
     for (boolean compiled : List.of(true, false)) {
       MemoryClients clients = EngineBenchmark.clients(program, compiled);
       clients.await(REQUESTS);

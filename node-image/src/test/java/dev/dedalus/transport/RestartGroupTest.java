@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,10 +85,21 @@ class RestartGroupTest {
   @CsvSource({"2, false", "3, false", "5, false", "2, true", "3, true", "5, true"})
   void neverRunsInTwoEpochsAndComesTogetherInTheEnd(int parts, boolean clocksGoBack)
       throws Exception {
+    simulate(parts, clocksGoBack, 200);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, false", "3, false", "5, false", "2, true", "3, true", "5, true"})
+  @Tag("slow-simulation")
+  void allSeeds(int parts, boolean clocksGoBack) throws Exception {
+    simulate(parts, clocksGoBack, 1_000);
+  }
+
+  private static void simulate(int parts, boolean clocksGoBack, int seeds) throws Exception {
     int together = 0;
     int overtaken = 0;
     int outlived = 0;
-    for (long seed = 0; seed < 1_000; seed++) {
+    for (long seed = 0; seed < seeds; seed++) {
       RestartGroupSimulation world =
           new RestartGroupSimulation(parts, clocksGoBack, new SplittableRandom(seed));
       for (int i = 0; i < 400; i++) {
@@ -101,8 +113,9 @@ class RestartGroupTest {
       overtaken += world.overtaken();
       outlived += world.outlived();
     }
-    assertTrue(together > 1_000, "they also come together meanwhile: " + together);
-    assertTrue(clocksGoBack ? overtaken > 500 : overtaken == 0, "clocks behind: " + overtaken);
+    assertTrue(together > seeds, "they also come together meanwhile: " + together);
+    assertTrue(
+        clocksGoBack ? overtaken > seeds / 2 : overtaken == 0, "clocks behind: " + overtaken);
     assertTrue(clocksGoBack ? outlived > 0 : outlived == 0, "outlived: " + outlived);
   }
 

@@ -107,6 +107,7 @@ class AdviserTest {
 
   /** With {@code >=} the steps are counted for ever. */
   @Test
+  @Tag("slow-rewrites")
   void leavesOutWhatNeverGetsQuiet() {
     String text =
         "program steps; request put(id: int) -> done; reply done(id: int);"

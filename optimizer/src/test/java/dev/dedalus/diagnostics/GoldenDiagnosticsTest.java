@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -24,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class GoldenDiagnosticsTest {
   private static final Path FOLDER = Path.of("src/test/resources/dev/dedalus/diagnostics");
+  private static final Map<String, Diagnosed> DIAGNOSED = new HashMap<>();
 
   static List<String> names() throws IOException {
     return List.copyOf(names(".ded"));
@@ -62,7 +65,8 @@ class GoldenDiagnosticsTest {
 
   private static Diagnosed diagnosed(String name) throws IOException {
     String file = name + ".ded";
-    return Diagnosed.of(file, Files.readString(FOLDER.resolve(file)));
+    String text = Files.readString(FOLDER.resolve(file));
+    return DIAGNOSED.computeIfAbsent(file, _ -> Diagnosed.of(file, text));
   }
 
   private static Set<String> names(String ending) throws IOException {

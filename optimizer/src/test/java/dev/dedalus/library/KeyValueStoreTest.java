@@ -152,12 +152,7 @@ class KeyValueStoreTest {
     return present.toString();
   }
 
-  @Test
-  void itsOwnTestsHold() {
-    itsOwnTestsHold(SEEDS.quick());
-  }
-
-  /** Scripted tests take longer, so they run a third as many seeds. */
+  /** Scripted tests take longer, so only the slow group runs them, with a third of the seeds. */
   private void itsOwnTestsHold(Seeds seeds) {
     long first = seeds.values().getFirst() + 1;
     int count = Math.max(1, seeds.count() / 3);

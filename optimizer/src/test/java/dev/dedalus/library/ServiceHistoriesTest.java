@@ -71,20 +71,21 @@ class ServiceHistoriesTest {
 
   @Test
   void oneMachineCouldHaveAnsweredSo(TestReporter reporter) {
-    oneMachineCouldHaveAnsweredSo(SEEDS.quick(), reporter);
+    oneMachineCouldHaveAnsweredSo(List.of(PaxosService.KV), SEEDS.quick(), reporter);
   }
 
   @Test
   @Tag("slow-simulation")
   void allSeeds(TestReporter reporter) {
     for (Seeds seeds : SEEDS.slow()) {
-      oneMachineCouldHaveAnsweredSo(seeds, reporter);
+      oneMachineCouldHaveAnsweredSo(List.of(PaxosService.values()), seeds, reporter);
     }
   }
 
-  private void oneMachineCouldHaveAnsweredSo(Seeds seeds, TestReporter reporter) {
+  private void oneMachineCouldHaveAnsweredSo(
+      List<Service> services, Seeds seeds, TestReporter reporter) {
     long runs = 0;
-    for (Service service : PaxosService.values()) {
+    for (Service service : services) {
       List<StepFunctionCache> known = new ArrayList<>(PaxosPlacements.compiled(service.program()));
       PaxosPlacements.ephemeral(service.program())
           .forEach(each -> known.add(new StepFunctionCache(each)));

@@ -28,9 +28,13 @@ public final class Programs {
     return LIBRARY.computeIfAbsent(name, key -> checked(ProgramLibrary.text(key).orElseThrow()));
   }
 
-  /** The library programs that tier 1 rewrites. {@code raft} is too large for that. */
+  /**
+   * The library programs that tier 1 rewrites. {@code raft} is too large for that, and {@code kv}
+   * represents the services on {@code lib/paxos}.
+   */
   static List<String> quicklyRewritten() {
-    return ProgramLibrary.names().stream().filter(name -> !name.equals("raft")).toList();
+    List<String> large = List.of("raft", "lock", "log", "sharded-lock");
+    return ProgramLibrary.names().stream().filter(name -> !large.contains(name)).toList();
   }
 
   public static CheckedProgram checked(String text) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.placement.Part;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The parts that the publication makes of PBFT's critical path by hand (section 5.4). */
@@ -24,6 +25,7 @@ class PbftTest {
   }
 
   @Test
+  @Tag("slow-rewrites")
   void thePublishedPartsAreReached() {
     RewriteTrial trial =
         trial()

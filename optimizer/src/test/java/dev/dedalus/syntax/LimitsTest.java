@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever the text, there is an answer, and soon. */
@@ -92,9 +94,8 @@ class LimitsTest {
     assertTrue(codes("program p; " + open).contains(DiagnosticCode.TOO_DEEP));
   }
 
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
+  static List<String> garbage() {
+    return List.of(
         "(",
         ")",
         "{",
@@ -127,10 +128,24 @@ class LimitsTest {
         "fact r(1 ",
         "::",
         "set<",
-        "\\"
-      })
+        "\\");
+  }
+
+  @ParameterizedTest
+  @MethodSource("garbage")
   void garbageIsAnswered(String piece) {
-    String garbage = piece.repeat(MEBIBYTE / piece.length() / 2);
+    assertRejected(piece, MEBIBYTE / 32);
+  }
+
+  @ParameterizedTest
+  @MethodSource("garbage")
+  @Tag("slow-rewrites")
+  void largeGarbageIsAnswered(String piece) {
+    assertRejected(piece, MEBIBYTE / 2);
+  }
+
+  private static void assertRejected(String piece, int length) {
+    String garbage = piece.repeat(length / piece.length());
     assertFalse(codes(garbage).isEmpty());
     assertFalse(codes("program p; component c { " + garbage).isEmpty());
     assertTrue(codes("program p; a(" + garbage).size() <= 100);

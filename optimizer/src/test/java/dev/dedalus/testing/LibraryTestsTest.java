@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs the tests that the library's programs contain. */
 class LibraryTestsTest {
-  private static final TestSeeds SEEDS = TestSeeds.of("library", 1, 20).withQuickCount(3);
+  private static final TestSeeds SEEDS = TestSeeds.of("library", 1, 20);
 
   /** The number of seeds that {@code dedalus test} runs by default. */
   private static final int COMMAND_SEEDS = 100;

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.inputs.RecordedState;
 import dev.dedalus.operator.InMemoryProtocol;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The number of shards of stored data never falls, whichever way a spec changes. */
@@ -143,6 +144,7 @@ class ShardFloorTest {
   }
 
   @Test
+  @Tag("slow-simulation")
   void kvScalesAfterAdoptingTheRevisionAndCannotGoBack() {
     String kv = "program: {library: kv, libraryRevision: %d}, goals: {maxPods: 24}";
     protocol.edit(manifest(kv.formatted(1)));

@@ -104,7 +104,7 @@ class AsyncPlannerTest {
                     request ask(id: int) -> said;
                     reply said(id: int);
                     component server {
-                      left(c, id, 150000) :- ask(c, id).
+                      left(c, id, 100000) :- ask(c, id).
                       fact last(0).
                       left(c, id, n - 1) :+ left(c, id, n), last(l), n > l.
                       said@c(id) :~ left(c, id, 0).

@@ -21,6 +21,7 @@ import dev.dedalus.semantics.CheckedRule;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PlannerTest {
@@ -202,6 +203,7 @@ class PlannerTest {
   }
 
   @Test
+  @Tag("slow-rewrites")
   void manySmallPiecesMoveAtOnce() {
     Plan plan = plan(Programs.checked(LargeProgram.text(20)).ephemeral(), Aims.pods(20));
 

@@ -15,6 +15,7 @@ import dev.dedalus.plan.Workload;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,6 +47,7 @@ class PublishedPlansTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"kv", "lock", "log"})
+  @Tag("slow-rewrites")
   void withoutShardsTheReplicasAreTheLimit(String name) {
     CheckedProgram program = Programs.library(name).ephemeral();
 
