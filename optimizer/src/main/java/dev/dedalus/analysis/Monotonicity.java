@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * <p>The derived facts are then a function of the set of all facts that have arrived or been
  * forwarded, regardless of their order and grouping. A message stays derivable once it has been
  * sent, so any later copy is a repeat. Rules that read {@code new} are the exception, and {@link
- * FirstRows} checks them instead.
+ * FirstRows} has further conditions for them.
  */
 public final class Monotonicity {
   private static final String MONOTONE = "monotone";
@@ -104,10 +104,14 @@ public final class Monotonicity {
     if (registers.hold(rule)) {
       return Optional.empty();
     }
-    if (firstRows.define(rule) || firstRows.tells(rule)) {
+    if (firstRows.define(rule)) {
       return firstRows.check(rule);
     }
-    return Thresholds.shrinks(rule)
+    // A relation that holds new rows may also hold forwarded rows or an aggregate.
+    Optional<Violation> ofNewRows =
+        firstRows.tells(rule) ? firstRows.check(rule) : Optional.empty();
+    return ofNewRows
+        .or(() -> Thresholds.shrinks(rule))
         .or(() ->
             edb.changing(rule).stream().flatMap(read -> check(rule, read).stream()).findFirst())
         .or(() -> thresholds.misread(rule));

@@ -1,5 +1,6 @@
 package dev.dedalus.certificate;
 
+import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.syntax.Rule;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +26,12 @@ final class BothMonotoneCheck implements StepCheck {
     MonotoneRules moves = new MonotoneRules(view, halves.moves(), carried, forwarded);
     stays.require();
     moves.require();
+    // Neither half alone sees how the other one uses its aggregates.
+    List<CheckedRule> both =
+        view.rules().stream()
+            .filter(rule -> halves.stays().contains(rule) || halves.moves().contains(rule))
+            .toList();
+    new MonotoneRules(view, both, carried, Set.of()).require();
     Set<String> thresholds = new LinkedHashSet<>(stays.thresholds());
     thresholds.addAll(moves.thresholds());
     Set<String> remembered = new TreeSet<>();

@@ -26,8 +26,8 @@ import java.util.TreeSet;
  *       it is greater than, or at least, some other value. Such a test stays true.
  * </ul>
  *
- * <p>The rules that depend on {@code new} are the exception. Their results hold for one tick, and
- * {@link NewRowRules} checks them instead.
+ * <p>The results of rules that depend on {@code new} hold for only one tick, so {@link NewRowRules}
+ * has further conditions for them.
  */
 final class MonotoneRules {
   private final PartView view;
@@ -64,7 +64,8 @@ final class MonotoneRules {
     for (CheckedRule rule : rules) {
       if (novelties.telling().contains(rule)) {
         novelties.requireAlone(rule);
-      } else if (!novelties.define(rule) && !maxima.hold(rule)) {
+      }
+      if (!novelties.define(rule) && !maxima.hold(rule)) {
         requireGrowing(rule);
         for (BodyItem.Literal literal : view.changing(rule)) {
           requireLasting(rule, literal);

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
@@ -31,6 +32,7 @@ import java.util.SortedMap;
  * <ul>
  *   <li>no arrival is read by both halves;
  *   <li>each half is monotone over persistent state ({@link Monotonicity});
+ *   <li>so are both halves together, so that neither uses the exact value of the other's aggregate;
  *   <li>S1 holds for the messages that are sent when a row is {@code new}, as in {@link
  *       MonotoneDecoupling};
  *   <li>either all or none of the relations that the part retains are durable ({@link
@@ -64,6 +66,7 @@ final class BothMonotoneDecoupling implements Rewrite {
           PersistentForwarding.monotone(split, split.stays(), split.returned(), step);
       Monotonicity.Result.Monotone moves =
           PersistentForwarding.monotone(split, split.moves(), split.forwarded(), step);
+      var _ = PersistentForwarding.monotone(split, split.edb().idbRules(), Set.of(), step);
       SequencedSet<String> thresholds = new LinkedHashSet<>(stays.thresholds());
       thresholds.addAll(moves.thresholds());
       SortedMap<String, List<String>> toldOnce =
