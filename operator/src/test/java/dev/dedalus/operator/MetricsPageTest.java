@@ -27,52 +27,6 @@ class MetricsPageTest {
   private static final Path PAGE = Path.of("../docs/reference/metrics.md");
   private static final String HEADING = "\n## Operator\n";
 
-  private static final String TEMPLATE =
-      """
-
-      The operator serves its metrics at `/q/metrics` on port 8080. A timer has the series `_count`,
-      `_sum` and `_max`. The operator does not export the metrics of the Java Operator SDK
-      (`operator_sdk_*`), so dashboards and alerts for those stay empty.
-
-      | Concern | Query | How to read it |
-      | --- | --- | --- |
-      | Stuck reconcile | `dedalus_operator_reconcile_oldest_seconds > 60` | No reconcile should take that long. |
-      | Conflict | `rate(dedalus_operator_objects_written_total[10m])` | A steady rate suggests that another \
-      controller keeps changing the operator's objects. |
-      | Certificate expiry | `dedalus_operator_certificate_expiry_timestamp_seconds - time() < 14 * 86400` | By \
-      default, the operator renews 30 days before expiry. `status.tls.certificateExpiry` shows the affected \
-      protocol. |
-      | Slow planning | `rate(dedalus_operator_plan_seconds_sum[1h]) / rate(dedalus_operator_plan_seconds_count[1h])` \
-      | The mean time to compute a plan. |
-
-      ### Protocols
-
-      These metrics also have the labels `namespace` and `protocol`. Only the leader exports them, from a
-      protocol's first reconcile until its deletion. `kubectl --namespace dedalus get lease` shows the
-      leader. The gauges have the values of the last reconcile. The backup metrics are absent while
-      `status.backup` is.
-
-      %s
-      ### Reconciliation and planning
-
-      These metrics cover all protocols.
-
-      %s
-      ### Certificates
-
-      The gauges cover all protocols, and are NaN if there is none. A deleted protocol counts for another
-      15 minutes.
-
-      %s
-      ### JVM and process
-
-      | Prefix | Covers |
-      | --- | --- |
-      | `jvm_` | Memory, garbage collection and threads. |
-      | `process_`, `system_` | CPU time, open files and system load. |
-      | `http_server_`, `worker_pool_`, `netty_` | The operator's HTTP server, which serves probes and metrics. |
-      """;
-
   @Test
   void theManualHasTheGeneratedReference() throws IOException {
     InstantSource clock = InstantSource.system();
@@ -81,7 +35,7 @@ class MetricsPageTest {
         Stream.of(ProtocolGauge.values())
             .map(gauge -> row(gauge.id(), "gauge", gauge.labels(), gauge.description()));
     String generated =
-        TEMPLATE.formatted(
+        page(
             table(gauges, rows(registry -> new ProtocolMetrics(registry, protocol, () -> 0))),
             table(
                 rows(registry -> new ReconcileMetrics(registry, clock)),
@@ -128,5 +82,53 @@ class MetricsPageTest {
   private static String row(String name, String type, List<String> labels, String description) {
     String names = labels.stream().map(label -> "`" + label + "`").collect(joining(", "));
     return "| `%s` | %s | %s | %s. |\n".formatted(name.replace('.', '_'), type, names, description);
+  }
+
+  private static String page(Object... sections) {
+    return """
+
+    The operator serves its metrics at `/q/metrics` on port 8080. A timer has the series `_count`,
+    `_sum` and `_max`. The operator does not export the metrics of the Java Operator SDK
+    (`operator_sdk_*`), so dashboards and alerts for those stay empty.
+
+    | Concern | Query | How to read it |
+    | --- | --- | --- |
+    | Stuck reconcile | `dedalus_operator_reconcile_oldest_seconds > 60` | No reconcile should take that long. |
+    | Conflict | `rate(dedalus_operator_objects_written_total[10m])` | A steady rate suggests that another \
+    controller keeps changing the operator's objects. |
+    | Certificate expiry | `dedalus_operator_certificate_expiry_timestamp_seconds - time() < 14 * 86400` | By \
+    default, the operator renews 30 days before expiry. `status.tls.certificateExpiry` shows the affected \
+    protocol. |
+    | Slow planning | `rate(dedalus_operator_plan_seconds_sum[1h]) / rate(dedalus_operator_plan_seconds_count[1h])` \
+    | The mean time to compute a plan. |
+
+    ### Protocols
+
+    These metrics also have the labels `namespace` and `protocol`. Only the leader exports them, from a
+    protocol's first reconcile until its deletion. `kubectl --namespace dedalus get lease` shows the
+    leader. The gauges have the values of the last reconcile. The backup metrics are absent while
+    `status.backup` is.
+
+    %s
+    ### Reconciliation and planning
+
+    These metrics cover all protocols.
+
+    %s
+    ### Certificates
+
+    The gauges cover all protocols, and are NaN if there is none. A deleted protocol counts for another
+    15 minutes.
+
+    %s
+    ### JVM and process
+
+    | Prefix | Covers |
+    | --- | --- |
+    | `jvm_` | Memory, garbage collection and threads. |
+    | `process_`, `system_` | CPU time, open files and system load. |
+    | `http_server_`, `worker_pool_`, `netty_` | The operator's HTTP server, which serves probes and metrics. |
+    """
+        .formatted(sections);
   }
 }

@@ -13,56 +13,10 @@ import org.junit.jupiter.api.Test;
 class ConditionsPageTest {
   private static final Path PAGE = Path.of("../docs/reference/conditions.md");
 
-  private static final String TEMPLATE =
-      """
-      # Conditions and events
-
-      <!-- Do not edit. ConditionsPageTest rewrites this page with -Daccept=true. -->
-
-      *This page is generated from the definitions of the conditions, reasons and events in `crds/`.*
-
-      `kubectl get ded` shows the `Ready` condition of each `DedalusProtocol`, and
-      `kubectl dedalus status NAME` shows all conditions. Types and reasons are stable, so scripts and
-      alerts can rely on them. Messages may change. To diagnose a problem by its symptom, see
-      [Troubleshooting](../operate/troubleshooting.md).
-
-      ## Condition types
-
-      | Condition | True when |
-      | --- | --- |
-      %s
-      - `Reconciling` and `Stalled` are never both true.
-      - `Degraded` is independent of `Ready`. It is true with all pods ready if a volume has a problem.
-        It is false with no pod ready while a new protocol starts, or if its spec has never been valid.
-      - While the operator waits for something, `Ready`, `Reconciling` and `PlanAccepted` have the same
-        reason.
-      - While `Stalled` is true, `Ready` and `PlanAccepted` have its reason too. A plan that was already
-        running keeps running, so `Ready=False` does not always mean an outage.
-
-      Each condition has an `observedGeneration`. `status.observedGeneration` is -1 until the operator
-      first processes the spec. The status follows the kstatus conventions: `Reconciling` means in
-      progress, `Stalled` means failed, and otherwise `Ready` decides. Flux needs no plugin, but Argo CD
-      needs the chart's [health check](../operate/gitops.md).
-      %s
-      ## Events
-
-      `kubectl events --for dedalusprotocol/NAME` lists the events of a protocol.
-
-      | Reason | Type | Emitted when |
-      | --- | --- | --- |
-      %s\
-      | `CertificateProblem`, `QuorumInOneZone` | Warning | A condition has taken this reason. |
-      | A reason of `Stalled` or `Degraded` | Warning | That condition has become true, or its reason has \
-      changed while it is true. |
-
-      The operator corrects drift at most five times in ten minutes for each object. After that, it
-      reports `FieldConflict`. An object that is created late because of a quota does not count as drift.
-      """;
-
   @Test
   void theManualHasTheGeneratedReference() throws IOException {
     String generated =
-        TEMPLATE.formatted(
+        page(
             Stream.of(ConditionType.values())
                 .map(type -> row(type, type.meaning()))
                 .collect(joining()),
@@ -124,5 +78,53 @@ class ConditionsPageTest {
 
   private static String row(Enum<?> name, String... cells) {
     return "| `" + name.name() + "` | " + String.join(" | ", cells) + " |\n";
+  }
+
+  private static String page(Object... sections) {
+    return """
+    # Conditions and events
+
+    <!-- Do not edit. ConditionsPageTest rewrites this page with -Daccept=true. -->
+
+    *This page is generated from the definitions of the conditions, reasons and events in `crds/`.*
+
+    `kubectl get ded` shows the `Ready` condition of each `DedalusProtocol`, and
+    `kubectl dedalus status NAME` shows all conditions. Types and reasons are stable, so scripts and
+    alerts can rely on them. Messages may change. To diagnose a problem by its symptom, see
+    [Troubleshooting](../operate/troubleshooting.md).
+
+    ## Condition types
+
+    | Condition | True when |
+    | --- | --- |
+    %s
+    - `Reconciling` and `Stalled` are never both true.
+    - `Degraded` is independent of `Ready`. It is true with all pods ready if a volume has a problem.
+      It is false with no pod ready while a new protocol starts, or if its spec has never been valid.
+    - While the operator waits for something, `Ready`, `Reconciling` and `PlanAccepted` have the same
+      reason.
+    - While `Stalled` is true, `Ready` and `PlanAccepted` have its reason too. A plan that was already
+      running keeps running, so `Ready=False` does not always mean an outage.
+
+    Each condition has an `observedGeneration`. `status.observedGeneration` is -1 until the operator
+    first processes the spec. The status follows the kstatus conventions: `Reconciling` means in
+    progress, `Stalled` means failed, and otherwise `Ready` decides. Flux needs no plugin, but Argo CD
+    needs the chart's [health check](../operate/gitops.md).
+    %s
+    ## Events
+
+    `kubectl events --for dedalusprotocol/NAME` lists the events of a protocol.
+
+    | Reason | Type | Emitted when |
+    | --- | --- | --- |
+    %s\
+    | `CertificateProblem`, `QuorumInOneZone` | Warning | A condition has taken this reason. |
+    | A reason of `Stalled` or `Degraded` | Warning | That condition has become true, or its reason has \
+    changed while it is true. |
+
+    The operator corrects drift at most five times in ten minutes for each object. After that, it
+    reports `FieldConflict`. An object that is created late because of a quota does not count as drift.
+    """
+        .formatted(sections);
   }
 }
