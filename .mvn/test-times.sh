@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Sourced by ./build.
 
 # Prints the time since the script started, and the ten slowest test classes.

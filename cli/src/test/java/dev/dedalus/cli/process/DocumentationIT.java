@@ -39,8 +39,16 @@ class DocumentationIT {
 
   @Test
   void commandsThatStartNothingAreDone() throws Exception {
-    Set<String> commands = commands("check", "convert", "explain", "plan", "test");
+    Set<String> commands = commands("check", "explain", "plan", "test");
     assertFalse(commands.isEmpty());
+    // The help text wraps the long examples of convert, but the generated page does not.
+    List<String> conversions =
+        Files.readAllLines(CliProcess.ROOT.resolve("docs/reference/commands.md")).stream()
+            .filter(line -> line.startsWith("dedalus convert --from "))
+            .map(line -> line.substring("dedalus ".length()))
+            .toList();
+    assertFalse(conversions.isEmpty());
+    commands.addAll(conversions);
     commands.parallelStream().forEach(command -> assertDoneInProcess(words(command)));
   }
 
