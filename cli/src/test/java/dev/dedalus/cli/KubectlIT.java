@@ -143,7 +143,9 @@ class KubectlIT {
 
     Outcome other = plugin("approve", "voting-small", "--plan", "voting-small-0123456789");
     assertEquals(1, other.status());
-    assertTrue(other.errors().contains("the proposed plan is " + PLAN + ": see kubectl dedalus diff"), other.errors());
+    assertTrue(
+        other.errors().contains("the proposed plan is " + PLAN + ": see kubectl dedalus diff"),
+        other.errors());
     assertEquals("", cluster.kubectl("get", "dedplan", "-n", NAMESPACE, PLAN, "-o", APPROVED));
 
     Outcome approved = plugin("approve", "voting-small", "--plan", PLAN);
