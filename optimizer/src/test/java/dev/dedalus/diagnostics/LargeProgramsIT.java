@@ -7,12 +7,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Every program within the limits gets its answer in 512 MiB; the time is a guard against hangs.
  */
+@Tag("slow-large-programs")
 class LargeProgramsIT {
   private static final Path EXPECTED = Path.of("src/test/resources/dev/dedalus/large-programs.txt");
   private static final int MINUTES_MAX = 5;
