@@ -106,4 +106,5 @@ nav:
       - Processes: internals/processes.md
       - Images: internals/images.md
       - How the project is tested: internals/verification.md
+      - Benchmark methods: internals/benchmarks.md
       - Design decisions: decisions/index.md
