@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The last test of each library protocol states its guarantee, and passes a fault search. */
+/** The guarantee of each library protocol passes a fault search. */
 @Tag("slow-explore")
 class GuaranteesTest {
   private static final TestSeeds SEEDS = TestSeeds.of("guarantees", 1, 1).withDatedCount(1);
@@ -35,7 +35,7 @@ class GuaranteesTest {
       for (long seed : seeds) {
         explore(Placement.asWritten(program), seed);
         Placement rewritten = RandomComposition.of(program, seed);
-        if (TestRunner.inlined(rewritten, Checker.tests(program).getLast()).isEmpty()) {
+        if (TestRunner.inlined(rewritten, guarantee(program)).isEmpty()) {
           explore(rewritten, seed);
         }
       }
@@ -64,8 +64,16 @@ class GuaranteesTest {
     return ProgramLibrary.text(name).orElseThrow();
   }
 
+  /** The last test with generated clients states the guarantee. */
+  private static ScriptedTest guarantee(CheckedProgram program) {
+    return Checker.tests(program).stream()
+        .filter(test -> test.clients().isPresent())
+        .toList()
+        .getLast();
+  }
+
   private static void explore(Placement placement, long seed) {
-    ScriptedTest test = Checker.tests(placement.program()).getLast();
+    ScriptedTest test = guarantee(placement.program());
     TestResult result =
         Explorer.explore(placement, test, new Explorer.Options(seed, RUNS, true), new AllCores());
     Tested.assertPasses(result);
