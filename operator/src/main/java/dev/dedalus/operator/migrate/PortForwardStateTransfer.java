@@ -1,39 +1,16 @@
 package dev.dedalus.operator.migrate;
 
-import dev.dedalus.admin.plan.PlanFile;
-import dev.dedalus.admin.plan.RecordedProgram;
-import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
-import dev.dedalus.admin.transfer.RestoreCoordinator;
-import dev.dedalus.admin.transfer.ShardHost;
-import dev.dedalus.admin.transfer.TransferProtocol;
-import dev.dedalus.crds.resource.PlanResource;
-import dev.dedalus.crds.resource.PodEndpoint;
-import dev.dedalus.inputs.RecordedState;
 import dev.dedalus.operator.build.Blueprint;
-import dev.dedalus.operator.build.NodePod;
-import dev.dedalus.placement.ShardRange;
-import dev.dedalus.plan.Conversion;
-import dev.dedalus.plan.PlanFormatException;
-import dev.dedalus.plan.PlanJson;
-import dev.dedalus.plan.SchemaChange;
-import dev.dedalus.replication.ReplicatedLog;
-import dev.dedalus.value.Value.NodeValue;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.Base64;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
@@ -88,16 +65,11 @@ public final class PortForwardStateTransfer implements StateTransfer {
       throws IOException {
     forget(preparation -> preparation.isOver(clock.instant()));
     abandon(protocol(to));
-    Optional<SchemaChange> change = RecordedState.change(from.plan(), to.plan());
-    Conversion conversion = change.map(SchemaChange::conversion).orElse(Conversion.NONE);
-    PreCopyTransfer transfer =
-        new PreCopyTransfer(
-            handover(client, to, conversion),
-            change.flatMap(SchemaChange::resize),
-            logs(client, from, to));
+    PodTransfers pods = new PodTransfers(client);
+    PreCopyTransfer transfer = pods.create(from, to);
     Preparation preparation = new Preparation(move(to), processes, transfer, clock.instant());
     try {
-      transfer.begin(nodes(from), ports(client, from));
+      pods.begin(transfer, from);
       transfer.catchUp();
     } catch (IOException | RuntimeException failed) {
       preparation.close();
@@ -144,7 +116,7 @@ public final class PortForwardStateTransfer implements StateTransfer {
         forget(preparation.get()::equals);
       }
     }
-    var _ = handover(client, to, Conversion.NONE).release();
+    new PodTransfers(client).release(to);
   }
 
   @Override
@@ -175,66 +147,11 @@ public final class PortForwardStateTransfer implements StateTransfer {
         .filter(preparation -> preparation.move().equals(move(to)));
   }
 
-  /** Returns the logs whose replicas must be at one position, because the program changes. */
-  private static List<ReplicatedLog> logs(KubernetesClient client, Blueprint from, Blueprint to)
-      throws IOException {
-    if (RecordedState.haveSameProgram(from.plan(), to.plan())) {
-      return List.of();
-    }
-    try {
-      return new RecordedProgram(planText(client, from))
-          .logsBefore(PlanJson.readProgram(planText(client, to)));
-    } catch (PlanFormatException e) {
-      throw new IOException(
-          "ConfigMap " + to.planName() + " has no valid plan: " + e.getMessage(), e);
-    }
-  }
-
-  private static String planText(KubernetesClient client, Blueprint blueprint) throws IOException {
-    String name = blueprint.planName();
-    ConfigMap map = client.configMaps().inNamespace(blueprint.namespace()).withName(name).get();
-    String packed = map == null ? null : map.getBinaryData().get(PlanResource.WHOLE_PLAN);
-    if (packed == null) {
-      throw new IOException("there is no ConfigMap " + name + " with a plan");
-    }
-    return PlanFile.text(
-        new ByteArrayInputStream(Base64.getDecoder().decode(packed)), "in ConfigMap " + name);
-  }
-
   private static String move(Blueprint blueprint) {
     return String.valueOf(blueprint.move());
   }
 
   private static ResourceID protocol(Blueprint blueprint) {
     return new ResourceID(blueprint.protocol(), blueprint.namespace());
-  }
-
-  private static RestoreCoordinator handover(
-      KubernetesClient client, Blueprint to, Conversion conversion) {
-    return new RestoreCoordinator(move(to), nodes(to), ports(client, to), conversion);
-  }
-
-  private static SortedMap<String, ShardHost> nodes(Blueprint blueprint) {
-    SortedMap<String, ShardHost> nodes = new TreeMap<>();
-    int shards = RecordedState.shards(blueprint.plan());
-    for (NodePod pod : NodePod.ofLogged(blueprint)) {
-      ShardRange range =
-          shards == 1
-              ? ShardRange.WHOLE
-              : ShardRange.ofPartition(pod.partition(), pod.part().partitions(), shards);
-      nodes.put(
-          pod.node(), new ShardHost(new NodeValue(pod.part().component(), pod.instance()), range));
-    }
-    return nodes;
-  }
-
-  private static Map<String, Endpoint> ports(KubernetesClient client, Blueprint blueprint) {
-    Map<String, Endpoint> ports = new TreeMap<>();
-    for (NodePod pod : NodePod.ofLogged(blueprint)) {
-      ports.put(
-          pod.node(),
-          new PodEndpoint(client, blueprint.namespace(), pod.pod(), TransferProtocol.POD_PORT));
-    }
-    return ports;
   }
 }

@@ -145,6 +145,13 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
     return pauseMillis;
   }
 
+  /** Returns the progress of all cuts. Any thread may call this method. */
+  PreCopyTransfer.Progress progress() {
+    long received = copies.values().stream().mapToLong(SnapshotClient::receivedBytes).sum();
+    long announced = copies.values().stream().mapToLong(SnapshotClient::announcedBytes).sum();
+    return new PreCopyTransfer.Progress(received, announced, received);
+  }
+
   @Override
   public SortedMap<String, ShardHost> nodes() {
     return nodes;

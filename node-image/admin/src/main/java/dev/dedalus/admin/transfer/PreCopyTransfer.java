@@ -36,9 +36,18 @@ public final class PreCopyTransfer implements Closeable {
   private final List<ReplicatedLog> logs;
   private final List<RestoreTargets> parts = new ArrayList<>();
   private final List<String> onlyScanned = new ArrayList<>();
-  private Optional<ConsistentSnapshot> copies = Optional.empty();
+  private volatile Optional<ConsistentSnapshot> copies = Optional.empty();
   private Optional<ResizeGuard> guard = Optional.empty();
   private ReplicaPositions positions = new ReplicaPositions(List.of(), List.of());
+
+  /**
+   * How far a transfer has come. Each file of a source node counts once, in the bulk copy and in
+   * every delta.
+   *
+   * @param totalBytes the size of the files that the source nodes have announced so far
+   * @param relayedBytes the bytes of files that the coordinator has read from the source nodes
+   */
+  public record Progress(long copiedBytes, long totalBytes, long relayedBytes) {}
 
   private record Patience(Duration limit, Duration pause) {}
 
@@ -155,7 +164,17 @@ public final class PreCopyTransfer implements Closeable {
    */
   public void follow() throws IOException {
     transferDelta();
-    repeatWhile(() -> guard.flatMap(ResizeGuard::obstacle).or(positions::obstacle), IN_CUTOVER);
+    repeatWhile(this::obstacle, IN_CUTOVER);
+  }
+
+  /** Returns why the target nodes must not start from the latest round, or empty if they may. */
+  public Optional<String> obstacle() {
+    return guard.flatMap(ResizeGuard::obstacle).or(positions::obstacle);
+  }
+
+  /** Returns the progress. Any thread may call this method. */
+  public Progress progress() {
+    return copies.map(ConsistentSnapshot::progress).orElse(new Progress(0, 0, 0));
   }
 
   private void repeatWhile(Supplier<Optional<String>> check, Patience patience) throws IOException {
@@ -177,7 +196,13 @@ public final class PreCopyTransfer implements Closeable {
     }
   }
 
-  private void transferDelta() throws IOException {
+  /**
+   * Transfers one round of changes, and waits until they are durable. Check {@link #obstacle}
+   * before the target nodes are released.
+   *
+   * @throws IOException if a node is unavailable
+   */
+  public void transferDelta() throws IOException {
     ConsistentSnapshot snapshot = copies.orElseThrow();
     snapshot.copyChanges();
     readReports(snapshot);

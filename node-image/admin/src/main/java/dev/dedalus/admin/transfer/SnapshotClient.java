@@ -10,6 +10,7 @@ import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,6 +31,8 @@ public final class SnapshotClient implements Closeable {
   private final String name;
   private final TransferConnection connection;
   private final List<CopyReport.Maximum> maxima = new ArrayList<>();
+  private final AtomicLong announcedBytes = new AtomicLong();
+  private final AtomicLong receivedBytes = new AtomicLong();
   private boolean wantsReport;
   private long size = -1;
   private long left;
@@ -196,6 +199,7 @@ public final class SnapshotClient implements Closeable {
     }
     size = TransferConnection.number(line, TransferProtocol.BYTES);
     left = size;
+    announcedBytes.addAndGet(size);
     return size;
   }
 
@@ -210,7 +214,16 @@ public final class SnapshotClient implements Closeable {
       }
       to.write(piece, 0, read);
       left -= read;
+      receivedBytes.addAndGet(read);
     }
+  }
+
+  long announcedBytes() {
+    return announcedBytes.get();
+  }
+
+  long receivedBytes() {
+    return receivedBytes.get();
   }
 
   @Override

@@ -1,0 +1,104 @@
+package dev.dedalus.operator.migrate;
+
+import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.admin.plan.RecordedProgram;
+import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.PreCopyTransfer;
+import dev.dedalus.admin.transfer.RestoreCoordinator;
+import dev.dedalus.admin.transfer.ShardHost;
+import dev.dedalus.admin.transfer.TransferProtocol;
+import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.crds.resource.PodEndpoint;
+import dev.dedalus.inputs.RecordedState;
+import dev.dedalus.operator.build.Blueprint;
+import dev.dedalus.operator.build.NodePod;
+import dev.dedalus.placement.ShardRange;
+import dev.dedalus.plan.Conversion;
+import dev.dedalus.plan.PlanFormatException;
+import dev.dedalus.plan.PlanJson;
+import dev.dedalus.plan.SchemaChange;
+import dev.dedalus.replication.ReplicatedLog;
+import dev.dedalus.value.Value.NodeValue;
+import io.fabric8.kubernetes.api.model.ConfigMap;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Creates the state transfers between the pods of two plans. */
+record PodTransfers(KubernetesClient client) {
+  /** Prepares a transfer, without connecting to any pod. */
+  PreCopyTransfer create(Blueprint from, Blueprint to) throws IOException {
+    Optional<SchemaChange> change = RecordedState.change(from.plan(), to.plan());
+    Conversion conversion = change.map(SchemaChange::conversion).orElse(Conversion.NONE);
+    return new PreCopyTransfer(
+        coordinator(to, conversion), change.flatMap(SchemaChange::resize), logs(from, to));
+  }
+
+  /** Performs the bulk copy of a transfer from the pods of a plan. */
+  void begin(PreCopyTransfer transfer, Blueprint from) throws IOException {
+    transfer.begin(nodes(from), ports(from));
+  }
+
+  /** Starts the nodes of a committed plan over new connections. */
+  void release(Blueprint to) throws IOException {
+    var _ = coordinator(to, Conversion.NONE).release();
+  }
+
+  /** Returns the logs whose replicas must be at one position, because the program changes. */
+  private List<ReplicatedLog> logs(Blueprint from, Blueprint to) throws IOException {
+    if (RecordedState.haveSameProgram(from.plan(), to.plan())) {
+      return List.of();
+    }
+    try {
+      return new RecordedProgram(planText(from)).logsBefore(PlanJson.readProgram(planText(to)));
+    } catch (PlanFormatException e) {
+      throw new IOException(
+          "ConfigMap " + to.planName() + " has no valid plan: " + e.getMessage(), e);
+    }
+  }
+
+  private String planText(Blueprint blueprint) throws IOException {
+    String name = blueprint.planName();
+    ConfigMap map = client.configMaps().inNamespace(blueprint.namespace()).withName(name).get();
+    String packed = map == null ? null : map.getBinaryData().get(PlanResource.WHOLE_PLAN);
+    if (packed == null) {
+      throw new IOException("there is no ConfigMap " + name + " with a plan");
+    }
+    return PlanFile.text(
+        new ByteArrayInputStream(Base64.getDecoder().decode(packed)), "in ConfigMap " + name);
+  }
+
+  private RestoreCoordinator coordinator(Blueprint to, Conversion conversion) {
+    return new RestoreCoordinator(String.valueOf(to.move()), nodes(to), ports(to), conversion);
+  }
+
+  private static SortedMap<String, ShardHost> nodes(Blueprint blueprint) {
+    SortedMap<String, ShardHost> nodes = new TreeMap<>();
+    int shards = RecordedState.shards(blueprint.plan());
+    for (NodePod pod : NodePod.ofLogged(blueprint)) {
+      ShardRange range =
+          shards == 1
+              ? ShardRange.WHOLE
+              : ShardRange.ofPartition(pod.partition(), pod.part().partitions(), shards);
+      nodes.put(
+          pod.node(), new ShardHost(new NodeValue(pod.part().component(), pod.instance()), range));
+    }
+    return nodes;
+  }
+
+  private Map<String, Endpoint> ports(Blueprint blueprint) {
+    Map<String, Endpoint> ports = new TreeMap<>();
+    for (NodePod pod : NodePod.ofLogged(blueprint)) {
+      ports.put(
+          pod.node(),
+          new PodEndpoint(client, blueprint.namespace(), pod.pod(), TransferProtocol.POD_PORT));
+    }
+    return ports;
+  }
+}
