@@ -38,7 +38,7 @@ enum ProductModule {
       List.of(VALUES, CLIENT, OPTIMIZER, ADMIN),
       "process",
       "health",
-      "transport.tls",
+      "transport.tls transport.forwarding",
       "wal transport",
       "storage",
       "engine.storage quota",
@@ -48,7 +48,7 @@ enum ProductModule {
       "engine.io",
       "engine",
       "transfer router.request router.access",
-      "router.http router.binary",
+      "router.http router.binary router.succession",
       "node router",
       "replicas training"),
   CRDS(

@@ -61,6 +61,7 @@ public record NodeSettings(
   NetworkSettings network() {
     return NetworkSettings.of(plan, node.name(), epoch, port)
         .withTls(tls)
+        .withRouters(routers)
         .withGroup(
             CarryingParts.othersOf(placement, node).stream()
                 .map(PhysicalNode::name)

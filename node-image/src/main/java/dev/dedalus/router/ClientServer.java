@@ -2,7 +2,6 @@ package dev.dedalus.router;
 
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.frame.FrameDecoder;
-import dev.dedalus.process.ListenAddress;
 import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.router.access.ConnectionAccess;
 import dev.dedalus.router.binary.BinaryApi;
@@ -15,14 +14,12 @@ import dev.dedalus.router.http.HttpConnection;
 import dev.dedalus.router.http.OutputShutdown;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.ConnectionLimits;
-import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelPipeline;
+import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.group.ChannelGroup;
@@ -30,8 +27,6 @@ import io.netty.channel.group.ChannelGroupFuture;
 import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
-import io.netty.channel.socket.nio.NioChannelOption;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpContentDecompressor;
 import io.netty.handler.codec.http.HttpDecoderConfig;
@@ -42,17 +37,15 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.StandardSocketOptions;
-import java.nio.channels.ServerSocketChannel;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The server for clients, which accepts HTTP/1.1 and binary frames on the same port. The first
@@ -95,30 +88,15 @@ final class ClientServer implements AutoCloseable {
 
   private final HandshakeExecutor handshakes;
   private final ChannelGroup connections;
-  private final Channel server;
+  private final EventLoop loop;
+  private final ClientListener listener;
 
   /**
-   * The {@code SO_REUSEPORT} option, or null if the system lacks it. It lets the routers of a new
-   * plan bind the port before the old routers release it, so that no connection is refused.
-   */
-  private static final @Nullable ChannelOption<Boolean> SHARED =
-      isShared() ? NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT) : null;
-
-  private static boolean isShared() {
-    try (ServerSocketChannel any = ServerSocketChannel.open()) {
-      return any.supportedOptions().contains(StandardSocketOptions.SO_REUSEPORT);
-    } catch (IOException e) {
-      return false;
-    }
-  }
-
-  /**
-   * Starts listening.
+   * Creates a server that does not listen yet.
    *
    * @param group a single-threaded group, whose thread also runs the request tracker
    * @param port the client port, or 0 for any free port
    * @param cors the origins whose web pages may send requests
-   * @throws IOException if the port is in use
    */
   ClientServer(
       EventLoopGroup group,
@@ -127,8 +105,7 @@ final class ClientServer implements AutoCloseable {
       HttpApi http,
       BinaryApi binary,
       FlushPass pass,
-      ClientPortSecurity security)
-      throws IOException {
+      ClientPortSecurity security) {
     this.cors = cors;
     this.http = http;
     this.binary = binary;
@@ -141,39 +118,35 @@ final class ClientServer implements AutoCloseable {
         new HandshakeExecutor(
             group.next(), handshakeThread, limits.handshakes(), this::setAccepting);
     this.connections = new DefaultChannelGroup(group.next());
-    ServerBootstrap bootstrap =
-        new ServerBootstrap()
-            .group(group)
-            .channel(NioServerSocketChannel.class)
-            .option(ChannelOption.SO_REUSEADDR, true)
-            .childOption(ChannelOption.TCP_NODELAY, true)
-            .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-            .childOption(
-                ChannelOption.WRITE_BUFFER_WATER_MARK,
-                new WriteBufferWaterMark(
-                    BinaryConnection.UNSENT_BYTES_MAX / 2, BinaryConnection.UNSENT_BYTES_MAX))
-            .childHandler(
-                new ChannelInitializer<SocketChannel>() {
-                  @Override
-                  protected void initChannel(SocketChannel channel) {
-                    accept(channel);
-                  }
-                });
-    if (SHARED != null) {
-      bootstrap.option(SHARED, true);
-    }
-    var bound = bootstrap.bind(ListenAddress.CLIENTS.withPort(port)).awaitUninterruptibly();
-    if (!bound.isSuccess()) {
-      throw new IOException(
-          "cannot listen on port " + port + ": it is in use, or permission was denied",
-          bound.cause());
-    }
-    server = bound.channel();
+    this.loop = group.next();
+    this.listener = new ClientListener(loop, port, this::accept);
   }
 
-  /** Returns the bound port. */
+  /** Binds the port. The future fails with an {@link IOException} if the port is in use. */
+  CompletableFuture<Void> listen() {
+    return CompletableFuture.supplyAsync(listener::listen, loop).thenCompose(bound -> bound);
+  }
+
+  /** Binds the port, and blocks until that is done. */
+  void listenNow() throws IOException {
+    try {
+      listen().join();
+    } catch (CompletionException failed) {
+      if (failed.getCause() instanceof IOException unbound) {
+        throw unbound;
+      }
+      throw failed;
+    }
+  }
+
+  /** Returns the port. */
   int port() {
-    return ((InetSocketAddress) server.localAddress()).getPort();
+    return listener.port();
+  }
+
+  /** Releases the port, and blocks until that is done. */
+  void stopListening() {
+    CompletableFuture.supplyAsync(listener::close, loop).thenCompose(closed -> closed).join();
   }
 
   /**
@@ -181,7 +154,7 @@ final class ClientServer implements AutoCloseable {
    * clients have one second to close their side, so that no response is truncated.
    */
   void finish() {
-    server.close().awaitUninterruptibly();
+    stopListening();
     ChannelGroupFuture closed = connections.newCloseFuture();
     for (Channel connection : connections) {
       // Write below the HTTP encoder, but through TLS. A closed connection has no handlers.
@@ -200,12 +173,14 @@ final class ClientServer implements AutoCloseable {
 
   @Override
   public void close() {
-    server.close().awaitUninterruptibly();
+    if (!loop.isShuttingDown()) {
+      stopListening();
+    }
     handshakeThread.shutdownNow();
   }
 
   private void setAccepting(boolean accepting) {
-    server.config().setAutoRead(accepting);
+    listener.setAccepting(accepting);
   }
 
   private void accept(SocketChannel channel) {
@@ -217,6 +192,13 @@ final class ClientServer implements AutoCloseable {
       var _ = channel.close();
       return;
     }
+    channel
+        .config()
+        .setTcpNoDelay(true)
+        .setAllowHalfClosure(true)
+        .setWriteBufferWaterMark(
+            new WriteBufferWaterMark(
+                BinaryConnection.UNSENT_BYTES_MAX / 2, BinaryConnection.UNSENT_BYTES_MAX));
     connections.add(channel);
     channel.pipeline().addLast(new SocketCounter(counters));
     Runnable authenticated = () -> unauthenticated.remove(channel);

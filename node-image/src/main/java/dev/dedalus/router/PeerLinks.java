@@ -8,10 +8,14 @@ import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.request.NodeLinks;
 import dev.dedalus.router.request.RouterLinks;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.transport.HomeRouter;
 import dev.dedalus.transport.PeerNetwork;
+import dev.dedalus.transport.RouterChannels;
 import dev.dedalus.transport.RowBytes;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.value.Row;
+import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * The router's links to nodes and other routers; at the end of each pass of the loop, received
@@ -19,6 +23,9 @@ import dev.dedalus.value.Row;
  */
 final class PeerLinks implements NodeLinks, RouterLinks, FlushPass.Flushable {
   private final PeerNetwork network;
+  private final RouterChannels routers;
+  private final List<String> routerNames =
+      IntStream.range(0, HomeRouter.ROUTERS_MAX).mapToObj(router -> "router-" + router).toList();
   private final WireRelations relations;
   private final FlushPass pass;
   private final CreditLedger credit;
@@ -28,9 +35,15 @@ final class PeerLinks implements NodeLinks, RouterLinks, FlushPass.Flushable {
 
   PeerLinks(PeerNetwork network, WireRelations relations, FlushPass pass, CreditLedger credit) {
     this.network = network;
+    this.routers = new RouterChannels(network);
     this.relations = relations;
     this.pass = pass;
     this.credit = credit;
+  }
+
+  /** Returns the number of a router, or -1 for any other name. */
+  int routerNumber(String name) {
+    return routerNames.indexOf(name);
   }
 
   /** Returns the counter of passes that received or sent a message. */
@@ -69,7 +82,12 @@ final class PeerLinks implements NodeLinks, RouterLinks, FlushPass.Flushable {
   @Override
   public void send(int router, Relation relation, Row row) {
     stage();
-    network.send("router-" + router, relations.number(relation.name()), null, row);
+    network.send(routerNames.get(router), relations.number(relation.name()), null, row);
+  }
+
+  @Override
+  public RouterChannels.State watch(int router) {
+    return routers.watch(routerNames.get(router));
   }
 
   private final class NodeLink implements Link {

@@ -56,7 +56,8 @@ public final class RouterMain {
             options.healthPort(),
             options.limits(),
             options.origins(),
-            security);
+            security,
+            options.listensLater());
     return new RouterLifecycle(settings, options.addresses(), options.answersMax(), System.out, log)
         .run();
   }

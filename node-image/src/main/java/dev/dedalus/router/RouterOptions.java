@@ -18,6 +18,7 @@ import java.util.TreeMap;
  * @param origins the origins whose web pages may send requests
  * @param files the files that the options name; pods use environment variables instead
  * @param answersMax how long in-flight requests may take during a graceful shutdown
+ * @param listensLater whether the client port stays unbound until a migration has committed
  */
 record RouterOptions(
     Path plan,
@@ -29,7 +30,8 @@ record RouterOptions(
     RouterLimits limits,
     CorsPolicy origins,
     ClientPortFiles files,
-    Duration answersMax) {
+    Duration answersMax,
+    boolean listensLater) {
   private static final int DRAIN_SECONDS = 10;
   private static final String NAME = "router-";
   private static final List<String> NAMES =
@@ -46,13 +48,14 @@ record RouterOptions(
           "--tls-key",
           "--client-ca",
           "--access",
+          "--listen",
           "--drain-seconds");
 
   /** The usage message. */
   static final String USAGE =
       "usage: dedalus-router --plan FILE --node router-N --addresses FILE [--port P]"
           + " [--client-port P] [--health-port P] [--window REQUESTS]"
-          + " [--allowed-origins ORIGIN,..] [--drain-seconds S]"
+          + " [--allowed-origins ORIGIN,..] [--drain-seconds S] [--listen now|later]"
           + " [--tls-cert FILE --tls-key FILE [--client-ca FILE]] [--access FILE]";
 
   /**
@@ -102,7 +105,15 @@ record RouterOptions(
             path(given, "--tls-key"),
             path(given, "--client-ca"),
             path(given, "--access")),
-        Duration.ofSeconds(number(given, "--drain-seconds", DRAIN_SECONDS, 0, 300)));
+        Duration.ofSeconds(number(given, "--drain-seconds", DRAIN_SECONDS, 0, 300)),
+        listensLater(given.getOrDefault("--listen", "now")));
+  }
+
+  private static boolean listensLater(String when) {
+    if (!when.equals("now") && !when.equals("later")) {
+      throw new IllegalArgumentException("--listen must be now or later, not " + when);
+    }
+    return when.equals("later");
   }
 
   private static Optional<Path> path(Map<String, String> given, String name) {

@@ -3,6 +3,7 @@ package dev.dedalus.router;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
+import dev.dedalus.client.Opened;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.health.HealthServer;
 import dev.dedalus.health.Log;
@@ -13,6 +14,7 @@ import dev.dedalus.router.binary.BinaryApi;
 import dev.dedalus.router.http.HttpApi;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ClientCounters;
+import dev.dedalus.router.request.ForwardedRequests;
 import dev.dedalus.router.request.ProgramCatalogue;
 import dev.dedalus.router.request.ProgramRejection;
 import dev.dedalus.router.request.ReplyType;
@@ -24,13 +26,17 @@ import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.RoutingRequestSink;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.TimerWheel;
+import dev.dedalus.router.succession.PredecessorConnection;
+import dev.dedalus.router.succession.Successors;
 import dev.dedalus.transport.AddressBook;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.NetworkSettings;
 import dev.dedalus.transport.OversizedReply;
 import dev.dedalus.transport.PeerNetwork;
+import dev.dedalus.transport.ProtocolLevel;
 import dev.dedalus.transport.QuotaGrant;
 import dev.dedalus.transport.Receiver;
+import dev.dedalus.transport.RouterChannels;
 import dev.dedalus.transport.RouterRelations;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.transport.WireMessage;
@@ -40,6 +46,7 @@ import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -52,10 +59,15 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** A running router. One thread serves its peers, its clients and its timers. */
 final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoCloseable {
   private static final Optional<String> STOPPING = Optional.of("is shutting down");
+
+  /** How long {@link #hold} waits for the requests in flight. */
+  private static final long HOLD_MILLIS_MAX = 150;
 
   private final EventLoopGroup group =
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
@@ -69,6 +81,10 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
   private final CreditLedger credit;
   private final RequestTracker tracker;
   private final RequestForwarder forwarder;
+  private final ForwardedRequests forwarded;
+  private final RouterChannels channels;
+  private final Successors successors;
+  private final Supplier<ChannelHandler> predecessors;
   private final ClientServer clients;
   private final HealthServer health;
   private final CompletableFuture<String> outlived = new CompletableFuture<>();
@@ -96,20 +112,26 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
     List<RequestType> entries = RequestType.of(settings.placement(), catalogue);
     List<ReplyType> replies = ReplyType.of(settings.placement().program(), catalogue);
     this.decoder = new InboundDecoder(relations, replies, this);
-    network.listen();
 
     RouterLimits limits = settings.limits();
     long startNanos = System.nanoTime();
     this.tracker = new RequestTracker(entries, settings.placement(), peers, credit, limits, 0);
     SessionNumbers numbers = new SessionNumbers(settings.router(), settings.routers(), random);
-    this.forwarder =
-        new RequestForwarder(settings.router(), tracker, entries, replies, peers, limits);
+    this.forwarder = new RequestForwarder(settings.router(), tracker, replies, peers, limits);
+    this.forwarded = new ForwardedRequests(tracker, entries, peers);
+    this.channels = new RouterChannels(network);
+    this.successors =
+        new Successors(
+            settings.name(), loop, channels, pass, catalogue, replies, tracker.cutover());
     ClientCounters counters = new ClientCounters();
     RouterMetrics.register(registry, tracker, counters, peers.passes());
     RouterMetrics.registerSecurity(registry, settings.security(), counters);
     Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, loop).join();
     ProcessMetrics.registerWork(registry, List.of(thread));
     RequestSink sink = new RoutingRequestSink(tracker, numbers, forwarder);
+    Opened greeting = new Opened(ClientValue.NOBODY, limits.payloadBytes(), catalogue);
+    this.predecessors = () -> new PredecessorConnection(greeting, entries, sink, pass);
+    network.listen();
     String title = settings.placement().program().source().name();
     this.clients =
         new ClientServer(
@@ -120,6 +142,10 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
             new BinaryApi(catalogue, entries, tracker, numbers, sink, limits, counters),
             pass,
             settings.security());
+    // No client knows a port that the router has chosen, so it needs no protection.
+    if (!settings.listensLater() || settings.clientPort() == 0) {
+      clients.listenNow();
+    }
     settings.security().start(catalogue.requestNames());
     // Health checks share the router's thread, so a stuck router fails them.
     this.health =
@@ -156,6 +182,24 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
       credit.advance(nowMillis);
     }
     tracker.advance(nowMillis);
+    forwarder.review();
+  }
+
+  @Override
+  public void routerLinkChanged() {
+    forwarder.review();
+  }
+
+  @Override
+  public void met(String peer, ProtocolLevel level) {
+    if (peers.routerNumber(peer) >= 0) {
+      forwarder.started(peers.routerNumber(peer));
+    }
+  }
+
+  @Override
+  public Optional<ChannelHandler> predecessorConnected() {
+    return Optional.of(predecessors.get());
   }
 
   @Override
@@ -179,6 +223,83 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
     network.addresses(addresses);
     hasAddresses = true;
     waitsFor = Optional.empty();
+    // The other routers learn from these connections that this router serves its sessions.
+    loop.execute(() ->
+        IntStream.range(0, settings.routers())
+            .filter(router -> router != settings.router())
+            .forEach(peers::watch));
+  }
+
+  /** Binds the client port, if it is not bound yet. May be called from any thread. */
+  CompletableFuture<Void> listen() {
+    return clients.listen();
+  }
+
+  /**
+   * Connects to the routers of the next plan; see {@link Successors#connect}. May be called from
+   * any thread.
+   *
+   * @param addresses {@code host:port} of the peer ports of router-0, router-1 and so on
+   */
+  CompletableFuture<Void> connectSuccessors(String planHash, List<String> addresses) {
+    return onLoop(() ->
+        successors.connect(planHash, addresses.stream().map(AddressBook.Address::parse).toList()));
+  }
+
+  /** Undoes {@link #connectSuccessors}, unless forwarding. May be called from any thread. */
+  void dropSuccessors() {
+    loop.execute(() -> {
+      if (!tracker.cutover().isForwarding()) {
+        successors.drop();
+      }
+    });
+  }
+
+  /**
+   * Queues new requests. The future completes when the requests in flight are answered, or after
+   * 150 ms. May be called from any thread.
+   */
+  CompletableFuture<Void> hold() {
+    return onLoop(() -> {
+      tracker.cutover().hold();
+      CompletableFuture<Void> quiet = new CompletableFuture<>();
+      awaitQuiet(quiet, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(HOLD_MILLIS_MAX));
+      return quiet;
+    });
+  }
+
+  private void awaitQuiet(CompletableFuture<Void> quiet, long untilNanos) {
+    if (System.nanoTime() - untilNanos >= 0
+        || !(tracker.cutover().awaitsNodes() || forwarder.awaitsHomes())) {
+      quiet.complete(null);
+    } else {
+      var _ = loop.schedule(() -> awaitQuiet(quiet, untilNanos), 2, TimeUnit.MILLISECONDS);
+    }
+  }
+
+  /** Ends a hold, unless forwarding. May be called from any thread. */
+  void resume() {
+    loop.execute(() -> {
+      tracker.cutover().resume();
+      forwarder.review();
+    });
+  }
+
+  /**
+   * Sends the held and all later requests to the next plan, irreversibly. They wait while no
+   * successor is connected. May be called from any thread.
+   */
+  CompletableFuture<Void> forward() {
+    return CompletableFuture.runAsync(
+        () -> {
+          tracker.cutover().forward(successors);
+          forwarder.review();
+        },
+        loop);
+  }
+
+  private CompletableFuture<Void> onLoop(Supplier<CompletableFuture<Void>> action) {
+    return CompletableFuture.supplyAsync(action, loop).thenCompose(done -> done);
   }
 
   /** Returns a future that completes with a message if a newer process supersedes this router. */
@@ -204,14 +325,14 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
       tracker.stop();
       log.info("shutting down; requests in flight: " + tracker.unanswered());
       // After a migration's rollback, the nodes never start, and clients should retry at once.
-      if (network.closeIfNeverAccepted(peer -> !peer.matches("router-[0-9]+"))) {
+      if (!tracker.cutover().isForwarding() && channels.closeNodesIfNeverAccepted()) {
         tracker.refuseUnsent();
       }
       tracker.schedule(
           answersMax.toMillis(),
           () -> {
-            tracker.giveUp();
             forwarder.giveUp();
+            tracker.giveUp();
           });
       awaitAnswers(answered);
     });
@@ -264,7 +385,7 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
   public void arrived(String relation, Row row) {
     try {
       if (relation.equals(RouterRelations.REQUEST.name())) {
-        forwarder.requested(row);
+        forwarded.requested(row);
       } else if (relation.equals(RouterRelations.ANSWER.name())) {
         answered(row);
       } else {
@@ -283,8 +404,8 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
           reply.client(),
           reply.id(),
           relations.relation(relations.relationOf(reply.tag())).name());
-    } else {
-      forwarder.answered(row);
+    } else if (peers.routerNumber(sender) >= 0) {
+      forwarder.answered(peers.routerNumber(sender), row);
     }
   }
 }

@@ -17,6 +17,7 @@ import dev.dedalus.router.request.RouterLimits;
  * @param healthPort the health and metrics port, or 0 for any free port
  * @param origins the origins whose web pages may send requests
  * @param security the loaded files of the client port, which the router reloads and closes
+ * @param listensLater whether the client port is bound only by {@link RouterProcess#listen}
  */
 record RouterSettings(
     Placement placement,
@@ -28,7 +29,8 @@ record RouterSettings(
     int healthPort,
     RouterLimits limits,
     CorsPolicy origins,
-    ClientPortSecurity security) {
+    ClientPortSecurity security,
+    boolean listensLater) {
   /** Creates the settings of a router whose client port has neither TLS nor rules. */
   RouterSettings(
       Placement placement,
@@ -50,7 +52,8 @@ record RouterSettings(
         healthPort,
         limits,
         origins,
-        ClientPortSecurity.none());
+        ClientPortSecurity.none(),
+        false);
   }
 
   /** Returns the process name, such as {@code router-0}. */

@@ -57,8 +57,13 @@ final class Connector {
       failed.run();
       return;
     }
-    String host = address.get().host();
-    int port = address.get().port();
+    connect(peer, address.get(), handler, failed);
+  }
+
+  /** Connects to a process that is not in the address book. */
+  void connect(String peer, Address address, ChannelHandler handler, Runnable failed) {
+    String host = address.host();
+    int port = address.port();
     byte[] number = NetUtil.createByteArrayFromIpAddressString(host);
     if (number != null) {
       try {

@@ -3,11 +3,13 @@ package dev.dedalus.transport;
 import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.transport.forwarding.ForwardOpen;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import dev.dedalus.transport.tls.PeerNames;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ final class IncomingConnection extends PeerConnection {
   private final Optional<ConnectionGuard> guard;
   private @Nullable Peer peer;
   private boolean repairing;
+  private boolean forwarding;
 
   IncomingConnection(PeerNetwork network, Optional<ConnectionGuard> guard) {
     super(network);
@@ -44,7 +47,7 @@ final class IncomingConnection extends PeerConnection {
 
   @Override
   boolean isGreeted() {
-    return peer != null || repairing;
+    return peer != null || repairing || forwarding;
   }
 
   @Override
@@ -81,6 +84,9 @@ final class IncomingConnection extends PeerConnection {
           REQUESTS,
           REPLIES,
           REFUSED,
+          FORWARD_OPEN,
+          FORWARD,
+          FORWARD_RESULT,
           REPAIR,
           REPAIR_DATA ->
           throw new MalformedFrameException("a " + frame.type() + " frame from a sender");
@@ -94,6 +100,8 @@ final class IncomingConnection extends PeerConnection {
       greet(channel, Hello.read(frame));
     } else if (frame.type() == FrameType.REPAIR) {
       repair(channel, RepairRequest.read(frame));
+    } else if (frame.type() == FrameType.FORWARD_OPEN) {
+      openForwarding(channel, ForwardOpen.read(frame));
     } else {
       throw new MalformedFrameException("a " + frame.type() + " frame before HELLO");
     }
@@ -111,10 +119,29 @@ final class IncomingConnection extends PeerConnection {
       network.counters().connectionsRefused.increment();
       out.refuse("the sender may not ask for a repair");
     } else if (request.plan().equals(settings.plan()) && request.to().equals(settings.self())) {
-      network.repairRequested(request, out);
+      network.receiver().repairRequested(request, out);
     } else {
       network.counters().connectionsRefused.increment();
       out.refuse(MISADDRESSED);
+    }
+  }
+
+  /** Passes the connection of a router of the previous plan to the receiver. */
+  private void openForwarding(Channel channel, ForwardOpen open) {
+    NetworkSettings settings = network.settings();
+    if (!authorizes(channel, open.from()) || !PeerNames.isRouter(open.from())) {
+      refuse(channel, new Refuse(Refuse.Reason.NAME, Epoch.NONE, "only a router may forward"));
+      return;
+    }
+    Optional<ChannelHandler> handler =
+        open.plan().equals(settings.plan()) && open.to().equals(settings.self())
+            ? network.receiver().predecessorConnected()
+            : Optional.empty();
+    if (handler.isEmpty()) {
+      refuse(channel, new Refuse(Refuse.Reason.PLAN, Epoch.NONE, MISADDRESSED));
+    } else {
+      forwarding = true;
+      channel.pipeline().replace(this, null, handler.get());
     }
   }
 

@@ -17,6 +17,8 @@ import java.util.Set;
  *     (docs/internals/peer-protocol.md)
  * @param silenceMillisMax how long a peer may acknowledge nothing before the connection is reopened
  * @param tls the credentials for mutual TLS, or empty for plaintext only
+ * @param routers the number of the plan's initial routers, which get the replies for a home router
+ *     that is down
  */
 public record NetworkSettings(
     String plan,
@@ -27,7 +29,8 @@ public record NetworkSettings(
     Set<String> group,
     long unconfirmedBytesMax,
     int silenceMillisMax,
-    Optional<PeerTls> tls) {
+    Optional<PeerTls> tls,
+    int routers) {
   /** The default acknowledgement timeout. */
   public static final int SILENCE_MILLIS_MAX = 3_000;
 
@@ -68,7 +71,8 @@ public record NetworkSettings(
         Set.of(),
         UNCONFIRMED_BYTES_MAX,
         SILENCE_MILLIS_MAX,
-        Optional.empty());
+        Optional.empty(),
+        0);
   }
 
   /** Returns a copy with the given siblings. */
@@ -106,6 +110,13 @@ public record NetworkSettings(
     return copy.build();
   }
 
+  /** Returns a copy with the given number of initial routers. */
+  public NetworkSettings withRouters(int count) {
+    Copy copy = new Copy();
+    copy.routers = count;
+    return copy.build();
+  }
+
   /** The components that a copy can change. The others come from this record. */
   private final class Copy {
     Set<String> siblings = siblings();
@@ -113,10 +124,20 @@ public record NetworkSettings(
     long unconfirmedBytesMax = unconfirmedBytesMax();
     int silenceMillisMax = silenceMillisMax();
     Optional<PeerTls> tls = tls();
+    int routers = routers();
 
     NetworkSettings build() {
       return new NetworkSettings(
-          plan, self, epoch, port, siblings, group, unconfirmedBytesMax, silenceMillisMax, tls);
+          plan,
+          self,
+          epoch,
+          port,
+          siblings,
+          group,
+          unconfirmedBytesMax,
+          silenceMillisMax,
+          tls,
+          routers);
     }
   }
 }

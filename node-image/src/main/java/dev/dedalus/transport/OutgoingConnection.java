@@ -76,6 +76,9 @@ final class OutgoingConnection extends PeerConnection {
           REQUESTS,
           REPLIES,
           REFUSED,
+          FORWARD_OPEN,
+          FORWARD,
+          FORWARD_RESULT,
           REPAIR,
           REPAIR_DATA ->
           throw new MalformedFrameException("a " + frame.type() + " frame from a receiver");

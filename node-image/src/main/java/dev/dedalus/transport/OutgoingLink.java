@@ -4,6 +4,7 @@ import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.MalformedFrameException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,9 @@ final class OutgoingLink {
   /** At the rate of a router's queries, this is about three seconds of silence. */
   private static final int QUERIES_UNANSWERED_MAX = 60;
 
+  /** A router that is unreachable for this many acknowledgement timeouts loses its messages. */
+  private static final int ROUTER_SILENCES_MAX = 10;
+
   private final Peer peer;
   private final PeerNetwork network;
   private final Backoff backoff = new Backoff();
@@ -34,6 +38,9 @@ final class OutgoingLink {
   private @Nullable Channel connection;
   private int attempt;
   private boolean failed;
+  private boolean attemptFailed;
+  private long failedSinceNanos;
+  private boolean keptOpen;
   private @Nullable WalPosition reported;
   private int queriesUnanswered;
 
@@ -57,7 +64,8 @@ final class OutgoingLink {
   }
 
   private boolean isWanted() {
-    return !peer.outbox().isEmpty()
+    return keptOpen
+        || !peer.outbox().isEmpty()
         || network.group().keepsOpen(peer)
         || network.witnesses().wants(peer);
   }
@@ -192,12 +200,14 @@ final class OutgoingLink {
       network.confirmed(peer);
       state = State.OPEN;
       failed = false;
+      attemptFailed = false;
       reported = null;
       backoff.reset();
       network.group().opened(peer);
       network.witnesses().answered(peer);
       report();
       write(by);
+      announceChange();
     }
   }
 
@@ -288,6 +298,34 @@ final class OutgoingLink {
     }
   }
 
+  /** Connects, and from now on reconnects even if there is nothing to send. */
+  void keepOpen() {
+    keptOpen = true;
+    if (state == State.IDLE) {
+      connect();
+    }
+  }
+
+  /** Ends the wait for the next attempt, because the peer has shown that it runs. */
+  void skipBackoff() {
+    failedSinceNanos = System.nanoTime();
+    backoff.reset();
+    if (state == State.WAITING) {
+      state = State.IDLE;
+      flush();
+    }
+  }
+
+  /** Whether a connection has closed or an attempt has failed since the last handshake. */
+  boolean hasFailed() {
+    return failed;
+  }
+
+  /** Whether an attempt to connect has failed since the last handshake. */
+  boolean isDown() {
+    return attemptFailed;
+  }
+
   /** Closes the link permanently. */
   void close() {
     state = State.CLOSED;
@@ -315,10 +353,35 @@ final class OutgoingLink {
     return peer.name();
   }
 
+  private void announceChange() {
+    if (keptOpen) {
+      network.later(0, network.receiver()::routerLinkChanged);
+    }
+  }
+
+  /**
+   * Other routers serve the sessions of a router that is down. Its messages would otherwise pile
+   * up, and a forwarded request could arrive after the program has forgotten that it was executed.
+   */
+  private void dropStaleMessages() {
+    long now = System.nanoTime();
+    long millisMax = (long) ROUTER_SILENCES_MAX * network.settings().silenceMillisMax();
+    if (!failed) {
+      failedSinceNanos = now;
+    } else if (peer.isRouter()
+        && TimeUnit.NANOSECONDS.toMillis(now - failedSinceNanos) > millisMax) {
+      failedSinceNanos = now;
+      peer.startGeneration();
+    }
+  }
+
   private void retryLater() {
+    attemptFailed |= state == State.OPENING;
+    state = State.WAITING;
+    dropStaleMessages();
     failed = true;
     peer.outbox().rewind();
-    state = State.WAITING;
+    announceChange();
     if (!isWanted()) {
       // Only a query wanted this connection. Its failures must not delay the first message.
       backoff.reset();

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Peer {
   private final String name;
+  private final boolean isRouter;
   private final PeerNetwork network;
   private final PeerCounters counters;
   private final Outbox outbox;
@@ -34,8 +35,18 @@ final class Peer {
     this.network = network;
     this.outbox = outbox;
     this.counters = network.counters().peer(name);
-    this.restrictedToRouter = network.settings().tls().isPresent() && PeerNames.isRouter(name);
+    this.isRouter = PeerNames.isRouter(name);
+    this.restrictedToRouter = network.settings().tls().isPresent() && isRouter;
     this.link = new OutgoingLink(this, network);
+  }
+
+  boolean isRouter() {
+    return isRouter;
+  }
+
+  /** Whether the peer has a connection to this process. */
+  boolean hasConnected() {
+    return incomingConnection != null;
   }
 
   String name() {
@@ -134,6 +145,9 @@ final class Peer {
     closeIncoming();
     incomingConnection = connection;
     connection.config().setAutoRead(network.mayRead(this));
+    if (isRouter) {
+      link.skipBackoff();
+    }
     return new Welcome(own, incoming.confirm().taken());
   }
 

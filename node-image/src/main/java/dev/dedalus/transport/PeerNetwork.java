@@ -12,6 +12,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +45,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   private final Acceptor acceptor;
   private final Map<String, Peer> peers = new HashMap<>();
   private final DelayedAcks acks = new DelayedAcks(this);
+  private final RouterChannels routers = new RouterChannels(this);
   private final RestartGroupLinks group;
   private final FlowControl flowControl;
   private final LocalStorage storage;
@@ -142,6 +143,13 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   @Override
   public void send(String to, int tag, @Nullable ClientValue client, Row row) {
     Peer peer = peer(to);
+    append(peer, tag, client, row);
+    if (!peer.link().isOpen()) {
+      routers.substitutes(peer, tag).forEach(other -> append(other, tag, client, row));
+    }
+  }
+
+  private void append(Peer peer, int tag, @Nullable ClientValue client, Row row) {
     boolean fits = peer.outbox().append(tag, client, row);
     appended(peer, relations.relationOf(tag), fits);
     if (!fits && client != null) {
@@ -161,6 +169,13 @@ public final class PeerNetwork implements Transport, AutoCloseable {
   @Override
   public void send(int to, int tag, RowBytes row) {
     Peer peer = numbered.get(to);
+    append(peer, tag, row);
+    if (!peer.link().isOpen()) {
+      routers.substitutes(peer, tag).forEach(other -> append(other, tag, row));
+    }
+  }
+
+  private void append(Peer peer, int tag, RowBytes row) {
     boolean fits = peer.outbox().append(tag, row);
     appended(peer, relations.relationOf(tag), fits);
     if (!fits) {
@@ -331,20 +346,6 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     return new ShutdownDrain(this, peers.values()).start();
   }
 
-  /**
-   * Closes the links to some peers for good, unless one of them has ever accepted this process.
-   *
-   * @return true if the links were closed; no message has reached or will reach those peers
-   */
-  public boolean closeIfNeverAccepted(Predicate<String> names) {
-    List<Peer> chosen = peers.values().stream().filter(peer -> names.test(peer.name())).toList();
-    if (chosen.stream().anyMatch(Peer::hasAcceptedUs)) {
-      return false;
-    }
-    chosen.forEach(peer -> peer.link().close());
-    return true;
-  }
-
   /** Closes all connections and stops listening. May be called from any thread. */
   @Override
   public void close() {
@@ -441,8 +442,12 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     resumeUnlessBlocked();
   }
 
-  void repairRequested(RepairRequest request, RepairOutput out) {
-    receiver.repairRequested(request, out);
+  Receiver receiver() {
+    return receiver;
+  }
+
+  Collection<Peer> peers() {
+    return peers.values();
   }
 
   void outlived(String sentence) {

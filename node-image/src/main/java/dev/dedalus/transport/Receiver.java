@@ -1,5 +1,6 @@
 package dev.dedalus.transport;
 
+import io.netty.channel.ChannelHandler;
 import java.util.Optional;
 
 /** Consumes the messages that arrive from peers. Called on the network's thread. */
@@ -53,6 +54,17 @@ public interface Receiver {
    * state, and must not process or send messages before {@link #resumed}.
    */
   default void startedAgain() {}
+
+  /** Called when the channel to a router has opened, or an attempt to open it has failed. */
+  default void routerLinkChanged() {}
+
+  /**
+   * Returns the handler for the further frames of a connection that a router of the previous plan
+   * has opened, or empty to refuse the connection.
+   */
+  default Optional<ChannelHandler> predecessorConnected() {
+    return Optional.empty();
+  }
 
   /** Called when a node that has lost its disk asks for help. Must not block. */
   default void repairRequested(RepairRequest request, RepairOutput out) {

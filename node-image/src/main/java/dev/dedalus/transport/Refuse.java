@@ -14,9 +14,9 @@ import io.netty.buffer.ByteBuf;
  *     {@link Epoch#NONE}
  * @param text a human-readable explanation
  */
-record Refuse(Reason reason, Epoch known, String text) {
+public record Refuse(Reason reason, Epoch known, String text) {
   /** The reason for a refusal. */
-  enum Reason {
+  public enum Reason {
     /** The two sides run different plans. */
     PLAN(1),
     /** The connection was meant for another process, or the receiver has too many peers. */
@@ -50,7 +50,8 @@ record Refuse(Reason reason, Epoch known, String text) {
     FrameLayout.end(out, start);
   }
 
-  static Refuse read(Frame frame) throws MalformedFrameException {
+  /** Reads the frame's body; does not release it. */
+  public static Refuse read(Frame frame) throws MalformedFrameException {
     return frame.read(
         in -> new Refuse(Reason.of(in.readUnsignedShortLE()), Epoch.read(in), WireText.read(in)));
   }

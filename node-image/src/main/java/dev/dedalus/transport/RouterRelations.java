@@ -43,6 +43,9 @@ public final class RouterRelations {
           new Column("outcome", Type.Basic.INT),
           new Column("content", Type.Basic.BYTES));
 
+  /** The ticket of an {@link #ANSWER} with which a router announces its exit. */
+  public static final long EXIT_TICKET = -1;
+
   /** The largest {@code content} with which a row of {@link #ANSWER} fits a frame. */
   public static final int CONTENT_BYTES_MAX =
       Outbox.MESSAGES_BYTES_MAX - Short.BYTES - 2 * Long.BYTES - Integer.BYTES;

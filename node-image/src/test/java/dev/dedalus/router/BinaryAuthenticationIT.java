@@ -237,7 +237,8 @@ class BinaryAuthenticationIT extends SecuredRouterFixture {
             0,
             RouterLimits.standard(),
             CorsPolicy.NONE,
-            files.load(true, true)),
+            files.load(true, true),
+            false),
         Optional.empty(),
         _ -> {});
   }

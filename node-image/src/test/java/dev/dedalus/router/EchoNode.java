@@ -24,8 +24,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The only leader: answers every {@code command} once with {@code committed}, at once or, after
- * {@link #hold}, when it is told to.
+ * A node that answers each {@code command} with {@code committed} and each {@code put} with {@code
+ * stored}. After {@link #hold}, it answers only when it is told to.
  */
 final class EchoNode implements AutoCloseable {
   private final EventLoopGroup group =
@@ -39,12 +39,16 @@ final class EchoNode implements AutoCloseable {
   private volatile boolean holding;
 
   EchoNode(String plan, int routers) throws IOException {
+    this(plan, routers, "leader-0-0");
+  }
+
+  EchoNode(String plan, int routers, String name) throws IOException {
     this.pass = new FlushPass(loop);
     this.routers = routers;
     this.network =
         new PeerNetwork(
             loop,
-            NetworkSettings.of(plan, "leader-0-0", new Epoch(1, 1), 0),
+            NetworkSettings.of(plan, name, new Epoch(1, 1), 0).withRouters(routers),
             relations,
             this::arrived,
             new SimpleMeterRegistry(),
@@ -99,8 +103,12 @@ final class EchoNode implements AutoCloseable {
   private void answer(Row row) {
     ClientValue client = (ClientValue) row.get(0);
     int home = HomeRouter.of(client, routers);
-    network.send(
-        "router-" + home, relations.number("committed"), client, Row.of(row.get(1), row.get(2)));
+    if (row.arity() == 3) {
+      network.send(
+          "router-" + home, relations.number("committed"), client, Row.of(row.get(1), row.get(2)));
+    } else if (row.arity() == 4) {
+      network.send("router-" + home, relations.number("stored"), client, Row.of(row.get(1)));
+    }
     pass.add(() -> {
       network.taken();
       network.flush();

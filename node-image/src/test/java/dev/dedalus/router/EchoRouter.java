@@ -9,12 +9,12 @@ import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.http.HttpApi;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.FakeNodeLinks;
+import dev.dedalus.router.request.FakeRouterLinks;
 import dev.dedalus.router.request.RequestForwarder;
 import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestTracker;
 import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.RouterLimits;
-import dev.dedalus.router.request.RouterLinks;
 import dev.dedalus.router.request.RoutingRequestSink;
 import dev.dedalus.router.request.SampleProgram;
 import dev.dedalus.router.request.SessionNumbers;
@@ -85,18 +85,15 @@ final class EchoRouter implements AutoCloseable {
             TimerWheel.TICK_MILLIS,
             TimeUnit.MILLISECONDS);
     SessionNumbers numbers = new SessionNumbers(0, 1, new SplittableRandom(7));
-    RouterLinks none =
-        (router, relation, row) -> {
-          throw new AssertionError("there is one router only");
-        };
     RequestForwarder forwarder =
         new RequestForwarder(
-            0, tracker, entries, SampleProgram.replies(), none, limits.withWindow(10));
+            0, tracker, SampleProgram.replies(), new FakeRouterLinks(), limits.withWindow(10));
     RequestSink sink = new RoutingRequestSink(tracker, numbers, forwarder);
     FlushPass pass = new FlushPass(loop);
     HttpApi http = new HttpApi("sample", catalogue, entries, SampleProgram.replies(), sink, limits);
     BinaryApi binary = new BinaryApi(catalogue, entries, tracker, numbers, sink, limits, counters);
     port = new ClientServer(group, 0, ORIGINS, http, binary, pass, security);
+    port.listenNow();
   }
 
   private static Value largest() {

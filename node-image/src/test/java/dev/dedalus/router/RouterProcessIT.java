@@ -122,12 +122,6 @@ class RouterProcessIT {
       CompletableFuture<Void> drained =
           CompletableFuture.runAsync(() -> routers.get(1).drain(Duration.ofMinutes(1)));
       assertEquals("shutting down; requests in flight: 1", logged.take());
-      CompletionException late =
-          assertThrows(CompletionException.class, session.send("command", Value.bytes("b"))::join);
-      assertTrue(
-          late.getCause() instanceof RequestException refused
-              && refused.reason() == RefusalReason.STOPPING,
-          late.toString());
       leader.answer(waiting);
       assertEquals(Value.bytes("a"), underWay.join().value("payload"));
       drained.join();

@@ -20,6 +20,12 @@ public enum FrameType {
   POSITION(7),
   /** What a part of a group knows about a lost disk. */
   STORAGE(8),
+  /** Opens a connection on which a router forwards requests to a router of the next plan. */
+  FORWARD_OPEN(9),
+  /** A request for the next plan. */
+  FORWARD(10),
+  /** The outcome of a {@link #FORWARD}. */
+  FORWARD_RESULT(11),
   /** A router asks a node for credit under the storage quota. */
   QUOTA_QUERY(12),
   /** A node grants a router credit. */

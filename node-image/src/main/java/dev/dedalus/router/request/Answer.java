@@ -15,6 +15,19 @@ public sealed interface Answer {
 
   /** A rejection, an error or a timeout. */
   record Refused(RefusalReason reason, String detail) implements Answer {
+    /** Decodes a refusal from another router. */
+    public static Refused of(int number, String message) {
+      RefusalReason reason = RefusalReason.of(number, message).orElse(RefusalReason.UNREACHABLE);
+      return new Refused(reason, reason.detail(message));
+    }
+
+    /** Returns whether this attempt had no effect, and a later attempt may succeed. */
+    boolean isTemporary() {
+      return reason == RefusalReason.BUSY
+          || reason == RefusalReason.QUOTA
+          || reason == RefusalReason.STOPPING;
+    }
+
     /** Returns the error that replaces a reply which does not fit a frame. */
     static Refused replyTooLarge(String reply) {
       return new Refused(

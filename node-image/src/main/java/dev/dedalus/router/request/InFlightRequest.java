@@ -56,6 +56,18 @@ final class InFlightRequest {
   /** The size of the reply, or -1 if none has arrived. */
   int replyBytes;
 
+  /** Whether {@link NodeDelivery} has the request, which may still wait for credit there. */
+  boolean atNodes;
+
+  /** Whether an attempt may have taken effect, apart from the one with the current ticket. */
+  boolean wasSent;
+
+  /** The ticket of the attempt that a router of the next plan has, or 0. */
+  long ticket;
+
+  /** The number of the router of the next plan that got the last attempt, or -1. */
+  int successor;
+
   /**
    * A waiter and its timeout.
    *
@@ -117,6 +129,10 @@ final class InFlightRequest {
     retryOnly = false;
     reservedBytes = 0;
     replyBytes = -1;
+    atNodes = false;
+    wasSent = false;
+    ticket = 0;
+    successor = NONE;
   }
 
   /** Returns the {@code low} that the client sent. */
@@ -234,6 +250,20 @@ final class InFlightRequest {
   void await(Waiting one) {
     waiting.add(one);
     dueTick = Math.min(dueTick, one.untilTick());
+  }
+
+  /** Removes a waiter without notifying it. */
+  void withdraw(Waiter waiter) {
+    waiting.removeIf(one -> one.waiter().equals(waiter));
+  }
+
+  /** Returns the time until the last waiter times out, or 0 if there is none. */
+  long remainingMillis(long nowMillis) {
+    long until = nowMillis;
+    for (Waiting one : waiting) {
+      until = Math.max(until, one.untilTick() * TimerWheel.TICK_MILLIS);
+    }
+    return until - nowMillis;
   }
 
   int waiters() {

@@ -69,11 +69,6 @@ final class QuotaAdmission {
     return false;
   }
 
-  /** Returns whether a request is waiting for credit. */
-  boolean isHeld(InFlightRequest request) {
-    return (!held.isEmpty() && held.contains(request)) || answers.isHeld(request);
-  }
-
   /** Records the end of a request that has replies. */
   void ended(InFlightRequest request) {
     boolean uncharged = answers.isHeld(request);

@@ -4,6 +4,8 @@ import dev.dedalus.client.RefusalReason;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.RowCodec;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.router.request.Answer.Refused;
+import dev.dedalus.transport.RouterChannels;
 import dev.dedalus.transport.RouterRelations;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -12,31 +14,94 @@ import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.IntValue;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
- * Forwards the requests of a session to its home router and relays the answers. Used by one thread.
+ * Forwards the requests of a session to its home router and relays the answers. While the home is
+ * down, this router's own tracker serves them, because nodes then send the replies to every router.
+ * Used by one thread.
  */
 public final class RequestForwarder {
   /**
-   * The home router reports timeouts. If it is down, this router does so after this extra delay.
+   * The home router reports timeouts. If it is silent, this router does so after this extra delay.
    */
   private static final long GRACE_MILLIS = 1_000;
 
+  /** How long a request {@code to any} waits for an attempt to connect to its home. */
+  static final long CONNECT_MILLIS = 500;
+
   private final int self;
   private final RequestTracker tracker;
-  private final List<RequestType> entries;
   private final List<ReplyType> replies;
   private final RouterLinks routers;
-  private final int waitingMax;
-  private final int[] waitingByShard;
-  private final Map<Long, Waiting> waiting = new HashMap<>();
+  private final int pendingMax;
+  private final int[] pendingByShard;
+  private final Map<Long, Pending> pending = new LinkedHashMap<>();
+
+  /** The routers that reject new requests because they are about to exit. */
+  private final BitSet exiting = new BitSet();
+
+  /** The homes for which a request is parked. Later requests must not overtake it. */
+  private final BitSet parked = new BitSet();
+
   private long lastTicket;
 
-  private record Waiting(long id, int shard, Waiter waiter, TimerWheel.Deadline deadline) {}
+  /** The place of a request's current attempt. */
+  private enum Place {
+    PARKED,
+    HOME,
+    HERE
+  }
+
+  /** A request that has not ended. As a waiter, it receives the outcome of an attempt here. */
+  private final class Pending implements Waiter {
+    final long ticket = ++lastTicket;
+    final int home;
+    final ClientValue client;
+    final RequestType entry;
+    final int shard;
+    final Submission request;
+    final long untilMillis;
+    Place place = Place.PARKED;
+
+    /** When the request arrived, or its home was last known to be reachable. */
+    long reachedMillis = tracker.nowMillis();
+
+    /** Whether an attempt before the current one may have taken effect. */
+    boolean wasSent;
+
+    Pending(int home, ClientValue client, RequestType entry, int shard, Submission given) {
+      this.home = home;
+      this.client = client;
+      this.entry = entry;
+      this.shard = shard;
+      byte[] fields = copy(given.fields());
+      this.request =
+          new Submission(
+              given.id(),
+              given.low(),
+              new WireInput(fields, 0, fields.length),
+              given.timeoutMillis(),
+              given.waiter());
+      this.untilMillis = tracker.nowMillis() + given.timeoutMillis();
+    }
+
+    byte[] fields() {
+      return request.fields().array();
+    }
+
+    long remainingMillis() {
+      return Math.max(0, untilMillis - tracker.nowMillis());
+    }
+
+    @Override
+    public void ended(long id, Answer answer) {
+      attemptEnded(this, Place.HERE, answer);
+    }
+  }
 
   /**
    * Creates a forwarder.
@@ -46,101 +111,198 @@ public final class RequestForwarder {
   public RequestForwarder(
       int self,
       RequestTracker tracker,
-      List<RequestType> entries,
       List<ReplyType> replies,
       RouterLinks routers,
       RouterLimits limits) {
     this.self = self;
     this.tracker = tracker;
-    this.entries = List.copyOf(entries);
     this.replies = List.copyOf(replies);
     this.routers = routers;
-    this.waitingByShard = new int[tracker.counters().shards.size()];
-    this.waitingMax = limits.windowPerShard(waitingByShard.length);
+    this.pendingByShard = new int[tracker.counters().shards.size()];
+    this.pendingMax = limits.windowPerShard(pendingByShard.length);
   }
 
-  /** Forwards a request to its session's home router. */
+  /** Takes a request whose session has another home. */
   void submit(int home, ClientValue client, RequestType entry, Submission request) {
     if (tracker.isStopping()) {
       request.waiter().ended(request.id(), RequestTracker.STOPPING);
       return;
     }
-    long ticket = 0;
-    if (entry.form().answered()) {
-      int shard = tracker.shard(client, entry, request);
-      if (waitingByShard[shard] >= waitingMax) {
-        String detail =
-            "too many requests to router-"
-                + home
-                + " are in flight; the request was not sent, retry it later";
-        request.waiter().ended(request.id(), new Answer.Refused(RefusalReason.BUSY, detail));
-        return;
-      }
-      ticket = await(home, shard, request);
-    }
-    routers.send(
-        home,
-        RouterRelations.REQUEST,
-        Row.of(
-            Value.of(ticket),
-            Value.of(self),
-            client,
-            Value.of(entry.number()),
-            Value.of(request.id()),
-            Value.of(request.low()),
-            Value.of(request.timeoutMillis()),
-            bytes(request.fields())));
-  }
-
-  /** Handles a request that another router forwarded to this home router. */
-  public void requested(Row row) throws MalformedFrameException {
-    long ticket = number(row, 0);
-    long asker = number(row, 1);
-    long entryNumber = number(row, 3);
-    if (entryNumber < 0 || entryNumber >= entries.size()) {
-      throw new MalformedFrameException("request " + entryNumber + " does not exist");
-    }
-    RequestType entry = entries.get((int) entryNumber);
-    WireInput fields = checked(entry.rows().fields(), row.get(7));
-    Waiter waiter = (id, answer) -> answer((int) asker, ticket, answer);
-    Optional<Session> session = tracker.session((ClientValue) row.get(2));
-    if (session.isPresent()) {
-      tracker.submit(
-          session.get(),
-          entry,
-          new Submission(number(row, 4), number(row, 5), fields, number(row, 6), waiter));
+    int shard = tracker.shard(client, entry, request);
+    Place place = parked.get(home) ? Place.PARKED : destination(home);
+    if (place == Place.HERE && !entry.form().answered()) {
+      tracker.submit(client, entry, request);
+    } else if (pendingByShard[shard] >= pendingMax
+        && (entry.form().answered() || place == Place.PARKED)) {
+      String detail =
+          "too many requests to router-"
+              + home
+              + " are in flight; the request was not sent, retry it later";
+      request.waiter().ended(request.id(), new Refused(RefusalReason.BUSY, detail));
     } else {
-      waiter.ended(0, RequestTracker.TOO_MANY_SESSIONS);
+      Pending one = new Pending(home, client, entry, shard, request);
+      pendingByShard[shard]++;
+      pending.put(one.ticket, one);
+      move(one, place);
     }
   }
 
-  /** Handles the outcome of a request that this router forwarded. */
-  public void answered(Row row) throws MalformedFrameException {
-    Waiting request = waiting.remove(number(row, 0));
-    if (request == null) {
+  private Place destination(int home) {
+    if (tracker.cutover().isActive()) {
+      return tracker.cutover().isForwarding() ? Place.HERE : Place.PARKED;
+    }
+    return switch (routers.watch(home)) {
+      case OPEN -> exiting.get(home) ? Place.PARKED : Place.HOME;
+      case CONNECTING -> Place.PARKED;
+      case DOWN -> Place.HERE;
+    };
+  }
+
+  /** Times out requests, and moves those whose home has changed its state. Call it every tick. */
+  public void review() {
+    parked.clear();
+    for (Pending one : List.copyOf(pending.values())) {
+      if (pending.containsKey(one.ticket)) {
+        review(one);
+      }
+    }
+  }
+
+  private void review(Pending one) {
+    long now = tracker.nowMillis();
+    boolean isOpen = routers.watch(one.home) == RouterChannels.State.OPEN;
+    one.reachedMillis = isOpen ? now : one.reachedMillis;
+    long limit = one.untilMillis + (one.place == Place.PARKED ? 0 : GRACE_MILLIS);
+    if (now >= limit && one.entry.form().answered()) {
+      timeOut(one, "router-" + one.home + ", the session's home router, did not answer");
       return;
     }
-    waitingByShard[request.shard()]--;
-    request.deadline().cancel();
-    int outcome = (int) number(row, 1);
-    request.waiter().ended(request.id(), read(outcome, row.get(2)));
-  }
-
-  /** Returns whether no forwarded request is waiting for an answer. */
-  public boolean isIdle() {
-    return waiting.isEmpty();
-  }
-
-  /** Fails all forwarded requests with a timeout. */
-  public void giveUp() {
-    for (Waiting request : List.copyOf(waiting.values())) {
-      request.deadline().cancel();
-      String detail =
-          "this router shut down before the session's home router answered; the request may still take effect";
-      request.waiter().ended(request.id(), new Answer.Refused(RefusalReason.TIME_OUT, detail));
+    Place wanted = destination(one.home);
+    if (one.entry.isRepeatable()
+        && !tracker.cutover().isActive()
+        && now - one.reachedMillis >= CONNECT_MILLIS) {
+      wanted = Place.HERE;
     }
-    waiting.clear();
-    Arrays.fill(waitingByShard, 0);
+    if (one.place == Place.PARKED) {
+      move(one, wanted);
+    } else if (wanted != Place.PARKED && wanted != one.place && one.entry.isRepeatable()) {
+      one.wasSent = true;
+      withdraw(one);
+      move(one, wanted);
+    } else if (one.place == Place.HOME && !isOpen && tracker.cutover().isForwarding()) {
+      timeOut(one, "the migration switched plans before the session's home router answered");
+    }
+  }
+
+  private void move(Pending one, Place place) {
+    one.place = place;
+    Submission request = one.request;
+    if (place != Place.PARKED && !one.entry.form().answered()) {
+      remove(one);
+    }
+    switch (place) {
+      case PARKED -> parked.set(one.home);
+      case HOME ->
+          routers.send(
+              one.home,
+              RouterRelations.REQUEST,
+              Row.of(
+                  Value.of(one.entry.form().answered() ? one.ticket : 0),
+                  Value.of(self),
+                  one.client,
+                  Value.of(one.entry.number()),
+                  Value.of(request.id()),
+                  Value.of(request.low()),
+                  Value.of(one.remainingMillis()),
+                  BytesValue.wrap(one.fields())));
+      case HERE -> {
+        WireInput fields = new WireInput(one.fields(), 0, one.fields().length);
+        tracker.submit(
+            one.client,
+            one.entry,
+            new Submission(request.id(), request.low(), fields, one.remainingMillis(), one));
+      }
+    }
+  }
+
+  /** Handles the outcome of a request that this router forwarded, or a router's exit notice. */
+  public void answered(int router, Row row) throws MalformedFrameException {
+    long ticket = number(row, 0);
+    Pending one = pending.get(ticket);
+    if (ticket == RouterRelations.EXIT_TICKET) {
+      exiting.set(router);
+    } else if (one != null) {
+      attemptEnded(one, Place.HOME, read((int) number(row, 1), row.get(2)));
+    }
+  }
+
+  /** Records that a router has started. */
+  public void started(int router) {
+    exiting.clear(router);
+  }
+
+  private void attemptEnded(Pending one, Place place, Answer answer) {
+    if (!pending.containsKey(one.ticket)) {
+      return;
+    }
+    if (answer instanceof Refused refused) {
+      boolean homeStops = place == Place.HOME && refused.reason() == RefusalReason.STOPPING;
+      boolean abandoned =
+          place == Place.HOME
+              && refused.reason() == RefusalReason.TIME_OUT
+              && one.entry.isRepeatable()
+              && one.remainingMillis() > CONNECT_MILLIS;
+      if (homeStops || abandoned || (refused.isTemporary() && one.wasSent)) {
+        one.wasSent |= abandoned;
+        // The next review sends it again. The outcome of an earlier attempt changes nothing.
+        one.place = one.place == place ? Place.PARKED : one.place;
+        return;
+      }
+    }
+    if (place == Place.HOME) {
+      withdraw(one);
+    }
+    end(one, answer);
+  }
+
+  /** Returns whether no request is waiting for an answer. */
+  public boolean isIdle() {
+    return pending.isEmpty();
+  }
+
+  /** Returns whether a home router has a request that it has not answered. */
+  public boolean awaitsHomes() {
+    return pending.values().stream().anyMatch(one -> one.place == Place.HOME);
+  }
+
+  /** Fails all requests with a timeout. */
+  public void giveUp() {
+    for (Pending one : List.copyOf(pending.values())) {
+      timeOut(one, "this router shut down before the session's home router answered");
+    }
+  }
+
+  private void timeOut(Pending one, String cause) {
+    withdraw(one);
+    end(one, new Refused(RefusalReason.TIME_OUT, cause + "; the request may still take effect"));
+  }
+
+  private void withdraw(Pending one) {
+    if (one.place == Place.HERE) {
+      tracker.withdraw(one.client, one.request.id(), one);
+    }
+  }
+
+  private void end(Pending one, Answer answer) {
+    remove(one);
+    if (one.entry.form().answered()) {
+      one.request.waiter().ended(one.request.id(), answer);
+    }
+  }
+
+  private void remove(Pending one) {
+    pending.remove(one.ticket);
+    pendingByShard[one.shard]--;
   }
 
   private Answer read(int outcome, Value content) throws MalformedFrameException {
@@ -151,67 +313,20 @@ public final class RequestForwarder {
       ReplyType reply = replies.get(outcome);
       return new Answer.Replied(reply, checked(reply.codec(), content));
     }
-    String message = new String(((BytesValue) content).array(), StandardCharsets.UTF_8);
-    RefusalReason reason = RefusalReason.of(-outcome, message).orElse(RefusalReason.UNREACHABLE);
-    return new Answer.Refused(reason, reason.detail(message));
+    return Refused.of(-outcome, new String(((BytesValue) content).array(), StandardCharsets.UTF_8));
   }
 
-  private long await(int home, int shard, Submission request) {
-    long ticket = ++lastTicket;
-    TimerWheel.Deadline deadline =
-        tracker.schedule(
-            request.timeoutMillis() + GRACE_MILLIS,
-            () -> {
-              waiting.remove(ticket);
-              waitingByShard[shard]--;
-              String detail =
-                  "router-"
-                      + home
-                      + ", the session's home router, did not answer; the request may still take effect";
-              request
-                  .waiter()
-                  .ended(request.id(), new Answer.Refused(RefusalReason.TIME_OUT, detail));
-            });
-    waitingByShard[shard]++;
-    waiting.put(ticket, new Waiting(request.id(), shard, request.waiter(), deadline));
-    return ticket;
+  static byte[] copy(WireInput row) {
+    return Arrays.copyOfRange(row.array(), row.position(), row.position() + row.left());
   }
 
-  private void answer(int asker, long ticket, Answer answer) {
-    if (ticket == 0) {
-      return;
-    }
-    if (answer instanceof Answer.Replied replied
-        && replied.row().left() > RouterRelations.CONTENT_BYTES_MAX) {
-      tracker.counters().errors(RefusalReason.REPLY_TOO_LARGE).increment();
-      answer(asker, ticket, Answer.Refused.replyTooLarge(replied.reply().name()));
-      return;
-    }
-    Row row =
-        switch (answer) {
-          case Answer.Replied replied ->
-              Row.of(Value.of(ticket), Value.of(replied.reply().number()), bytes(replied.row()));
-          case Answer.Refused refused ->
-              Row.of(
-                  Value.of(ticket),
-                  Value.of(-refused.reason().number()),
-                  Value.bytes(refused.reason().message(refused.detail())));
-        };
-    routers.send(asker, RouterRelations.ANSWER, row);
-  }
-
-  private static Value bytes(WireInput row) {
-    int from = row.position();
-    return BytesValue.wrap(Arrays.copyOfRange(row.array(), from, from + row.left()));
-  }
-
-  private static WireInput checked(RowCodec codec, Value content) throws MalformedFrameException {
+  static WireInput checked(RowCodec codec, Value content) throws MalformedFrameException {
     byte[] bytes = ((BytesValue) content).array();
     codec.check(new WireInput(bytes, 0, bytes.length));
     return new WireInput(bytes, 0, bytes.length);
   }
 
-  private static long number(Row row, int column) {
+  static long number(Row row, int column) {
     return ((IntValue) row.get(column)).value();
   }
 }

@@ -93,4 +93,22 @@ public final class RequestRows {
     }
     return lowOffset;
   }
+
+  /** Returns a copy of the client's fields in a row that {@link #write} has built. */
+  WireInput fieldsOf(RowBytes row) {
+    WireInput in = new WireInput(row.array(), 2 * Long.BYTES, row.size());
+    RowBytes out = new RowBytes(0);
+    int field = 0;
+    for (int run : runs) {
+      if (run < 0) {
+        in.skip(Long.BYTES);
+      } else {
+        int from = in.position();
+        fields.skip(in, field, field + run);
+        out.writeBytes(in.array(), from, in.position() - from);
+        field += run;
+      }
+    }
+    return new WireInput(out.array(), 0, out.size());
+  }
 }

@@ -23,9 +23,6 @@ public final class RequestTracker {
    */
   static final long RETRY_MILLIS = 1_000;
 
-  /** The delay before a retry that the policy declined is considered again. */
-  private static final long LOOK_AGAIN_MILLIS = 250;
-
   /**
    * How long a request still waits after a reply to a different type of request has arrived with
    * its id. A program may send such a reply shortly before the proper one.
@@ -45,7 +42,8 @@ public final class RequestTracker {
           "the router has too many sessions in use; the request was not sent, retry it later");
 
   private final NodeLinks nodes;
-  private final RequestDispatcher dispatcher;
+  private final NodeDelivery delivery;
+  private final Cutover cutover;
   private final RouterLimits limits;
   private final TimerWheel wheel;
   private final SessionTable sessions;
@@ -59,7 +57,6 @@ public final class RequestTracker {
   /** The names of the replies that answer some type of request. */
   private final Set<String> answers = new HashSet<>();
 
-  private long nowMillis;
   private boolean stopping;
 
   /**
@@ -76,19 +73,20 @@ public final class RequestTracker {
       RouterLimits limits,
       long nowMillis) {
     this.nodes = nodes;
-    this.dispatcher = new RequestDispatcher(entries, placement, nodes);
     this.limits = limits;
-    this.nowMillis = nowMillis;
     this.wheel = new TimerWheel(nowMillis);
     this.sessions = new SessionTable(limits.sessions());
     this.shardKeys = new ShardKeys(placement, entries);
     this.shards = new ShardStates(placement.shards(), limits, credit);
     this.counters = new RequestCounters(placement.shards());
     this.origins = new ReplyOrigins(placement.shards(), counters);
+    RequestDispatcher dispatcher = new RequestDispatcher(entries, placement, nodes);
+    this.delivery = new NodeDelivery(dispatcher, shards, open, wheel, counters);
+    this.cutover = new Cutover(this, open, delivery, wheel, limits.window());
     entries.forEach(entry -> answers.addAll(entry.form().replies()));
   }
 
-  /** Returns or creates a session whose home is this router; empty at the session limit. */
+  /** Returns or creates a session; empty at the session limit. */
   public Optional<Session> session(ClientValue client) {
     return sessions.getOrOpen(client);
   }
@@ -158,6 +156,16 @@ public final class RequestTracker {
     }
   }
 
+  /** Sends a request in a session, which is opened if necessary. */
+  void submit(ClientValue client, RequestType entry, Submission request) {
+    Optional<Session> session = session(client);
+    if (session.isPresent()) {
+      submit(session.get(), entry, request);
+    } else {
+      request.waiter().ended(request.id(), TOO_MANY_SESSIONS);
+    }
+  }
+
   /** Returns the index of a request's shard. */
   int shard(ClientValue client, RequestType entry, Submission request) {
     return shardKeys.of(entry, client, request.fields());
@@ -166,9 +174,10 @@ public final class RequestTracker {
   /** Takes a place in the shard's window for a new request, or rejects it and returns false. */
   private boolean admit(Session session, RequestType entry, int shard, long id, Waiter waiter) {
     ShardStates.State state = shards.get(shard);
-    if (stopping) {
-      refuse(session, id, waiter, STOPPING);
-    } else if (state.quota().rejects(entry)) {
+    Refused closed = stopping ? STOPPING : cutover.refusal(entry);
+    if (closed != null) {
+      refuse(session, id, waiter, closed);
+    } else if (!cutover.isActive() && state.quota().rejects(entry)) {
       counters.errors(RefusalReason.QUOTA).increment();
       refuse(session, id, waiter, state.quota().refusal());
     } else if (entry.form().answered() && !state.admission().tryAcquire(entry.part())) {
@@ -189,16 +198,27 @@ public final class RequestTracker {
     return stopping;
   }
 
+  /** Returns the state of this router in a live migration. */
+  public Cutover cutover() {
+    return cutover;
+  }
+
   /** Fails all in-flight requests with a timeout. */
   public void giveUp() {
-    for (InFlightRequest request : open.due(InFlightRequest.NEVER)) {
-      counters.timedOut.increment();
-      String detail =
-          "no reply to "
-              + request.entry().form().name()
-              + " before the router shut down; the request may still take effect";
-      end(request, new Refused(RefusalReason.TIME_OUT, detail));
-    }
+    open.due(InFlightRequest.NEVER).forEach(request -> timeOut(request, "the router shut down"));
+  }
+
+  /** Ends a request with an unknown outcome, because of an event. */
+  void timeOut(InFlightRequest request, String event) {
+    end(request, timeOutOf(request, "before " + event));
+  }
+
+  private Refused timeOutOf(InFlightRequest request, String when) {
+    counters.timedOut.increment();
+    String name = request.entry().form().name();
+    return new Refused(
+        RefusalReason.TIME_OUT,
+        "no reply to " + name + " " + when + "; the request may still take effect");
   }
 
   /** Rejects all in-flight requests as not sent. The caller ensures that no node receives them. */
@@ -210,7 +230,7 @@ public final class RequestTracker {
 
   /** Schedules an action, which the returned deadline can cancel. */
   public TimerWheel.Deadline schedule(long afterMillis, Runnable action) {
-    return wheel.schedule(nowMillis + afterMillis, action);
+    return wheel.schedule(wheel.nowMillis() + afterMillis, action);
   }
 
   /**
@@ -235,7 +255,7 @@ public final class RequestTracker {
       counters.replied.increment();
       request.replyBytes = answer.row().left();
       counters.waits.add(nodes.passNanos() - request.arrivedNanos());
-      answered(request);
+      delivery.answered(request);
       end(request, answer);
     } else if (listener != null && (session.allReplies() || !reply.hasId())) {
       counters.repliesFurther.increment();
@@ -279,14 +299,16 @@ public final class RequestTracker {
       return;
     }
     // A slow replica may still reject an earlier, retry-only attempt of a request that can now run.
-    if (request == null || (refusal.reason() == RefusalReason.QUOTA && !request.isRetryOnly())) {
+    if (request == null
+        || !request.atNodes
+        || (refusal.reason() == RefusalReason.QUOTA && !request.isRetryOnly())) {
       counters.repliesDropped.increment();
       return;
     }
     if (refusal.reason() == RefusalReason.KEY_REUSED) {
       forget(request);
     }
-    answered(request);
+    delivery.answered(request);
     fail(request, refusal);
   }
 
@@ -300,22 +322,17 @@ public final class RequestTracker {
     }
   }
 
-  private void answered(InFlightRequest request) {
-    counters.shards.get(request.shard()).replies.increment();
-    state(request).retryPolicy().replied(request, nowMillis);
-  }
-
   private ShardStates.State state(InFlightRequest request) {
     return shards.get(request.shard());
   }
 
   /** Runs due retries and timeouts. Call at least every {@link TimerWheel#TICK_MILLIS} ms. */
   public void advance(long now) {
-    nowMillis = now;
     wheel.advance(now);
     long tick = now / TimerWheel.TICK_MILLIS;
     open.due(tick).forEach(request -> expire(request, tick));
     creditChanged();
+    cutover.flush();
     shards.publish(counters);
     counters.unanswered.set(unanswered());
     counters.sessions.set(sessions.size());
@@ -324,6 +341,10 @@ public final class RequestTracker {
   /** Returns the counters. */
   public RequestCounters counters() {
     return counters;
+  }
+
+  long nowMillis() {
+    return wheel.nowMillis();
   }
 
   int sessions() {
@@ -336,7 +357,7 @@ public final class RequestTracker {
 
   private InFlightRequest begin(
       Session session, RequestType entry, int shard, Submission submission, long fingerprint) {
-    InFlightRequest request = open.begin(session, submission.id(), entry, nowMillis);
+    InFlightRequest request = open.begin(session, submission.id(), entry, wheel.nowMillis());
     request.shard(shard);
     request.arrived(nodes.passNanos());
     request.fill(submission, fingerprint);
@@ -348,43 +369,40 @@ public final class RequestTracker {
   }
 
   private void send(InFlightRequest request, Submission submission, int unshardedFirst) {
-    RequestType entry = request.entry();
-    QuotaAdmission quota = state(request).quota();
-    request.instance(state(request).retryPolicy().first(entry, unshardedFirst, nowMillis));
-    if (entry.form().answered()) {
+    request.instance(unshardedFirst);
+    if (request.entry().form().answered()) {
       open.add(request);
       await(request, submission);
-      if (quota.admit(request)) {
-        start(request);
-      } else {
-        open.plan(request);
-      }
     } else {
-      quota.admit(request);
-      dispatch(request);
-      origins.ended(request);
-      sessions.closeIfUnused(request.session());
-      open.giveBack(request);
+      request.session().opened();
+    }
+    if (cutover.isActive()) {
+      cutover.add(request);
+    } else {
+      sendToNodes(request);
     }
   }
 
-  /** Sends a request that has replies for the first time. */
-  private void start(InFlightRequest request) {
-    request.sent(nowMillis);
-    scheduleRetry(request, request.nextRepeatMillis());
-    open.plan(request);
-    dispatch(request);
+  void sendToNodes(InFlightRequest request) {
+    delivery.send(request);
+    if (!request.entry().form().answered()) {
+      discard(request);
+    }
   }
 
-  private void dispatch(InFlightRequest request) {
-    counters.sent.increment();
-    request.instance(dispatcher.reachable(request, request.instance()));
-    dispatcher.send(request);
+  /** Releases a request without replies. */
+  void discard(InFlightRequest request) {
+    origins.ended(request);
+    request.session().closed(request);
+    sessions.closeIfUnused(request.session());
+    open.giveBack(request);
   }
 
   /** Sends or rejects the requests that wait for credit. Call this after each grant. */
   public void creditChanged() {
-    shards.release(this::start, this::fail);
+    if (!cutover.isActive()) {
+      delivery.release(this::fail);
+    }
   }
 
   private void join(InFlightRequest request, Submission again) {
@@ -397,48 +415,26 @@ public final class RequestTracker {
     }
     counters.repeated.increment();
     await(request, again);
-    open.plan(request);
-    if (!state(request).quota().isHeld(request)) {
-      dispatcher.send(request);
+    if (cutover.isActive()) {
+      cutover.repeat(request);
+    } else {
+      delivery.repeat(request);
     }
   }
 
   private void await(InFlightRequest request, Submission submission) {
     long wait = Math.min(submission.timeoutMillis(), limits.timeoutMillisMax());
-    request.await(open.waiting(submission.waiter(), tickAfter(wait), wait));
+    request.await(open.waiting(submission.waiter(), wheel.tickAfter(wait), wait));
+    open.plan(request);
   }
 
-  private long tickAfter(long millis) {
-    return Math.ceilDiv(nowMillis + millis, TimerWheel.TICK_MILLIS);
-  }
-
-  private void scheduleRetry(InFlightRequest request, long afterMillis) {
-    if (request.entry().hasChoice()) {
-      request.retry(tickAfter(afterMillis));
+  /** Removes a waiter without notifying it, and abandons the request if it has no other. */
+  void withdraw(ClientValue client, long id, Waiter waiter) {
+    InFlightRequest request = open.find(client, id);
+    if (request != null) {
+      request.withdraw(waiter);
+      closeIfAbandoned(request);
     }
-  }
-
-  private void considerRetry(InFlightRequest request) {
-    if (state(request).retryPolicy().take(request, nowMillis)) {
-      resend(request);
-      scheduleRetry(request, request.nextRepeatMillis());
-    } else {
-      scheduleRetry(request, LOOK_AGAIN_MILLIS);
-    }
-  }
-
-  /**
-   * Resends a request to the next reachable instance. That may be the same one, which can have lost
-   * the request by forwarding it to an instance that has failed.
-   */
-  private void resend(InFlightRequest request) {
-    int next = (request.instance() + 1) % request.entry().instances();
-    int instance = dispatcher.reachable(request, next);
-    counters.resent.increment();
-    if (instance != request.instance()) {
-      request.move(instance, nowMillis);
-    }
-    dispatcher.send(request);
   }
 
   /** Forgets a request that is not the owner of its id, so that the owner can still be retried. */
@@ -454,19 +450,20 @@ public final class RequestTracker {
   /** Processes a request's due retry and timeouts. */
   private void expire(InFlightRequest request, long tick) {
     if (request.takeRetry(tick)) {
-      considerRetry(request);
+      if (cutover.isActive()) {
+        cutover.retry(request);
+      } else {
+        delivery.considerRetry(request);
+      }
     }
     for (InFlightRequest.Waiting over : request.takeOverdue(tick)) {
-      counters.timedOut.increment();
-      String detail =
-          "no reply to "
-              + request.entry().form().name()
-              + " within "
-              + over.waitMillis()
-              + " ms; the request may still take effect";
-      over.waiter().ended(request.id(), new Refused(RefusalReason.TIME_OUT, detail));
+      over.waiter().ended(request.id(), timeOutOf(request, "within " + over.waitMillis() + " ms"));
     }
     open.plan(request);
+    closeIfAbandoned(request);
+  }
+
+  private void closeIfAbandoned(InFlightRequest request) {
     if (request.waiters() == 0) {
       close(request);
       open.giveBack(request);
@@ -478,7 +475,7 @@ public final class RequestTracker {
     end(request, error);
   }
 
-  private void end(InFlightRequest request, Answer answer) {
+  void end(InFlightRequest request, Answer answer) {
     close(request);
     request.end(answer);
     open.giveBack(request);
@@ -487,7 +484,8 @@ public final class RequestTracker {
   private void close(InFlightRequest request) {
     open.remove(request);
     origins.ended(request);
-    state(request).quota().ended(request);
+    delivery.remove(request);
+    cutover.remove(request);
     state(request).admission().release(request.entry().part());
     sessions.closeIfUnused(request.session());
   }

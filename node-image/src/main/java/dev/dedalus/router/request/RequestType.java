@@ -56,6 +56,11 @@ public record RequestType(
     return entries;
   }
 
+  /** Returns whether the router may send a request again whose outcome is unknown. */
+  boolean isRepeatable() {
+    return request.target() == Target.ANY;
+  }
+
   /** Returns whether the router may choose among several instances. */
   boolean hasChoice() {
     return request.target() == Target.ANY && instances > 1;

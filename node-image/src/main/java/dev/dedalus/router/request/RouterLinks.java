@@ -1,6 +1,7 @@
 package dev.dedalus.router.request;
 
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.transport.RouterChannels;
 import dev.dedalus.value.Row;
 
 /** The router's outbound links to the other routers. */
@@ -11,4 +12,7 @@ public interface RouterLinks {
    * @param router the router's number, from 0
    */
   void send(int router, Relation relation, Row row);
+
+  /** Keeps the link to a router open from now on, and returns its present state. */
+  RouterChannels.State watch(int router);
 }

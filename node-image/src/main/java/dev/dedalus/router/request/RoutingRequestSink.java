@@ -3,7 +3,6 @@ package dev.dedalus.router.request;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.LinkedHashMap;
-import java.util.Optional;
 
 /**
  * Sends the requests of this router's sessions to the nodes, and all other requests to their home
@@ -60,15 +59,10 @@ public final class RoutingRequestSink implements RequestSink {
   @Override
   public void submit(ClientValue client, RequestType entry, Submission request) {
     int home = numbers.home(client);
-    if (home != numbers.router()) {
-      forwarder.submit(home, client, entry, request);
-      return;
-    }
-    Optional<Session> session = tracker.session(client);
-    if (session.isPresent()) {
-      tracker.submit(session.get(), entry, request);
+    if (home == numbers.router()) {
+      tracker.submit(client, entry, request);
     } else {
-      request.waiter().ended(request.id(), RequestTracker.TOO_MANY_SESSIONS);
+      forwarder.submit(home, client, entry, request);
     }
   }
 

@@ -17,9 +17,11 @@ public final class TimerWheel {
 
   private final List<Deadline> slots = new ArrayList<>(SLOTS);
   private long tick;
+  private long nowMillis;
 
   /** Starts the wheel at a point in time, in milliseconds of any monotonic clock. */
   TimerWheel(long nowMillis) {
+    this.nowMillis = nowMillis;
     tick = nowMillis / TICK_MILLIS;
     for (int i = 0; i < SLOTS; i++) {
       slots.add(new Deadline(0, () -> {}));
@@ -34,8 +36,19 @@ public final class TimerWheel {
     return deadline;
   }
 
+  /** Returns the time of the last {@link #advance}. */
+  long nowMillis() {
+    return nowMillis;
+  }
+
+  /** Returns the first tick at which a delay has passed. */
+  long tickAfter(long millis) {
+    return Math.ceilDiv(nowMillis + millis, TICK_MILLIS);
+  }
+
   /** Expires everything due at or before now. */
   void advance(long nowMillis) {
+    this.nowMillis = nowMillis;
     long target = nowMillis / TICK_MILLIS;
     long steps = Math.min(target - tick, SLOTS);
     for (long i = 1; i <= steps; i++) {

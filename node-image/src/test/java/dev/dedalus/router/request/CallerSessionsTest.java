@@ -41,12 +41,7 @@ class CallerSessionsTest {
             tracker,
             new SessionNumbers(0, 1, new SplittableRandom(1)),
             new RequestForwarder(
-                0,
-                tracker,
-                SampleProgram.entries(),
-                SampleProgram.replies(),
-                (_, _, _) -> {},
-                limits));
+                0, tracker, SampleProgram.replies(), new FakeRouterLinks(), limits));
     RequestType note = SampleProgram.entry("note");
     int callers = RoutingRequestSink.CALLERS_MAX + 10;
     for (int i = 0; i < callers; i++) {

@@ -39,6 +39,10 @@ public final class SampleProgram {
    * answered.
    */
   static CheckedProgram program() {
+    return program(3);
+  }
+
+  private static CheckedProgram program(int stores) {
     Column client = new Column("client", Type.Basic.CLIENT);
     Column id = new Column("id", Type.Basic.INT);
     TreeMap<String, Relation> globals = new TreeMap<>();
@@ -71,11 +75,15 @@ public final class SampleProgram {
                 new TreeMap<>(Map.of("k", new IntRange(-100, 1_000_000)))),
             new Request("note", "store", Target.ALL, List.of())),
         new TreeMap<>(),
-        List.of(component("leader", 1, "command"), component("store", 3, "put", "note")));
+        List.of(component("leader", 1, "command"), component("store", stores, "put", "note")));
   }
 
   public static Placement placement() {
     return Placement.asWritten(program());
+  }
+
+  public static Placement withOneStore() {
+    return Placement.asWritten(program(1));
   }
 
   public static Catalogue catalogue() {

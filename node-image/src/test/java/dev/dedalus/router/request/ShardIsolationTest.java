@@ -63,15 +63,10 @@ class ShardIsolationTest {
   @Test
   void forwardedRequestsCountPerShardUntilTheyEnd() throws MalformedFrameException {
     ShardedTracker router = new ShardedTracker(PLACEMENT, SMALL);
-    List<Row> forwarded = new ArrayList<>();
+    FakeRouterLinks links = new FakeRouterLinks();
+    List<Row> forwarded = links.sent;
     RequestForwarder forwarder =
-        new RequestForwarder(
-            0,
-            router.tracker,
-            router.entries,
-            router.replies,
-            (to, relation, row) -> forwarded.add(row),
-            SMALL);
+        new RequestForwarder(0, router.tracker, router.replies, links, SMALL);
     BiConsumer<Integer, Integer> put =
         (id, shard) ->
             forwarder.submit(
@@ -84,10 +79,11 @@ class ShardIsolationTest {
     assertEquals(List.of("4 BUSY"), router.ended);
 
     Value timedOut = Value.of(-RefusalReason.TIME_OUT.number());
-    forwarder.answered(Row.of(forwarded.getFirst().get(0), timedOut, Value.bytes("")));
+    forwarder.answered(1, Row.of(forwarded.getFirst().get(0), timedOut, Value.bytes("")));
     put.accept(6, 0);
     assertEquals(5, forwarded.size());
     router.advance(2_000);
+    forwarder.review();
     IntStream.rangeClosed(7, 9).forEach(id -> put.accept(id, 0));
     assertEquals(8, forwarded.size());
   }

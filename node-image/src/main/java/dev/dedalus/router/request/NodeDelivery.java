@@ -1,0 +1,124 @@
+package dev.dedalus.router.request;
+
+import java.util.function.BiConsumer;
+
+/** Takes requests to the nodes of this plan: waits for credit, sends them, and retries them. */
+final class NodeDelivery {
+  /** The delay before a retry that the policy declined is considered again. */
+  private static final long LOOK_AGAIN_MILLIS = 250;
+
+  private final RequestDispatcher dispatcher;
+  private final ShardStates shards;
+  private final InFlightRequests open;
+  private final TimerWheel clock;
+  private final RequestCounters counters;
+
+  NodeDelivery(
+      RequestDispatcher dispatcher,
+      ShardStates shards,
+      InFlightRequests open,
+      TimerWheel clock,
+      RequestCounters counters) {
+    this.dispatcher = dispatcher;
+    this.shards = shards;
+    this.open = open;
+    this.clock = clock;
+    this.counters = counters;
+  }
+
+  /** Sends a new request, whose instance is the choice for an unsharded plan. */
+  void send(InFlightRequest request) {
+    RequestType entry = request.entry();
+    request.instance(policy(request).first(entry, request.instance(), clock.nowMillis()));
+    request.atNodes = true;
+    boolean admitted = quota(request).admit(request);
+    if (!entry.form().answered()) {
+      dispatch(request);
+    } else if (admitted) {
+      start(request);
+    }
+  }
+
+  /** Sends a request that the client has retried. */
+  void repeat(InFlightRequest request) {
+    if (request.wasSent) {
+      dispatcher.send(request);
+    }
+  }
+
+  /** Sends or rejects the requests that wait for credit. */
+  void release(BiConsumer<InFlightRequest, Answer.Refused> reject) {
+    shards.release(this::start, reject);
+  }
+
+  /** Retries a request at another instance, if the policy allows it now. */
+  void considerRetry(InFlightRequest request) {
+    if (policy(request).take(request, clock.nowMillis())) {
+      resend(request);
+      scheduleRetry(request, request.nextRepeatMillis());
+    } else {
+      postponeRetry(request);
+    }
+  }
+
+  void postponeRetry(InFlightRequest request) {
+    scheduleRetry(request, LOOK_AGAIN_MILLIS);
+  }
+
+  /** Records that a node has answered a request. */
+  void answered(InFlightRequest request) {
+    counters.shards.get(request.shard()).replies.increment();
+    policy(request).replied(request, clock.nowMillis());
+  }
+
+  /** Stops delivering a request that has replies, and settles its credit. */
+  void remove(InFlightRequest request) {
+    if (request.atNodes) {
+      request.atNodes = false;
+      quota(request).ended(request);
+    }
+  }
+
+  /** Sends a request that has replies for the first time. */
+  private void start(InFlightRequest request) {
+    request.wasSent = true;
+    request.sent(clock.nowMillis());
+    scheduleRetry(request, request.nextRepeatMillis());
+    open.plan(request);
+    dispatch(request);
+  }
+
+  private void dispatch(InFlightRequest request) {
+    counters.sent.increment();
+    request.instance(dispatcher.reachable(request, request.instance()));
+    dispatcher.send(request);
+  }
+
+  private void scheduleRetry(InFlightRequest request, long afterMillis) {
+    if (request.entry().hasChoice()) {
+      request.retry(clock.tickAfter(afterMillis));
+    }
+  }
+
+  /**
+   * Resends a request to the next reachable instance. That may be the same one, which can have lost
+   * the request by forwarding it to an instance that has failed.
+   */
+  private void resend(InFlightRequest request) {
+    int next = (request.instance() + 1) % request.entry().instances();
+    int instance = dispatcher.reachable(request, next);
+    counters.resent.increment();
+    if (instance != request.instance()) {
+      request.move(instance, clock.nowMillis());
+    }
+    dispatcher.send(request);
+  }
+
+  private RetryPolicy policy(InFlightRequest request) {
+    return shards.get(request.shard()).retryPolicy();
+  }
+
+  private QuotaAdmission quota(InFlightRequest request) {
+    return shards.get(request.shard()).quota();
+  }
+}

@@ -1,0 +1,142 @@
+package dev.dedalus.router;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.dedalus.client.DedalusClient;
+import dev.dedalus.client.RefusalReason;
+import dev.dedalus.client.Reply;
+import dev.dedalus.client.RequestException;
+import dev.dedalus.router.request.SessionNumbers;
+import dev.dedalus.transport.HomeRouter;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Routers hold requests, forward them to the next plan, and stand in for a dead home. */
+@Timeout(60)
+class CutoverIT {
+  private static final Value KEY = Value.of(5);
+
+  @Test
+  void heldRequestsReachTheNextPlanWithTheirSessionIdAndLow() throws Exception {
+    try (EchoPlan old = new EchoPlan("old", 3);
+        EchoPlan next = new EchoPlan("next", 2);
+        DedalusClient client = old.connect(2)) {
+      RouterProcess router = old.router(2);
+      router.connectSuccessors(next.hash, next.peerAddresses()).join();
+      old.store.hold();
+      old.leader.hold();
+      next.store.hold();
+      CompletableFuture<Reply> repeatable = client.send("put", KEY);
+      CompletableFuture<Reply> unknown = client.send("command", Value.bytes("a"));
+      Row first = old.store.await(1).getFirst();
+      old.leader.await(1);
+      router.hold().join();
+      CompletableFuture<Reply> held = client.send("command", Value.bytes("b"));
+      client.post("note", Value.of("c"));
+      router.forward().join();
+
+      List<Row> arrived = next.store.await(2);
+      assertEquals(Set.of(first, Row.of(client.session(), Value.of("c"))), Set.copyOf(arrived));
+      next.store.answer(arrived);
+      assertEquals("stored", repeatable.join().relation());
+      assertEquals(Value.bytes("b"), held.join().value("payload"));
+      assertEquals(RefusalReason.TIME_OUT, reason(unknown));
+      router.resume();
+      router.dropSuccessors();
+      assertEquals(Value.of(5), client.send("command", Value.bytes("d")).join().value("id"));
+      assertEquals(List.of(), old.leader.waiting());
+      assertEquals(List.of(), old.store.waiting());
+    }
+  }
+
+  @Test
+  void forwardingRouterNeedsNoOtherOldRouterAndSurvivesASuccessor() throws Exception {
+    try (EchoPlan old = new EchoPlan("old", 2);
+        EchoPlan next = new EchoPlan("next", 2);
+        DedalusClient client = old.connect(0, HomeRouter.drawn(1, 7, 7))) {
+      old.router(1).hold().join();
+      old.router(0).connectSuccessors(next.hash, next.peerAddresses()).join();
+      next.store.hold();
+      CompletableFuture<Reply> reply = client.send("put", KEY);
+      old.router(0).forward().join();
+      List<Row> first = next.store.await(1);
+      next.kill(1);
+      List<Row> again = next.store.await(1);
+      assertEquals(first, again);
+      next.store.answer(again);
+      assertEquals("stored", reply.join().relation());
+    }
+  }
+
+  @Test
+  void successorOfAnotherPlanIsRefused() throws IOException {
+    try (EchoPlan old = new EchoPlan("old", 1)) {
+      CompletableFuture<Void> connected =
+          old.router(0).connectSuccessors("next", old.peerAddresses());
+      assertEquals(
+          "router-0 reaches no router of the next plan; router-0 at "
+              + old.peerAddresses().getFirst()
+              + ": it refuses the connection: its address belongs to another process or plan",
+          assertThrows(ExecutionException.class, connected::get).getCause().getMessage());
+    }
+  }
+
+  @Test
+  void routerThatListensLaterBindsItsPortOnlyWhenTold() throws IOException {
+    int port;
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      port = free.getLocalPort();
+    }
+    try (EchoPlan next = new EchoPlan("next", 1, port, true)) {
+      assertEquals(port, next.clientPort(0));
+      assertThrows(RequestException.class, () -> next.connect(0));
+      next.router(0).listen().join();
+      next.router(0).listen().join();
+      try (DedalusClient client = next.connect(0)) {
+        assertEquals("stored", client.send("put", KEY).join().relation());
+      }
+    }
+  }
+
+  @Test
+  void requestsOfADeadHomeAreServedByTheRouterThatHasThem() throws Exception {
+    try (EchoPlan plan = new EchoPlan("plan", 2);
+        DedalusClient client = plan.connect(0, SessionNumbers.ofIdempotencyKey(keyOf(1)))) {
+      plan.store.hold();
+      CompletableFuture<Reply> forwarded = client.send("put", KEY);
+      List<Row> first = plan.store.await(1);
+      plan.kill(1);
+      assertEquals(first, plan.store.await(1));
+      plan.store.answer(first);
+      assertEquals("stored", forwarded.join().relation());
+      assertEquals("committed", client.send("command", Value.bytes("a")).join().relation());
+    }
+  }
+
+  /** Returns an idempotency key whose home is the given one of two routers. */
+  private static String keyOf(int home) {
+    return IntStream.iterate(0, i -> i + 1)
+        .mapToObj(i -> "key-" + i)
+        .filter(key -> HomeRouter.of(SessionNumbers.ofIdempotencyKey(key), 2) == home)
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static RefusalReason reason(CompletableFuture<Reply> future) {
+    Throwable cause = assertThrows(CompletionException.class, future::join).getCause();
+    return assertInstanceOf(RequestException.class, cause).reason();
+  }
+}
