@@ -59,6 +59,7 @@ public final class ProgramLibrary {
           "lib/raft/requests.ded",
           "lib/raft/server.ded",
           "lib/raft/snapshots.ded",
+          "lib/raft/starting.ded",
           "lib/raft/time.ded",
           "lib/raft/unkeyed.ded");
 

@@ -11,6 +11,7 @@ import dev.dedalus.history.WrongAnswerException;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
@@ -206,6 +207,12 @@ public class FaultyCluster {
     if (!run(eventsMax, beforeEvent)) {
       throw new WrongAnswerException("the network is never quiet");
     }
+  }
+
+  /** Fires one timer of a node, and then runs until the network is quiet. */
+  public void fire(NodeValue node, Fact timer) {
+    network().fire(node, timer);
+    deliver();
   }
 
   public void rounds(int count) {

@@ -14,6 +14,7 @@ import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.testing.TestResult;
 import dev.dedalus.testing.TestRunner;
+import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,7 +106,8 @@ class LockServiceTest {
       for (long seed : seeds) {
         PaxosCluster service = PaxosCluster.contested(functions, seed);
         for (int client = 1; client <= 4; client++) {
-          service.session(client).submit(1, "acquire", "a", HOUR);
+          NodeValue proposer = PaxosCluster.proposer((int) ((client + seed) & 1));
+          service.session(client).via(proposer).submit(1, "acquire", "a", HOUR);
         }
         service.deliver();
         List<String> acquired = new ArrayList<>();

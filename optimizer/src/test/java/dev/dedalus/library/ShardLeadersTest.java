@@ -196,9 +196,11 @@ class ShardLeadersTest {
   }
 
   @Test
-  void nothingIsPolledWithOneShardOrUnderThePreferredLeader() {
+  void nothingIsPolledAgainWithOneShardOrUnderThePreferredLeader() {
     PaxosCluster unsharded = new PaxosCluster(KV, 0);
-    assertEquals(0, unsharded.sent("paxos::poll").size());
+    int atStart = unsharded.sent("paxos::poll").size();
+    unsharded.rounds(6);
+    assertEquals(atStart, unsharded.sent("paxos::poll").size());
 
     PaxosCluster shard = new PaxosCluster(KV, SHARD, 0);
     shard.network().resetCounts();

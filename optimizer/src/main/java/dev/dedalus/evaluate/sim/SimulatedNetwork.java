@@ -454,6 +454,15 @@ public final class SimulatedNetwork {
     order.stream().filter(node -> !outages.isDown(node.logical())).forEach(SimulatedNode::armAll);
   }
 
+  /** Lets one timer event arrive at the processes of a logical node that read it. */
+  public void fire(NodeValue node, Fact timer) {
+    nodes.forEach((physical, each) -> {
+      if (each.logical().equals(node) && placement.part(physical.part()).reads(timer.relation())) {
+        each.arm(timer);
+      }
+    });
+  }
+
   /** Begins to count anew. */
   public void resetCounts() {
     requests = 0;

@@ -85,6 +85,11 @@ final class SimulatedNode {
     }
   }
 
+  /** Lets one timer event arrive once. */
+  void arm(Fact timer) {
+    timers.add(new Timer(timer, 1));
+  }
+
   /** Lets each timer without key, and each row that a keyed timer waits for, fire once more. */
   void armAll() {
     arm(1);
