@@ -14,6 +14,7 @@ import dev.dedalus.router.http.HttpConnection;
 import dev.dedalus.router.http.OutputShutdown;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.ConnectionLimits;
+import dev.dedalus.router.request.Retirable;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -90,6 +91,7 @@ final class ClientServer implements AutoCloseable {
   private final ChannelGroup connections;
   private final EventLoop loop;
   private final ClientListener listener;
+  private boolean retiring;
 
   /**
    * Creates a server that does not listen yet.
@@ -149,12 +151,32 @@ final class ClientServer implements AutoCloseable {
     CompletableFuture.supplyAsync(listener::close, loop).thenCompose(closed -> closed).join();
   }
 
+  /** Asks all clients to connect again. Must be called on the loop's thread. */
+  void retire() {
+    retiring = true;
+    connections.forEach(connection -> retire(connection.pipeline()));
+  }
+
+  private static void retire(ChannelPipeline pipeline) {
+    if (pipeline.last() instanceof Retirable connection) {
+      connection.retire();
+    }
+  }
+
+  boolean hasConnections() {
+    return !connections.isEmpty();
+  }
+
+  /** Returns a number that grows whenever a client's socket is read or written. */
+  long activity() {
+    return counters.reads.get() + counters.writes.get();
+  }
+
   /**
-   * Stops accepting connections and shuts down the existing ones. Pending output is sent first, and
-   * clients have one second to close their side, so that no response is truncated.
+   * Shuts down the connections. Pending output is sent first, and clients have one second to close
+   * their side, so that no response is truncated.
    */
   void finish() {
-    stopListening();
     ChannelGroupFuture closed = connections.newCloseFuture();
     for (Channel connection : connections) {
       // Write below the HTTP encoder, but through TLS. A closed connection has no handlers.
@@ -253,6 +275,9 @@ final class ClientServer implements AutoCloseable {
 
     private void become(ChannelHandlerContext ctx, Consumer<ChannelPipeline> kind) {
       kind.accept(ctx.pipeline());
+      if (retiring) {
+        retire(ctx.pipeline());
+      }
       ctx.pipeline().remove(this);
     }
 

@@ -59,6 +59,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -82,7 +83,6 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
   private final RequestTracker tracker;
   private final RequestForwarder forwarder;
   private final ForwardedRequests forwarded;
-  private final RouterChannels channels;
   private final Successors successors;
   private final Supplier<ChannelHandler> predecessors;
   private final ClientServer clients;
@@ -119,7 +119,7 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
     SessionNumbers numbers = new SessionNumbers(settings.router(), settings.routers(), random);
     this.forwarder = new RequestForwarder(settings.router(), tracker, replies, peers, limits);
     this.forwarded = new ForwardedRequests(tracker, entries, peers);
-    this.channels = new RouterChannels(network);
+    RouterChannels channels = new RouterChannels(network);
     this.successors =
         new Successors(
             settings.name(), loop, channels, pass, catalogue, replies, tracker.cutover());
@@ -313,40 +313,18 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
   }
 
   /**
-   * Shuts down gracefully. The router becomes not ready, rejects new requests, answers the
-   * in-flight requests, and closes its client connections. Blocks until that is done.
+   * Becomes not ready, shuts down gracefully, and blocks until that is done.
    *
-   * @param answersMax how long to wait for replies; the remaining requests then time out
+   * @param answersMax how long to serve clients; the remaining requests then time out
    */
   void drain(Duration answersMax) {
     waitsFor = STOPPING;
-    CompletableFuture<Void> answered = new CompletableFuture<>();
-    loop.execute(() -> {
-      tracker.stop();
-      log.info("shutting down; requests in flight: " + tracker.unanswered());
-      // After a migration's rollback, the nodes never start, and clients should retry at once.
-      if (!tracker.cutover().isForwarding() && channels.closeNodesIfNeverAccepted()) {
-        tracker.refuseUnsent();
-      }
-      tracker.schedule(
-          answersMax.toMillis(),
-          () -> {
-            forwarder.giveUp();
-            tracker.giveUp();
-          });
-      awaitAnswers(answered);
-    });
-    answered.join();
-    network.settle().join();
-    clients.finish();
-  }
-
-  private void awaitAnswers(CompletableFuture<Void> answered) {
-    if (tracker.unanswered() == 0 && forwarder.isIdle()) {
-      answered.complete(null);
-    } else {
-      tracker.schedule(TimerWheel.TICK_MILLIS, () -> awaitAnswers(answered));
-    }
+    Consumer<String> announceExit =
+        name ->
+            IntStream.of(peers.routerNumber(name))
+                .filter(router -> router >= 0)
+                .forEach(forwarded::announceExit);
+    new RouterDrain(loop, clients, tracker, forwarder, network, announceExit, log).run(answersMax);
   }
 
   @Override

@@ -81,6 +81,7 @@ final class IncomingConnection extends PeerConnection {
           OPEN,
           OPENED,
           AUTHENTICATE,
+          RETIRE,
           REQUESTS,
           REPLIES,
           REFUSED,

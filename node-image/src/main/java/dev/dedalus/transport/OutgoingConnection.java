@@ -73,6 +73,7 @@ final class OutgoingConnection extends PeerConnection {
           OPEN,
           OPENED,
           AUTHENTICATE,
+          RETIRE,
           REQUESTS,
           REPLIES,
           REFUSED,

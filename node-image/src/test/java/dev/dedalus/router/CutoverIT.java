@@ -3,18 +3,28 @@ package dev.dedalus.router;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.certificates.TestAuthority;
 import dev.dedalus.client.DedalusClient;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Reply;
 import dev.dedalus.client.RequestException;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.router.http.CorsPolicy;
+import dev.dedalus.router.request.RouterLimits;
+import dev.dedalus.router.request.SampleProgram;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.transport.HomeRouter;
+import dev.dedalus.transport.tls.TestCredentials;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
+import dev.dedalus.value.Value.ClientValue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +33,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Routers hold requests, forward them to the next plan, and stand in for a dead home. */
 @Timeout(60)
@@ -95,6 +106,30 @@ class CutoverIT {
   }
 
   @Test
+  void onlyTheRoutersCertificateOpensForwarding(@TempDir Path folder) throws Exception {
+    TestAuthority authority = TestAuthority.create("ca");
+    try (RouterProcess next = startWithTls("next", "router-0", authority, folder);
+        RouterProcess old = startWithTls("old", "router-0", authority, folder);
+        RouterProcess node = startWithTls("old", "leader-0-0", authority, folder)) {
+      List<String> addresses = List.of("127.0.0.1:" + next.announcement().port());
+      CompletableFuture<Void> refused = node.connectSuccessors("next", addresses);
+      old.connectSuccessors("next", addresses).join();
+      String message = assertThrows(ExecutionException.class, refused::get).getMessage();
+      assertTrue(String.valueOf(message).endsWith("only a router may forward"), message);
+    }
+  }
+
+  private static RouterProcess startWithTls(
+      String plan, String holder, TestAuthority authority, Path folder) throws IOException {
+    Placement placement = SampleProgram.placement();
+    return RouterProcess.start(
+        new RouterSettings(
+            placement, plan, 0, 1, 0, 0, 0, RouterLimits.standard(), CorsPolicy.NONE),
+        new TestCredentials(folder, placement, holder, authority, TestCredentials.DOMAIN).tls(),
+        _ -> {});
+  }
+
+  @Test
   void routerThatListensLaterBindsItsPortOnlyWhenTold() throws IOException {
     int port;
     try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -123,6 +158,37 @@ class CutoverIT {
       plan.store.answer(first);
       assertEquals("stored", forwarded.join().relation());
       assertEquals("committed", client.send("command", Value.bytes("a")).join().relation());
+    }
+  }
+
+  @Test
+  void javaClientMovesToTheNextPlanWithoutLosingOrRepeatingARequest() throws Exception {
+    try (EchoPlan old = new EchoPlan("old", 1);
+        DedalusClient client = old.connect(0);
+        EchoPlan next = new EchoPlan("next", 1, old.clientPort(0), true)) {
+      ClientValue session = client.session();
+      old.router(0).connectSuccessors(next.hash, next.peerAddresses()).join();
+      old.router(0).forward().join();
+      next.store.hold();
+      CompletableFuture<Reply> early = client.send("put", KEY);
+      List<Row> arrived = new ArrayList<>(next.store.await(1));
+      CompletableFuture<Void> drained = old.drain(0);
+      assertEquals("shutting down; requests in flight: 1", old.logged.take());
+      next.router(0).listen().join();
+      CompletableFuture<Reply> late = client.send("put", KEY);
+      arrived.addAll(next.store.await(1));
+      next.store.answer(arrived);
+      CompletableFuture.allOf(early, late, drained).join();
+      old.kill(0);
+
+      assertEquals(Value.of(3), client.send("command", Value.bytes("a")).join().value("id"));
+      assertEquals(session, client.session());
+      assertEquals(
+          List.of(
+              Row.of(session, Value.of(1), Value.of(1), KEY),
+              Row.of(session, Value.of(2), Value.of(1), KEY)),
+          arrived);
+      assertEquals(List.of(), next.store.waiting());
     }
   }
 

@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -49,37 +51,48 @@ class DrainIT {
   }
 
   @Test
-  void whatIsUnderWayIsAnsweredAndWhatIsNewRefused() throws Exception {
+  void openConnectionsAreServedUntilTheyAreRetired() throws Exception {
     try (RouterChild router = new RouterChild(addresses, 60)) {
       PortAnnouncement ports = announce(router);
       int port = ports.clientPort().orElseThrow();
-      try (RawSocket http = new RawSocket(port).send(command("a", ""));
+      try (RawSocket idle = new RawSocket(port);
+          RawSocket http = new RawSocket(port).send(command("a", "?timeout=1m"));
           DedalusClient client = connect(port)) {
         CompletableFuture<Reply> underWay = client.send("command", Value.bytes("b"));
         List<Row> waiting = leader.await(2);
+
         assertEquals(
             "INFO router-0: shutting down; requests in flight: 2",
             ChildJava.withoutTimes(router.terminate()));
-
         assertTrue(get(ports.healthPort(), "/readyz").startsWith("HTTP/1.1 503"));
         assertTrue(get(ports.healthPort(), "/healthz").startsWith("HTTP/1.1 200"));
-        try (RawSocket late = new RawSocket(port).send(command("c", ""))) {
-          assertStopping(late.readAll());
-        }
-        assertEquals(RefusalReason.STOPPING, refusal(client.send("command", Value.bytes("d"))));
-        RequestException another = assertThrows(RequestException.class, () -> connect(port));
-        assertEquals(RefusalReason.STOPPING, another.reason());
+        assertEquals(
+            RefusalReason.UNREACHABLE,
+            assertThrows(RequestException.class, () -> connect(port)).reason());
 
+        idle.send(command("c", ""));
+        http.send(command("d", "") + command("e", ""));
+        CompletableFuture<Reply> late = client.send("command", Value.bytes("f"));
+        leader.answer(leader.await(4));
         leader.answer(waiting);
+
         assertEquals(Value.bytes("b"), underWay.join().value("payload"));
-        String answer = http.readAll();
-        assertTrue(answer.startsWith("HTTP/1.1 200 OK"), answer);
-        assertTrue(answer.contains("connection: close"), answer);
-        assertTrue(answer.contains("\"payload\":\"YQ==\""), answer);
+        assertEquals(Value.bytes("f"), late.join().value("payload"));
+        assertEquals(List.of("200 OK", "connection: close"), outline(idle.readAll()));
+        assertEquals(
+            List.of("200 OK", "200 OK", "200 OK", "connection: close"), outline(http.readAll()));
       }
       assertEquals(0, router.status());
     }
-    assertEquals(List.of(), leader.waiting());
+  }
+
+  /** Returns the statuses and the {@code Connection} headers of some responses, in order. */
+  private static List<String> outline(String responses) {
+    return Pattern.compile("(?<=HTTP/1.1 )[^\r]+|connection: [^\r]+")
+        .matcher(responses)
+        .results()
+        .map(MatchResult::group)
+        .toList();
   }
 
   @Test
@@ -106,12 +119,6 @@ class DrainIT {
         Map.of("leader-0-0", "127.0.0.1:" + leader.port(), "router-0", "127.0.0.1:" + ports.port());
     new AddressFile(addresses).write(reached);
     return ports;
-  }
-
-  private static void assertStopping(String answer) {
-    assertTrue(answer.startsWith("HTTP/1.1 503"), answer);
-    assertTrue(answer.contains("urn:dedalus:problem:stopping"), answer);
-    assertTrue(answer.contains("retry-after: 1"), answer);
   }
 
   private static RefusalReason refusal(CompletableFuture<Reply> future) {

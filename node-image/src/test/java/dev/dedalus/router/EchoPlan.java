@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.stream.IntStream;
 
@@ -90,6 +91,12 @@ final class EchoPlan implements AutoCloseable {
     return DedalusClient.connect(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), clientPort(router)),
         new ClientOptions(session, 1, Duration.ofMinutes(1), 1_000));
+  }
+
+  /** Shuts a router down gracefully, in the background. */
+  CompletableFuture<Void> drain(int router) {
+    return CompletableFuture.runAsync(
+        () -> router(router).drain(Duration.ofMinutes(1)), Thread::startVirtualThread);
   }
 
   /** Stops a router without a drain. */

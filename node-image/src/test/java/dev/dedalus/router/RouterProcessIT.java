@@ -122,9 +122,13 @@ class RouterProcessIT {
       CompletableFuture<Void> drained =
           CompletableFuture.runAsync(() -> routers.get(1).drain(Duration.ofMinutes(1)));
       assertEquals("shutting down; requests in flight: 1", logged.take());
+      CompletableFuture<Reply> late = session.send("command", Value.bytes("b"));
       leader.answer(waiting);
       assertEquals(Value.bytes("a"), underWay.join().value("payload"));
+      leader.answer(leader.await(1));
+      assertEquals(Value.bytes("b"), late.join().value("payload"));
       drained.join();
+      assertEquals(List.of(), leader.waiting());
     }
   }
 

@@ -11,6 +11,9 @@ import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.transport.forwarding.Forward;
+import dev.dedalus.transport.forwarding.ForwardOpen;
+import dev.dedalus.transport.forwarding.ForwardResult;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.BytesValue;
@@ -217,8 +220,11 @@ class FrameVectorsTest {
       case STORAGE -> GroupStorage.read(frame);
       case REPAIR -> RepairRequest.read(frame);
       case REPAIR_DATA -> frame.read(in -> in.skipBytes(1).skipBytes(in.readableBytes()));
+      case FORWARD_OPEN -> ForwardOpen.read(frame);
+      case FORWARD -> Forward.read(frame);
+      case FORWARD_RESULT -> ForwardResult.read(frame);
       case BATCH -> Batch.open(frame).messages(relations);
-      case OPEN, OPENED, REQUESTS, REPLIES, REFUSED, AUTHENTICATE ->
+      case OPEN, OPENED, REQUESTS, REPLIES, REFUSED, AUTHENTICATE, RETIRE ->
           throw new AssertionError("no vector of type " + frame.type());
     }
   }

@@ -26,11 +26,15 @@ public final class CatalogueJson {
 
   /** Writes a catalogue. */
   public static String write(Catalogue catalogue) {
-    return write(catalogue, List.of());
+    return write(catalogue, List.of(), false);
   }
 
-  /** Writes a catalogue in which some requests have the member {@code "forbidden": true}. */
-  static String write(Catalogue catalogue, List<String> forbidden) {
+  /**
+   * Writes a catalogue in which some requests have the member {@code "forbidden": true}.
+   *
+   * @param offersRetire whether to add the member {@code "retire": true}
+   */
+  static String write(Catalogue catalogue, List<String> forbidden, boolean offersRetire) {
     ObjectNode root = MAPPER.createObjectNode();
     ArrayNode requests = root.putArray("requests");
     for (RequestForm form : catalogue.requests()) {
@@ -50,6 +54,9 @@ public final class CatalogueJson {
     catalogue
         .instances()
         .forEach((name, count) -> components.addObject().put("name", name).put("instances", count));
+    if (offersRetire) {
+      root.put("retire", true);
+    }
     return root.toString();
   }
 
@@ -85,6 +92,10 @@ public final class CatalogueJson {
         .filter(request -> request.path("forbidden").asBoolean())
         .map(request -> request.path("name").asText())
         .toList();
+  }
+
+  static boolean offersRetire(String json) {
+    return tree(json).path("retire").asBoolean();
   }
 
   private static JsonNode tree(String json) {

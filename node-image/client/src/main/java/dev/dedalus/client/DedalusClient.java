@@ -8,32 +8,27 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A session with a running protocol, over one connection to a router. Any thread may send requests,
- * and their futures complete on the connection's thread. If the connection breaks, all unanswered
- * requests fail, but they may still take effect.
+ * A session with a running protocol, over a connection to a router. Any thread may send requests,
+ * and their futures complete on the connection's thread. If the router announces that it stops, the
+ * client connects to the same address again and resumes the session. If the connection breaks, all
+ * unanswered requests fail, but they may still take effect.
  */
 public final class DedalusClient implements AutoCloseable {
   private final EventLoopGroup group;
   private final EventLoop loop;
-  private final ClientOptions options;
-  private final Link link;
-  private final ClientCodecs codecs;
-  private final Outstanding outstanding;
+  private final ClientSession session;
 
-  private DedalusClient(
-      EventLoopGroup group, EventLoop loop, ClientOptions options, Link link, Outstanding open) {
+  private DedalusClient(EventLoopGroup group, EventLoop loop, ClientSession session) {
     this.group = group;
     this.loop = loop;
-    this.options = options;
-    this.link = link;
-    this.codecs = new ClientCodecs(link.catalogue());
-    this.outstanding = open;
+    this.session = session;
   }
 
   /**
@@ -53,13 +48,17 @@ public final class DedalusClient implements AutoCloseable {
    */
   public static DedalusClient connect(
       SocketAddress router, ClientOptions options, ClientSecurity security) {
+    return connect(router, options, security, ClientSession.PATIENCE);
+  }
+
+  static DedalusClient connect(
+      SocketAddress router, ClientOptions options, ClientSecurity security, Duration patience) {
     EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     try {
       EventLoop loop = group.next();
-      Outstanding outstanding = new Outstanding(options.firstId());
-      Open open = new Open(options.session(), false, Math.toIntExact(options.timeout().toMillis()));
-      Link link = Link.open(loop, router, security, open, outstanding).join();
-      return new DedalusClient(group, loop, options, link, outstanding);
+      ClientSession session = new ClientSession(loop, router, security, options, patience);
+      session.open(router).join();
+      return new DedalusClient(group, loop, session);
     } catch (CompletionException e) {
       var unused = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
       if (e.getCause() instanceof RequestException refused) {
@@ -71,12 +70,12 @@ public final class DedalusClient implements AutoCloseable {
 
   /** Returns the session, which a later connection can resume through {@link ClientOptions}. */
   public ClientValue session() {
-    return link.session();
+    return session.description().session();
   }
 
-  /** Returns the protocol's requests and replies. */
+  /** Returns the protocol's requests and replies, which a live migration can change. */
   public Catalogue catalogue() {
-    return link.catalogue();
+    return session.description().catalogue();
   }
 
   /**
@@ -84,7 +83,7 @@ public final class DedalusClient implements AutoCloseable {
    * only way to learn that the router will reject a {@link #post}.
    */
   public List<String> forbiddenRequests() {
-    return link.forbiddenRequests();
+    return session.description().forbidden();
   }
 
   /**
@@ -97,15 +96,15 @@ public final class DedalusClient implements AutoCloseable {
    *     request declares no reply
    */
   public CompletableFuture<Reply> send(String request, Value... fields) {
-    RequestForm form = catalogue().request(request);
+    ClientSession.Description known = session.description();
+    RequestForm form = known.catalogue().request(request);
     if (!form.answered()) {
       throw new IllegalArgumentException(request + " declares no reply; use post() to send it");
     }
-    int number = catalogue().requestNumber(request);
     Row row = Row.of(fields);
-    codecs.check(number, row);
+    known.codecs().check(known.catalogue().requestNumber(request), row);
     CompletableFuture<Reply> future = new CompletableFuture<>();
-    loop.execute(() -> send(number, row, future));
+    loop.execute(() -> session.send(form, row, future));
     return future;
   }
 
@@ -118,40 +117,17 @@ public final class DedalusClient implements AutoCloseable {
    * @throws IllegalArgumentException if the number or the types of the fields are wrong
    */
   public void post(String request, Value... fields) {
-    RequestForm form = catalogue().request(request);
-    int number = catalogue().requestNumber(form.name());
+    ClientSession.Description known = session.description();
+    RequestForm form = known.catalogue().request(request);
     Row row = Row.of(fields);
-    codecs.check(number, row);
-    loop.execute(() -> {
-      if (!outstanding.isClosed()) {
-        long id = outstanding.nextId();
-        link.send(number, id, outstanding.low(), row);
-      }
-    });
+    known.codecs().check(known.catalogue().requestNumber(request), row);
+    loop.execute(() -> session.post(form, row));
   }
 
   /** Writes the pending requests and closes the connection. */
   @Override
   public void close() {
-    // The first pass stages what was posted, the second writes it.
-    loop.execute(() -> loop.execute(link::close));
+    loop.execute(session::close);
     group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly();
-  }
-
-  private void send(int number, Row row, CompletableFuture<Reply> future) {
-    if (outstanding.isClosed()) {
-      future.completeExceptionally(outstanding.closedReason());
-    } else if (outstanding.size() >= options.outstandingMax()) {
-      future.completeExceptionally(
-          new RequestException(
-              RefusalReason.BUSY,
-              "this client already has "
-                  + outstanding.size()
-                  + " requests in flight; the request was not sent, retry it later"));
-    } else {
-      long id = outstanding.nextId();
-      outstanding.add(id, future);
-      link.send(number, id, outstanding.low(), row);
-    }
   }
 }

@@ -47,6 +47,12 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
     /** Receives the rejection or timeout of a request. */
     void refused(long id, RefusalReason reason, String detail);
 
+    /**
+     * Reports that the client should connect again. The router still answers this connection for a
+     * while, but may reject requests as {@link RefusalReason#STOPPING}.
+     */
+    default void retiring() {}
+
     /** Reports that the connection has closed. No further calls follow. */
     void closed(String why);
   }
@@ -118,6 +124,13 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
                 "cannot connect to a router at " + router + ": " + done.cause().getMessage()));
       }
     });
+    var unused =
+        link.opening.whenComplete((opened, failure) -> {
+          if (failure != null && !(failure instanceof RequestException)) {
+            // The caller has cancelled the attempt, or has let it time out.
+            var unusedClose = connecting.channel().close();
+          }
+        });
     return link.opening;
   }
 
@@ -160,8 +173,10 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
       staged = ctx.alloc().ioBuffer(FIRST_BYTES);
       batch = new RequestBatch(staged);
       pass.add(this);
+      low = leastOpen;
     }
-    low = leastOpen;
+    // One low applies to the whole frame, and must not exceed any of its ids.
+    low = Math.min(low, leastOpen);
     batch.add(number, id, codecs.request(number), fields);
     if (batch.bytes() > FrameLayout.BODY_BYTES_MAX) {
       // The earlier requests take at most BATCH_BYTES, so this one is far above the payload limit.
@@ -213,7 +228,16 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
         Opened read = Opened.read(frame);
         opened = read;
         codecs = new ClientCodecs(read.catalogue());
+        if (read.offersRetire()) {
+          ByteBuf out = ctx.alloc().ioBuffer();
+          Retire.write(out);
+          var unused = ctx.writeAndFlush(out);
+        }
         opening.complete(this);
+      }
+      case RETIRE -> {
+        Retire.read(frame);
+        listener.retiring();
       }
       case REPLIES -> {
         if (codecs == null) {

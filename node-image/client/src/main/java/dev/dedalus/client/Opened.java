@@ -15,11 +15,22 @@ import java.util.List;
  *
  * @param payloadBytesMax the maximum encoded size of one request's fields
  * @param forbidden the requests that the caller may not send at present
+ * @param offersRetire whether the router understands {@link Retire}
  */
 public record Opened(
-    ClientValue session, int payloadBytesMax, Catalogue catalogue, List<String> forbidden) {
+    ClientValue session,
+    int payloadBytesMax,
+    Catalogue catalogue,
+    List<String> forbidden,
+    boolean offersRetire) {
   public Opened {
     forbidden = List.copyOf(forbidden);
+  }
+
+  /** Creates the response of a router that does not offer {@link Retire}. */
+  public Opened(
+      ClientValue session, int payloadBytesMax, Catalogue catalogue, List<String> forbidden) {
+    this(session, payloadBytesMax, catalogue, forbidden, false);
   }
 
   /** Creates the response for a caller that may send every request. */
@@ -29,7 +40,8 @@ public record Opened(
 
   /** Appends the frame. */
   public void write(ByteBuf out) {
-    byte[] json = CatalogueJson.write(catalogue, forbidden).getBytes(StandardCharsets.UTF_8);
+    byte[] json =
+        CatalogueJson.write(catalogue, forbidden, offersRetire).getBytes(StandardCharsets.UTF_8);
     int start = FrameLayout.begin(out, FrameType.OPENED);
     out.writeLong(session.high());
     out.writeLong(session.low());
@@ -51,7 +63,11 @@ public record Opened(
       String json = in.readCharSequence(length, StandardCharsets.UTF_8).toString();
       try {
         return new Opened(
-            session, payloadBytesMax, CatalogueJson.read(json), CatalogueJson.forbidden(json));
+            session,
+            payloadBytesMax,
+            CatalogueJson.read(json),
+            CatalogueJson.forbidden(json),
+            CatalogueJson.offersRetire(json));
       } catch (IllegalArgumentException e) {
         throw new MalformedFrameException("the catalogue is invalid");
       }

@@ -45,7 +45,9 @@ public enum FrameType {
   /** The router refuses one request, or the connection. */
   REFUSED(20),
   /** A client presents or replaces its token. */
-  AUTHENTICATE(21);
+  AUTHENTICATE(21),
+  /** From a client, asks for a notice. From a router, tells the client to connect again. */
+  RETIRE(22);
 
   private static final FrameType[] BY_NUMBER = new FrameType[32];
 

@@ -8,6 +8,7 @@ import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Refused;
 import dev.dedalus.client.ReplyBatch;
 import dev.dedalus.client.RequestBatch;
+import dev.dedalus.client.Retire;
 import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.frame.FrameLayout;
@@ -16,6 +17,7 @@ import dev.dedalus.router.access.Caller;
 import dev.dedalus.router.access.ConnectionAccess;
 import dev.dedalus.router.access.Rejection;
 import dev.dedalus.router.request.Answer;
+import dev.dedalus.router.request.Retirable;
 import dev.dedalus.router.request.Session;
 import dev.dedalus.router.request.Waiter;
 import dev.dedalus.value.Value.ClientValue;
@@ -39,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * (docs/reference/client-api.md).
  */
 public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
-    implements FlushPass.Flushable, Waiter, Session.Listener {
+    implements FlushPass.Flushable, Waiter, Session.Listener, Retirable {
   private static final int BATCH_BYTES = 256 * 1024;
   private static final int FIRST_BYTES = 4 * 1024;
 
@@ -54,6 +56,9 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
   private final @Nullable BinaryAuthentication authentication;
 
   private boolean ended;
+  private boolean retiring;
+  private boolean wantsNotice;
+  private boolean hasNotice;
   private @Nullable ChannelHandlerContext context;
   private @Nullable ClientValue session;
   private long timeoutMillis;
@@ -91,6 +96,11 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
         case AUTHENTICATE -> authenticate(ctx, Authenticate.read(frame));
         case OPEN -> open(ctx, Open.read(frame));
         case REQUESTS -> take(frame);
+        case RETIRE -> {
+          Retire.read(frame);
+          wantsNotice = true;
+          sendNoticeIfDue();
+        }
         default ->
             throw new MalformedFrameException(
                 "a client must not send a " + frame.type() + " frame");
@@ -135,7 +145,8 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     // A session may stay idle for any time.
     ctx.pipeline().remove(IdleStateHandler.class);
     ByteBuf out = ctx.alloc().ioBuffer();
-    new Opened(admission.number(), requests.payloadBytesMax(), requests.catalogue(), forbidden)
+    new Opened(
+            admission.number(), requests.payloadBytesMax(), requests.catalogue(), forbidden, true)
         .write(out);
     var _ = ctx.write(out);
     pass.add(this);
@@ -189,7 +200,33 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
   public void ended(long id, Answer answer) {
     switch (answer) {
       case Answer.Replied replied -> reply(replied);
-      case Answer.Refused refused -> refuse(new Refused(id, refused.reason(), refused.detail()));
+      case Answer.Refused refused -> {
+        if (refused.reason() == RefusalReason.STOPPING) {
+          retire();
+        }
+        refuse(new Refused(id, refused.reason(), refused.detail()));
+      }
+    }
+  }
+
+  @Override
+  public void retire() {
+    retiring = true;
+    sendNoticeIfDue();
+  }
+
+  private void sendNoticeIfDue() {
+    ChannelHandlerContext ctx = context;
+    if (retiring
+        && wantsNotice
+        && !hasNotice
+        && !ended
+        && session != null
+        && ctx != null
+        && ctx.channel().isActive()) {
+      hasNotice = true;
+      endReplies();
+      Retire.write(staged(ctx));
     }
   }
 

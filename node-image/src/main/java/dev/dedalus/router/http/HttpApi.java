@@ -62,7 +62,7 @@ public final class HttpApi {
     return limits;
   }
 
-  /** Returns whether connections must close once their pending requests are answered. */
+  /** Returns whether the router rejects new requests, because it is about to exit. */
   boolean isStopping() {
     return sink.isStopping();
   }

@@ -3,6 +3,7 @@ package dev.dedalus.router.http;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.router.request.ClientCounters;
+import dev.dedalus.router.request.Retirable;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -24,11 +25,14 @@ import org.jspecify.annotations.Nullable;
  * order.
  */
 public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRequest>
-    implements FlushPass.Flushable {
+    implements FlushPass.Flushable, Retirable {
   private static final int PIPELINED_MAX = 128;
 
   /** How long a client that is rejected while still sending has to read the response. */
   private static final int LINGER_SECONDS = 5;
+
+  /** How long the last response of a retiring connection waits for a pipelined request. */
+  private static final int SILENCE_MILLIS = 50;
 
   private final HttpApi requests;
   private final CorsPolicy cors;
@@ -38,6 +42,12 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   private final ArrayDeque<HttpExchange> exchanges = new ArrayDeque<>();
   private @Nullable ChannelHandlerContext context;
   private boolean closing;
+  private boolean retiring;
+
+  /** The exchange whose response waits for a pipelined request, and whether that wait is over. */
+  private @Nullable HttpExchange delayed;
+
+  private boolean silent;
 
   /** Whether the client has ended its output with a TLS close_notify alert. */
   private boolean closeNotified;
@@ -85,7 +95,20 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
     } else {
       exchange.refuse(Problem.origin(request.headers().get(HttpHeaderNames.ORIGIN)));
     }
+    if (retiring) {
+      drain();
+    }
     pace(ctx);
+  }
+
+  /**
+   * An idle connection stays open, because its client may be sending a request. The next response
+   * closes it.
+   */
+  @Override
+  public void retire() {
+    retiring = true;
+    drain();
   }
 
   /** Reads further requests only while few are pending and the client reads its responses. */
@@ -131,6 +154,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
       case IdleStateEvent _ when exchanges.isEmpty() -> {
         var _ = ctx.close();
       }
+      case ChannelInputShutdownEvent _ when ((SocketChannel) ctx.channel()).isOutputShutdown() -> {
+        var _ = ctx.close();
+      }
       case ChannelInputShutdownEvent _ -> endIfAnswered(ctx);
       case SslCloseCompletionEvent _ -> {
         closeNotified = true;
@@ -149,7 +175,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
     if (cause instanceof java.io.IOException) {
       var _ = ctx.close();
-    } else {
+    } else if (!closing) {
       malformed(Causes.describe(cause));
     }
   }
@@ -185,9 +211,14 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
       if (response.isEmpty()) {
         break;
       }
+      retiring |= first.needsOtherRouter();
+      boolean retires = retiring && exchanges.size() == 1 && first.keepAlive() != KeepAlive.ENDS;
+      if (retires && !awaitSilence(ctx, first)) {
+        break;
+      }
       exchanges.removeFirst();
-      boolean last =
-          first.keepAlive() == KeepAlive.ENDS || (requests.isStopping() && exchanges.isEmpty());
+      closing |= retires;
+      boolean last = retires || first.keepAlive() == KeepAlive.ENDS;
       (last ? KeepAlive.ENDS : first.keepAlive()).tell(response.get());
       var written = ctx.write(response.get());
       if (last && closing) {
@@ -199,6 +230,24 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
     pass.add(this);
     pace(ctx);
     endIfAnswered(ctx);
+  }
+
+  /**
+   * Returns whether no request has followed an exchange for a while, and starts that wait. A
+   * request that is on its way when the connection closes would fail.
+   */
+  private boolean awaitSilence(ChannelHandlerContext ctx, HttpExchange exchange) {
+    if (!exchange.equals(delayed)) {
+      delayed = exchange;
+      silent = false;
+      Runnable over =
+          () -> {
+            silent = exchange.equals(delayed);
+            drain();
+          };
+      var _ = ctx.executor().schedule(over, SILENCE_MILLIS, TimeUnit.MILLISECONDS);
+    }
+    return silent || requests.isStopping();
   }
 
   /** Closes a half-closed connection once all its requests have been answered. */

@@ -3,6 +3,7 @@ package dev.dedalus.router.http;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.client.Field;
+import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.ReplyForm;
 import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.router.request.Answer;
@@ -26,6 +27,7 @@ final class HttpExchange implements Waiter {
   private final KeepAlive keepAlive;
   private final Runnable completed;
   private Optional<FullHttpResponse> response = Optional.empty();
+  private boolean needsOtherRouter;
 
   /**
    * Starts an exchange.
@@ -42,6 +44,11 @@ final class HttpExchange implements Waiter {
     return keepAlive;
   }
 
+  /** Returns whether the response tells the client to retry at another router. */
+  boolean needsOtherRouter() {
+    return needsOtherRouter;
+  }
+
   /** Returns the response, or empty if it is not ready yet. */
   Optional<FullHttpResponse> response() {
     return response;
@@ -52,7 +59,10 @@ final class HttpExchange implements Waiter {
     switch (answer) {
       case Answer.Replied replied ->
           complete(HttpResponseStatus.OK, "application/json", reply(replied));
-      case Answer.Refused refused -> refuse(Problem.of(refused));
+      case Answer.Refused refused -> {
+        needsOtherRouter = refused.reason() == RefusalReason.STOPPING;
+        refuse(Problem.of(refused));
+      }
     }
   }
 

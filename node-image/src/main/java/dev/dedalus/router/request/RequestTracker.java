@@ -343,6 +343,14 @@ public final class RequestTracker {
     return counters;
   }
 
+  /**
+   * Returns whether a request that arrived before a time, as of {@link System#nanoTime}, is open.
+   */
+  public boolean hasRequestFromBefore(long nanos) {
+    return open.due(InFlightRequest.NEVER).stream()
+        .anyMatch(one -> one.arrivedNanos() - nanos <= 0);
+  }
+
   long nowMillis() {
     return wheel.nowMillis();
   }
