@@ -2,13 +2,11 @@ package dev.dedalus.cli.bench;
 
 import dev.dedalus.client.Field;
 import dev.dedalus.client.Link;
-import dev.dedalus.client.Open;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.RequestException;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.router.request.RandomFields;
 import dev.dedalus.value.Row;
-import dev.dedalus.value.Value.ClientValue;
 import io.netty.channel.EventLoop;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,7 +24,7 @@ final class RequestLoop implements BenchSession.Listener {
   private final BenchOptions options;
   private final RequestMix mix;
   private final RunCounters counters;
-  private final Map<BenchSession, Link> links = new HashMap<>();
+  private final Map<BenchSession, BenchConnection> links = new HashMap<>();
   private final List<BenchSession> sessions = new ArrayList<>();
   private final SplittableRandom random;
   private final LatencyHistogram latency = new LatencyHistogram();
@@ -66,9 +64,8 @@ final class RequestLoop implements BenchSession.Listener {
         session.retainRejected();
       }
       var router = target.routers().get(i % target.routers().size());
-      Open open = new Open(ClientValue.NOBODY, true, 0);
-      Link link = Link.open(loop, router, target.security(), open, session).join();
-      requireAllowed(link);
+      BenchConnection link = new BenchConnection(loop, router, target.security(), session);
+      requireAllowed(link.open().join());
       loop.submit(() -> links.put(session, link)).syncUninterruptibly();
       sessions.add(session);
     }
@@ -88,7 +85,7 @@ final class RequestLoop implements BenchSession.Listener {
   }
 
   private void prepare() {
-    Link any = links.values().iterator().next();
+    Link any = links.values().iterator().next().link();
     List<RequestForm> found = new ArrayList<>();
     List<RandomFields> made = new ArrayList<>();
     numbers = new int[mix.kinds().size()];
@@ -172,7 +169,7 @@ final class RequestLoop implements BenchSession.Listener {
   }
 
   void close() {
-    links.values().forEach(Link::close);
+    links.values().forEach(BenchConnection::close);
   }
 
   OfferedOutcomes offered() {
@@ -187,7 +184,7 @@ final class RequestLoop implements BenchSession.Listener {
   }
 
   private boolean send(BenchSession session, int kind, Row fields, long dueNanos) {
-    Link link = links.get(session);
+    BenchConnection link = links.get(session);
     if (!sending || link == null) {
       return false;
     }
@@ -195,7 +192,7 @@ final class RequestLoop implements BenchSession.Listener {
       offered.sent();
     }
     long id = session.begin(forms.get(kind), fields, dueNanos);
-    link.send(numbers[kind], id, session.low(), fields);
+    link.link().send(numbers[kind], id, session.low(), fields);
     return true;
   }
 
