@@ -126,7 +126,8 @@ final class ClientServer implements AutoCloseable {
 
   /** Binds the port. The future fails with an {@link IOException} if the port is in use. */
   CompletableFuture<Void> listen() {
-    return CompletableFuture.supplyAsync(listener::listen, loop).thenCompose(bound -> bound);
+    return CompletableFuture.completedFuture(listener)
+        .thenComposeAsync(ClientListener::listen, loop);
   }
 
   /** Binds the port, and blocks until that is done. */
@@ -148,7 +149,9 @@ final class ClientServer implements AutoCloseable {
 
   /** Releases the port, and blocks until that is done. */
   void stopListening() {
-    CompletableFuture.supplyAsync(listener::close, loop).thenCompose(closed -> closed).join();
+    CompletableFuture.completedFuture(listener)
+        .thenComposeAsync(ClientListener::close, loop)
+        .join();
   }
 
   /** Asks all clients to connect again. Must be called on the loop's thread. */

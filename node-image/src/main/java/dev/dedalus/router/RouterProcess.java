@@ -299,7 +299,7 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
   }
 
   private CompletableFuture<Void> onLoop(Supplier<CompletableFuture<Void>> action) {
-    return CompletableFuture.supplyAsync(action, loop).thenCompose(done -> done);
+    return CompletableFuture.completedFuture(action).thenComposeAsync(Supplier::get, loop);
   }
 
   /** Returns a future that completes with a message if a newer process supersedes this router. */

@@ -101,7 +101,10 @@ class CutoverIT {
           "router-0 reaches no router of the next plan; router-0 at "
               + old.peerAddresses().getFirst()
               + ": it refuses the connection: its address belongs to another process or plan",
-          assertThrows(ExecutionException.class, connected::get).getCause().getMessage());
+          assertInstanceOf(
+                  IOException.class,
+                  assertThrows(ExecutionException.class, connected::get).getCause())
+              .getMessage());
     }
   }
 

@@ -58,7 +58,7 @@ class DeadRouterIT {
     LocalOptions options = LocalOptions.of(PlanJson.write(plan), nodes, 2, List.of());
     try (LocalCluster cluster = LocalCluster.start(options, ClusterListener.NONE);
         HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
       int port = cluster.clientPorts().getFirst();
       List<Future<List<String>>> clients =
           IntStream.range(0, CLIENTS)

@@ -88,13 +88,9 @@ final class ClientSession {
 
   /** Opens the first connection. May be called from any thread. */
   CompletableFuture<Void> open(SocketAddress router) {
-    return CompletableFuture.supplyAsync(
-            () -> {
-              Connection first = current;
-              return dial(router, options.session(), first).thenAccept(first::opened);
-            },
-            loop)
-        .thenCompose(opened -> opened);
+    return CompletableFuture.completedFuture(current)
+        .thenComposeAsync(
+            first -> dial(router, options.session(), first).thenAccept(first::opened), loop);
   }
 
   private CompletableFuture<Link> dial(
