@@ -1255,6 +1255,33 @@ spec:
                   x-kubernetes-list-type: map
                   x-kubernetes-list-map-keys:
                     - type
+                cutover:
+                  description: "The latest cutover of a live migration, with its timeline."
+                  properties:
+                    attempt:
+                      description: The number with which the attempt fences the old nodes. It never falls.
+                      type: integer
+                    pauseMillis:
+                      description: "How long the cutover has paused requests, in milliseconds."
+                      type: integer
+                    relayedBytes:
+                      description: The bytes of durable state that have passed through the operator instead of going from pod to pod.
+                      type: integer
+                    sourcePlan:
+                      description: The name of the DedalusPlan that was active before the attempt.
+                      type: string
+                    stageMillis:
+                      additionalProperties:
+                        type: integer
+                      description: "The duration of each stage of a committed migration, in milliseconds."
+                      type: object
+                    state:
+                      description: "The state of the attempt: `Running`, `Committed` or `Aborted`. The operator lifts the fences of an aborted attempt."
+                      type: string
+                    targetPlan:
+                      description: The name of the DedalusPlan that the attempt makes active.
+                      type: string
+                  type: object
                 effective:
                   description: "The values that are in effect, including those that the spec omits."
                   properties:
@@ -1319,6 +1346,9 @@ spec:
                     blocked:
                       description: Whether the migration has failed or has waited for pods for more than a minute. `status.waitingFor` gives the cause.
                       type: boolean
+                    copiedBytes:
+                      description: The bytes of durable state that have been copied so far.
+                      type: integer
                     rejectedImage:
                       description: The node image that cannot read the target plan. The field is present only in the stage `WaitingForImage`.
                       type: string
@@ -1328,9 +1358,17 @@ spec:
                     stage:
                       description: "The current stage: `StartingNodes`, `WaitingForOldPods`, `Copying`, `StartingRouters`, `Cutover`, `WaitingToRetry` or `WaitingForImage`. Requests wait only during `Cutover`."
                       type: string
+                    stageMillis:
+                      additionalProperties:
+                        type: integer
+                      description: "The time spent in each earlier stage, in milliseconds."
+                      type: object
                     targetPlan:
                       description: The name of the DedalusPlan to which the protocol migrates.
                       type: string
+                    totalBytes:
+                      description: The bytes to copy. They grow while clients keep writing.
+                      type: integer
                   type: object
                 observedGeneration:
                   default: -1

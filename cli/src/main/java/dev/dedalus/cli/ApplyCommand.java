@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cli.running.AlignedCopy;
 import dev.dedalus.cli.running.DataDirectory;
+import dev.dedalus.cli.running.LastMigration;
 import dev.dedalus.cli.running.NextPlan;
 import dev.dedalus.cli.running.RunningProtocol;
 import dev.dedalus.cli.running.RunningProtocols;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Option;
       "  dedalus apply --base crds/samples/twopc.yaml",
       "",
       "The new processes start next to the old processes, and take over their durable state"
-          + " and their client ports. The command reports for how long requests waited.",
+          + " and their client ports. The command reports the duration of each stage.",
       "",
       "Exits with status 1 if the input is invalid or durable rows would be lost, and with "
           + "status 3 if the migration fails."
@@ -95,7 +96,7 @@ final class ApplyCommand implements Callable<Integer> {
     try {
       Plan now = PlanFile.read(reach.plan().get());
       if (now.hash().equals(next.hash())) {
-        print(name, next, 0, name + " already runs this plan\n");
+        print(name, next, LastMigration.NONE, name + " already runs this plan\n");
         return ExitStatus.DONE;
       }
       List<String> discard = prepared.get().discarding(others);
@@ -109,12 +110,13 @@ final class ApplyCommand implements Callable<Integer> {
         terminal.print(PlanTable.of(name, next) + "\n");
       }
       new NextPlan(next, discard).ask(reach.plan().get());
-      long millis = await(name, reach.plan().get(), next);
+      LastMigration timeline = await(name, reach.plan().get(), next);
       print(
           name,
           next,
-          millis,
-          "%s runs the new plan; clients waited %d ms%n".formatted(name, millis));
+          timeline,
+          "%s%s runs the new plan; clients waited %d ms%n"
+              .formatted(timeline.text(), name, timeline.waitedMillis()));
       return ExitStatus.DONE;
     } catch (IOException ended) {
       throw RunningProtocols.failure(name, ended);
@@ -130,22 +132,23 @@ final class ApplyCommand implements Callable<Integer> {
         .orElseGet(inputs::logged);
   }
 
-  private void print(String name, Plan plan, long millis, String text) {
+  private void print(String name, Plan plan, LastMigration timeline, String text) {
     switch (output) {
       case text -> terminal.print(text);
       case json ->
           terminal.print(
-              JsonNodeFactory.instance
-                      .objectNode()
-                      .put("protocol", name)
-                      .put("plan", plan.hash())
-                      .put("waitedMillis", millis)
+              timeline.addTo(
+                      JsonNodeFactory.instance
+                          .objectNode()
+                          .put("protocol", name)
+                          .put("plan", plan.hash()))
                   + "\n");
     }
   }
 
-  /** Waits until the protocol runs the plan, and returns how many milliseconds clients waited. */
-  private long await(String name, Path before, Plan next) throws CommandException, IOException {
+  /** Waits until the protocol runs the plan, and returns the timeline of the migration. */
+  private LastMigration await(String name, Path before, Plan next)
+      throws CommandException, IOException {
     while (true) {
       boolean isTaken = !NextPlan.isAsked(before);
       Optional<RunningProtocol> found = running.find(name);
@@ -156,7 +159,7 @@ final class ApplyCommand implements Callable<Integer> {
       RunningProtocol.Reach reach = found.get().reach();
       if (isTaken && reach.next().isEmpty() && reach.plan().isPresent()) {
         if (PlanFile.read(reach.plan().get()).hash().equals(next.hash())) {
-          return reach.waitedMillis();
+          return reach.last();
         }
         throw CommandException.failed(
             "the migration failed, and "

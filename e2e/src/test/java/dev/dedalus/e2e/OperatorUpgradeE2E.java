@@ -1,6 +1,7 @@
 package dev.dedalus.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -56,7 +57,7 @@ class OperatorUpgradeE2E {
 
   @AfterEach
   void deleteAll() {
-    cluster.kubectl("delete", "namespace", NAMESPACE, "--ignore-not-found", "--wait=false");
+    Namespaces.delete(cluster, NAMESPACE);
   }
 
   @Test
@@ -89,12 +90,36 @@ class OperatorUpgradeE2E {
     }
   }
 
-  private void startUnderRelease3(S3Server server) throws Exception {
+  /** Nodes of release 3 have no fence, and send their state only through the operator. */
+  @Test
+  void aStoreOnTheNodeImageOfRelease3Migrates() throws Exception {
+    Release.THIRD.require();
+    installRelease3();
+    String raft = "program: {library: raft}\n  goals: {maxPods: %d}";
+    store.run(NAME, raft.formatted(4));
+    store.fill(NAME);
+    String plan = store.activePlan(NAME);
+    Charts charts = new Charts(cluster);
+    charts.installResources();
+    charts.installOperator();
+
+    store.run(NAME, raft.formatted(7));
+
+    assertNotEquals(plan, store.activePlan(NAME));
+    assertEquals("0", protocol.status("cutover.attempt").strip());
+    store.requireAll(NAME);
+  }
+
+  private void installRelease3() {
     Images.load(cluster);
     new Charts(cluster).installResources();
     Release.THIRD.installOperator(cluster);
     Release.THIRD.installResources(cluster);
     Namespaces.create(cluster, NAMESPACE);
+  }
+
+  private void startUnderRelease3(S3Server server) throws Exception {
+    installRelease3();
     Map<String, String> credentials = server.environment();
     store.kubectl(
         "create",

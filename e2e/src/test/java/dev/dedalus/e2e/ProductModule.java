@@ -32,7 +32,7 @@ enum ProductModule {
       List.of(VALUES, OPTIMIZER),
       "admin.failure",
       "admin.access admin.health admin.plan admin.transfer",
-      "admin.backup",
+      "admin.backup admin.cutover",
       "admin.s3 admin.watch"),
   NODE_IMAGE(
       List.of(VALUES, CLIENT, OPTIMIZER, ADMIN),
@@ -47,7 +47,7 @@ enum ProductModule {
       "engine.codegen",
       "engine.io",
       "engine",
-      "transfer router.request router.access",
+      "cutover transfer router.request router.access",
       "router.http router.binary router.succession",
       "node router",
       "replicas training"),

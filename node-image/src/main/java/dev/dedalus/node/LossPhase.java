@@ -41,11 +41,12 @@ final class LossPhase implements Closeable {
                 registry::scrape));
     ports =
         new PortAnnouncement(
-            options.node(),
-            reserve(peerPort, options.port()),
-            healthPort,
-            OptionalInt.empty(),
-            OptionalInt.of(reserve(copyPort, options.copyPort())));
+                options.node(),
+                reserve(peerPort, options.port()),
+                healthPort,
+                OptionalInt.empty(),
+                OptionalInt.of(reserve(copyPort, options.copyPort())))
+            .withControlPort(options.controlPort());
   }
 
   /** Chooses a free port if none is given, and holds it without listening. */

@@ -1,6 +1,7 @@
 package dev.dedalus.node;
 
 import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.cutover.Fence;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
 import dev.dedalus.health.Log;
@@ -9,6 +10,8 @@ import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.storage.StorageLostException;
 import dev.dedalus.transfer.SnapshotServer;
 import dev.dedalus.transport.AddressFile;
+import dev.dedalus.transport.PeerNetwork;
+import dev.dedalus.wal.DirectoryDisk;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -64,7 +67,10 @@ final class NodeLifecycle {
    */
   Outcome run(Duration addressesMax) {
     try {
-      NodeProcess node = NodeProcess.start(settings, kept, health, log);
+      NodeHost host =
+          new NodeHost(
+              health, health::endPhase, fence(), network -> connectEarly(network, addressesMax));
+      NodeProcess node = new NodeProcess(settings, kept, host, log);
       shutdown.watch(node);
       Outcome outcome;
       try (SnapshotServer copies = SnapshotServer.start(options.copyPort(), node.pausable())) {
@@ -84,13 +90,38 @@ final class NodeLifecycle {
     }
   }
 
-  private Outcome serve(NodeProcess node, SnapshotServer copies, Duration addressesMax) {
-    String name = options.node();
+  /** The WAL has locked the directory by now. */
+  private Fence fence() throws IOException {
+    return kept.isPresent()
+        ? Fence.on(DirectoryDisk.share(options.data().orElseThrow()))
+        : Fence.inMemory();
+  }
+
+  /** Lets the target of a migration shake hands with its peers before any client waits for it. */
+  private void connectEarly(PeerNetwork network, Duration addressesMax) {
+    announce(network.port(), options.healthPort(), OptionalInt.of(options.copyPort()));
+    AddressFile addresses = new AddressFile(options.addresses());
+    Thread.ofPlatform()
+        .daemon()
+        .name("addresses")
+        .start(() -> {
+          if (addresses.await(addressesMax)) {
+            network.addresses(addresses);
+          }
+        });
+  }
+
+  private PortAnnouncement announce(int port, int healthPort, OptionalInt copyPort) {
     PortAnnouncement ports =
-        new PortAnnouncement(
-            name, node.port(), node.healthPort(), OptionalInt.empty(), copies.port());
+        new PortAnnouncement(options.node(), port, healthPort, OptionalInt.empty(), copyPort)
+            .withControlPort(options.controlPort());
     out.println(ports.write());
     out.flush();
+    return ports;
+  }
+
+  private Outcome serve(NodeProcess node, SnapshotServer copies, Duration addressesMax) {
+    PortAnnouncement ports = announce(node.port(), node.healthPort(), copies.port());
     if (kept.flatMap(NodeWal::migration).isEmpty()) {
       // Promote the start-up objects now, or the first collection under load would copy them all.
       System.gc();

@@ -2,6 +2,8 @@ package dev.dedalus.node;
 
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.cutover.ControlServer;
+import dev.dedalus.cutover.NodeCommands;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.health.Log;
 import dev.dedalus.health.StreamLog;
@@ -68,6 +70,14 @@ public final class NodeMain {
       return ExitStatus.WRONG_INPUT;
     }
     NodeShutdown shutdown = NodeShutdown.install(options.parent());
+    try {
+      ControlServer control =
+          ControlServer.start(options.controlPort(), () -> new NodeCommands(shutdown::node));
+      options = options.withControlPort(control.port());
+    } catch (IOException e) {
+      log.error(Causes.describe(e));
+      return ExitStatus.FAILED;
+    }
     HealthPort health = new HealthPort(options.healthPort(), tls);
     while (true) {
       switch (start(options, plan, node.get(), tls, health, shutdown, log)) {

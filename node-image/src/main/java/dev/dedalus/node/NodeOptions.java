@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import dev.dedalus.cutover.ControlServer;
 import dev.dedalus.process.PortAnnouncement;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
  * @param port the peer port, or 0 for any free port
  * @param healthPort the health and metrics port, or 0 for any free port
  * @param copyPort the loopback state transfer port of a node with a WAL, or 0 for any free port
+ * @param controlPort the loopback control port, or 0 for any free port
  * @param parent the id of a process whose exit stops the node
  */
 record NodeOptions(
@@ -27,6 +29,7 @@ record NodeOptions(
     int port,
     int healthPort,
     int copyPort,
+    int controlPort,
     OptionalLong parent) {
   private static final List<String> NAMES =
       List.of(
@@ -38,6 +41,7 @@ record NodeOptions(
           "--port",
           "--health-port",
           "--copy-port",
+          "--control-port",
           "--parent-pid");
 
   /** The system property for the default state transfer port. Images set it to a known port. */
@@ -47,7 +51,8 @@ record NodeOptions(
   static final String USAGE =
       "usage: dedalus-node --plan FILE --node NAME --addresses FILE [--data FOLDER]"
           + " [--restore BACKUP]"
-          + " [--port P] [--health-port P] [--copy-port P] [--parent-pid P]";
+          + " [--port P] [--health-port P] [--copy-port P] [--control-port P]"
+          + " [--parent-pid P]";
 
   /**
    * Parses the command line.
@@ -74,6 +79,7 @@ record NodeOptions(
         (int) number(given, "--port", 0, 65_535).orElse(0),
         (int) number(given, "--health-port", 0, 65_535).orElse(0),
         (int) number(given, "--copy-port", 0, 65_535).orElse(Integer.getInteger(COPY_PORT, 0)),
+        (int) number(given, "--control-port", 0, 65_535).orElse(ControlServer.defaultPort()),
         number(given, "--parent-pid", 1, Long.MAX_VALUE));
   }
 
@@ -88,7 +94,14 @@ record NodeOptions(
         announced.port(),
         announced.healthPort(),
         announced.copyPort().orElse(copyPort),
+        controlPort,
         parent);
+  }
+
+  /** Returns these options with the control port that the process has bound. */
+  NodeOptions withControlPort(int bound) {
+    return new NodeOptions(
+        plan, node, addresses, data, restore, port, healthPort, copyPort, bound, parent);
   }
 
   private static String required(Map<String, String> given, String name) {

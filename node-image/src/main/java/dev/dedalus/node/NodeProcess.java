@@ -1,6 +1,8 @@
 package dev.dedalus.node;
 
 import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.cutover.Fence;
+import dev.dedalus.cutover.NodeCommands;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
 import dev.dedalus.health.Log;
@@ -47,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * StepLoop}. One thread reads from the network, runs steps and sends messages. A second thread
  * serves the health port. Both sleep while nothing arrives and no timer is due.
  */
-public final class NodeProcess implements Receiver, AutoCloseable {
+public final class NodeProcess implements Receiver, NodeCommands.Node, AutoCloseable {
   private static final int PUBLISH_MILLIS = 500;
   private static final int STOP_MILLIS_MAX = 500;
 
@@ -58,7 +60,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
   private final PauseAwareClock clock = new PauseAwareClock(Clock.SYSTEM);
   private final CompletableFuture<Throwable> failed = new CompletableFuture<>();
   private final PeerNetwork network;
-  private final Runnable releaseHealth;
+  private final NodeHost host;
   private final int healthPort;
   private final Future<?> watching;
   private final NodeSettings settings;
@@ -69,6 +71,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
   private final Set<String> throughGate;
   private final InboundRowSink arriving;
   private final Optional<NodeWal> wal;
+
   private final QuotaMonitor quota;
   private final StepFailureBackoff backoff = new StepFailureBackoff();
   private final ShardBackoffs shardBackoffs = new ShardBackoffs();
@@ -89,16 +92,13 @@ public final class NodeProcess implements Receiver, AutoCloseable {
   private boolean publishPlanned;
   private @Nullable Future<?> timer;
 
-  private NodeProcess(
-      NodeSettings settings,
-      Optional<NodeWal> kept,
-      HealthPort health,
-      Runnable releaseHealth,
-      Log log)
+  /** Starts a node like {@link #start}, in a process that may start it again. */
+  NodeProcess(NodeSettings settings, Optional<NodeWal> kept, NodeHost host, Log log)
       throws IOException {
-    this.releaseHealth = releaseHealth;
+    this.host = host;
     this.settings = settings;
     this.wal = kept;
+
     this.barrier = kept.<DurabilityBarrier>map(one -> one).orElse(DurabilityBarrier.NOTHING);
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ProcessMetrics.register(registry);
@@ -116,7 +116,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
     storage.ifPresent(own -> StorageMetrics.register(registry, own::status));
     network = new PeerNetwork(loop, settings.network(), relations, this, guard, registry, log);
     sender = new NetworkMessageSender(settings, relations, network, this::arrived, counters);
-    throughGate = throughGate(settings);
+    throughGate = settings.throughGate();
     arriving = new InboundRowSink(relations, throughGate, this::planPass);
     readiness = new NodeReadiness(settings.placement(), settings.node(), Clock.SYSTEM);
     repair = new NodeRepair(settings, kept, guard, network, loop, this::stepLoop, log);
@@ -124,6 +124,11 @@ public final class NodeProcess implements Receiver, AutoCloseable {
     readiness.register(registry);
     recovery = new RecoveryProgress(settings, guard, network, readiness, barrier);
     executors = new RuleExecutorFactory(settings, relations, network, counters, barrier, log::warn);
+    if (kept.flatMap(NodeWal::migration).isPresent()) {
+      network.setLoading(true);
+      network.listen();
+      host.listening().accept(network);
+    }
     if (kept.isPresent()) {
       TrialStart.runIfMigrating(kept.get(), settings.epoch(), executors, quota);
     }
@@ -134,14 +139,16 @@ public final class NodeProcess implements Receiver, AutoCloseable {
     ProcessMetrics.registerWork(
         registry, Stream.concat(Stream.of(thread), kept.stream().map(NodeWal::thread)).toList());
     healthPort =
-        health.beginPhase(
-            new HealthPort.Answers(
-                watchdog::isAlive,
-                () -> barrier.waitsFor().or(this::waitsFor),
-                () -> guard.status().map(status -> status.withQuotaExceeded(quota.exceeded())),
-                registry::scrape));
-    watching = health.watch(watchdog, thread, log);
+        host.health()
+            .beginPhase(
+                new HealthPort.Answers(
+                    watchdog::isAlive,
+                    () -> fence().waitsFor().or(barrier::waitsFor).or(this::waitsFor),
+                    () -> guard.status().map(status -> status.withQuotaExceeded(quota.exceeded())),
+                    registry::scrape));
+    watching = host.health().watch(watchdog, thread, log);
     network.listen();
+    network.setLoading(false);
   }
 
   /** Starts a node without a WAL. */
@@ -159,15 +166,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
    */
   public static NodeProcess start(NodeSettings settings, Optional<NodeWal> kept, Log log)
       throws IOException {
-    HealthPort health = new HealthPort(settings.healthPort(), settings.tls());
-    return new NodeProcess(settings, kept, health, health::close, log);
-  }
-
-  /** Starts a node on the process's health port, which stays open after the node has closed. */
-  static NodeProcess start(
-      NodeSettings settings, Optional<NodeWal> kept, HealthPort health, Log log)
-      throws IOException {
-    return new NodeProcess(settings, kept, health, health::endPhase, log);
+    return new NodeProcess(settings, kept, NodeHost.of(settings), log);
   }
 
   private void restore(DurableRowSink to) throws IOException {
@@ -201,15 +200,6 @@ public final class NodeProcess implements Receiver, AutoCloseable {
 
   private StepLoop stepLoop() {
     return Objects.requireNonNull(stepLoop, "the node could not recover its state");
-  }
-
-  /** Returns the names of the relations that reach a node through its gate. */
-  private static Set<String> throughGate(NodeSettings settings) {
-    return settings
-        .placement()
-        .gateAt(settings.node().part())
-        .map(gate -> gate.arrivingAt(settings.node().part()))
-        .orElse(Set.of());
   }
 
   /** Returns the peer port. */
@@ -297,12 +287,29 @@ public final class NodeProcess implements Receiver, AutoCloseable {
   }
 
   @Override
+  public Fence fence() {
+    return host.fence();
+  }
+
+  @Override
+  public Future<?> fenceChanged() {
+    return loop.submit(() -> {
+      network.hold(fence().isRaised() || backingOff);
+      planPass();
+    });
+  }
+
+  @Override
   public void resumed() {
     planPass();
   }
 
   @Override
   public void startedAgain() {
+    if (!running && wal.flatMap(NodeWal::migration).isPresent()) {
+      fail(new SupersededException("its restart group has changed before the migration's cutover"));
+      return;
+    }
     barrier.startLife(network.life().startMillis());
     try {
       DurableRowSource rows = durableRows();
@@ -350,6 +357,10 @@ public final class NodeProcess implements Receiver, AutoCloseable {
 
   private void pass() {
     passPlanned = false;
+    if (fence().isRaised()) {
+      network.hold(true);
+      return;
+    }
     if (!running || backingOff || repair.isPending()) {
       return;
     }
@@ -475,7 +486,7 @@ public final class NodeProcess implements Receiver, AutoCloseable {
     quota.close();
     barrier.close();
     watching.cancel(false);
-    releaseHealth.run();
+    host.releaseHealth().run();
     group
         .shutdownGracefully(0, STOP_MILLIS_MAX, TimeUnit.MILLISECONDS)
         .awaitUninterruptibly(STOP_MILLIS_MAX);

@@ -9,6 +9,7 @@ import dev.dedalus.transport.NetworkSettings;
 import dev.dedalus.transport.tls.PeerTls;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -72,5 +73,10 @@ public record NodeSettings(
                 .filter(other -> placement.shardsOf(other).overlaps(shards()))
                 .map(PhysicalNode::name)
                 .collect(Collectors.toSet()));
+  }
+
+  /** Returns the names of the relations that reach the node through its gate. */
+  Set<String> throughGate() {
+    return placement.gateAt(node.part()).map(gate -> gate.arrivingAt(node.part())).orElse(Set.of());
   }
 }

@@ -1,6 +1,7 @@
 package dev.dedalus.node;
 
 import dev.dedalus.process.ExitStatus;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,11 @@ final class NodeShutdown {
   /** Sets the node to close before the exit. */
   synchronized void watch(NodeProcess node) {
     running = node;
+  }
+
+  /** Returns the node, or empty while it starts. */
+  synchronized Optional<NodeProcess> node() {
+    return Optional.ofNullable(running);
   }
 
   /** Closes the node, if there is one, without exiting. */

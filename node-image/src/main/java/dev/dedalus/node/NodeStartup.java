@@ -109,6 +109,7 @@ final class NodeStartup implements StorageEnvironment {
           tls,
           health,
           out,
+          ports -> options = options.withPorts(ports),
           log);
     }
     return Optional.empty();

@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.health.Log;
 import dev.dedalus.health.ProcessMetrics;
+import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.process.RestoreAnnouncement;
 import dev.dedalus.transfer.DeltaReceiver;
 import dev.dedalus.transfer.RestoreReceiver;
@@ -15,6 +16,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
 
 /**
  * The start-up phase in which a node waits for restored rows; the node is live but not ready until
@@ -23,6 +26,7 @@ import java.util.Optional;
 final class RestorePhase implements Closeable {
   private final RestoreReceiver receiver;
   private final HealthPort health;
+  private final int healthPort;
 
   private RestorePhase(
       NodeOptions options, Folder folder, String backup, Optional<PeerTls> tls, HealthPort health)
@@ -31,7 +35,7 @@ final class RestorePhase implements Closeable {
     ProcessMetrics.register(registry);
     tls.ifPresent(own -> own.register(registry));
     this.health = health;
-    var _ =
+    healthPort =
         health.beginPhase(
             new HealthPort.Answers(
                 () -> true,
@@ -58,6 +62,7 @@ final class RestorePhase implements Closeable {
    * Blocks until the node's directory contains its initial rows.
    *
    * @param out receives the announcement of the port on which the node accepts rows
+   * @param bound receives the ports that the node must keep
    * @return the receiver of a live migration's deltas, or empty if no deltas follow
    */
   static Optional<DeltaReceiver> await(
@@ -67,6 +72,7 @@ final class RestorePhase implements Closeable {
       Optional<PeerTls> tls,
       HealthPort health,
       PrintStream out,
+      Consumer<PortAnnouncement> bound,
       Log log)
       throws IOException {
     log.info(waitsFor(backup));
@@ -75,6 +81,13 @@ final class RestorePhase implements Closeable {
     try {
       out.println(new RestoreAnnouncement(options.node(), rows.receiver.port()).write());
       out.flush();
+      bound.accept(
+          new PortAnnouncement(
+              options.node(),
+              options.port(),
+              rows.healthPort,
+              OptionalInt.empty(),
+              OptionalInt.of(rows.receiver.port())));
       late = rows.receiver.await();
       late.ifPresent(follows -> follows.closeWith(rows));
       // Collect the garbage of the load before the cutover, while no client waits for this node.

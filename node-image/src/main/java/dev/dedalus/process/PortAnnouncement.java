@@ -16,9 +16,32 @@ import java.util.OptionalInt;
  * @param healthPort where {@code /readyz} and {@code /metrics} are served
  * @param clientPort where clients connect; routers only
  * @param copyPort where copies of what it keeps are handed out; nodes with a log only
+ * @param controlPort where the commands of a cutover arrive
  */
 public record PortAnnouncement(
-    String name, int port, int healthPort, OptionalInt clientPort, OptionalInt copyPort) {
+    String name,
+    int port,
+    int healthPort,
+    OptionalInt clientPort,
+    OptionalInt copyPort,
+    OptionalInt controlPort) {
+
+  /** Creates an announcement without a control port. */
+  public PortAnnouncement(
+      String name, int port, int healthPort, OptionalInt clientPort, OptionalInt copyPort) {
+    this(name, port, healthPort, clientPort, copyPort, OptionalInt.empty());
+  }
+
+  /** Returns a copy with a control port, or without one for 0. */
+  public PortAnnouncement withControlPort(int control) {
+    return new PortAnnouncement(
+        name,
+        port,
+        healthPort,
+        clientPort,
+        copyPort,
+        control == 0 ? OptionalInt.empty() : OptionalInt.of(control));
+  }
 
   /** The announcement in a line of output; empty if the line is something else. */
   public static Optional<PortAnnouncement> read(String line) {
@@ -36,7 +59,8 @@ public record PortAnnouncement(
               json.path("port").intValue(),
               json.path("healthPort").intValue(),
               port(json.path("clientPort")),
-              port(json.path("copyPort"))));
+              port(json.path("copyPort")),
+              port(json.path("controlPort"))));
     } catch (JsonProcessingException e) {
       return Optional.empty();
     }
@@ -61,6 +85,7 @@ public record PortAnnouncement(
             .put("healthPort", healthPort);
     clientPort.ifPresent(number -> json.put("clientPort", number));
     copyPort.ifPresent(number -> json.put("copyPort", number));
+    controlPort.ifPresent(number -> json.put("controlPort", number));
     return json.toString();
   }
 }

@@ -1,6 +1,8 @@
 package dev.dedalus.router;
 
 import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.cutover.ControlServer;
+import dev.dedalus.cutover.RouterCommands;
 import dev.dedalus.health.Log;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.transport.AddressFile;
@@ -37,7 +39,7 @@ final class RouterLifecycle {
   }
 
   /** Runs the router. Returns only if it fails, with the exit status. */
-  int run() {
+  int run(int controlPort) {
     String name = settings.name();
     Optional<PeerTls> peerTls;
     try {
@@ -46,9 +48,10 @@ final class RouterLifecycle {
       log.error(Causes.describe(invalid));
       return ExitStatus.WRONG_INPUT;
     }
-    try (RouterProcess router = RouterProcess.start(settings, peerTls, log)) {
+    try (RouterProcess router = RouterProcess.start(settings, peerTls, log);
+        ControlServer control = ControlServer.start(controlPort, RouterCommands.of(router))) {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(router), "stop"));
-      out.println(router.announcement().write());
+      out.println(router.announcement().withControlPort(control.port()).write());
       out.flush();
       // Promote the start-up objects now, or the first collection under load would copy them all.
       System.gc();

@@ -59,6 +59,6 @@ public final class RouterMain {
             security,
             options.listensLater());
     return new RouterLifecycle(settings, options.addresses(), options.answersMax(), System.out, log)
-        .run();
+        .run(options.controlPort());
   }
 }

@@ -1,5 +1,6 @@
 package dev.dedalus.router;
 
+import dev.dedalus.cutover.ControlServer;
 import dev.dedalus.router.access.ClientPortFiles;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.request.RouterLimits;
@@ -27,6 +28,7 @@ record RouterOptions(
     int port,
     int clientPort,
     int healthPort,
+    int controlPort,
     RouterLimits limits,
     CorsPolicy origins,
     ClientPortFiles files,
@@ -42,6 +44,7 @@ record RouterOptions(
           "--port",
           "--client-port",
           "--health-port",
+          "--control-port",
           "--window",
           "--allowed-origins",
           "--tls-cert",
@@ -54,7 +57,7 @@ record RouterOptions(
   /** The usage message. */
   static final String USAGE =
       "usage: dedalus-router --plan FILE --node router-N --addresses FILE [--port P]"
-          + " [--client-port P] [--health-port P] [--window REQUESTS]"
+          + " [--client-port P] [--health-port P] [--control-port P] [--window REQUESTS]"
           + " [--allowed-origins ORIGIN,..] [--drain-seconds S] [--listen now|later]"
           + " [--tls-cert FILE --tls-key FILE [--client-ca FILE]] [--access FILE]";
 
@@ -96,6 +99,7 @@ record RouterOptions(
         number(given, "--port", 0, 0, 65_535),
         number(given, "--client-port", 0, 0, 65_535),
         number(given, "--health-port", 0, 0, 65_535),
+        number(given, "--control-port", ControlServer.defaultPort(), 0, 65_535),
         limits.withWindow(number(given, "--window", limits.window(), 1, 1_000_000)),
         given.containsKey("--allowed-origins")
             ? CorsPolicy.parse(given.getOrDefault("--allowed-origins", ""))

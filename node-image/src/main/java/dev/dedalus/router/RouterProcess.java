@@ -4,6 +4,7 @@ import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.Opened;
+import dev.dedalus.cutover.RouterCommands;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.health.HealthServer;
 import dev.dedalus.health.Log;
@@ -64,7 +65,8 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** A running router. One thread serves its peers, its clients and its timers. */
-final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoCloseable {
+final class RouterProcess
+    implements Receiver, InboundDecoder.Listener, RouterCommands.Router, AutoCloseable {
   private static final Optional<String> STOPPING = Optional.of("is shutting down");
 
   /** How long {@link #hold} waits for the requests in flight. */
@@ -231,7 +233,8 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
   }
 
   /** Binds the client port, if it is not bound yet. May be called from any thread. */
-  CompletableFuture<Void> listen() {
+  @Override
+  public CompletableFuture<Void> listen() {
     return clients.listen();
   }
 
@@ -241,13 +244,18 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
    *
    * @param addresses {@code host:port} of the peer ports of router-0, router-1 and so on
    */
-  CompletableFuture<Void> connectSuccessors(String planHash, List<String> addresses) {
+  @Override
+  public CompletableFuture<Void> connectSuccessors(String planHash, List<String> addresses) {
     return onLoop(() ->
-        successors.connect(planHash, addresses.stream().map(AddressBook.Address::parse).toList()));
+        tracker.cutover().isForwarding() && successors.count() > 0
+            ? CompletableFuture.completedFuture(null)
+            : successors.connect(
+                planHash, addresses.stream().map(AddressBook.Address::parse).toList()));
   }
 
   /** Undoes {@link #connectSuccessors}, unless forwarding. May be called from any thread. */
-  void dropSuccessors() {
+  @Override
+  public void dropSuccessors() {
     loop.execute(() -> {
       if (!tracker.cutover().isForwarding()) {
         successors.drop();
@@ -259,7 +267,8 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
    * Queues new requests. The future completes when the requests in flight are answered, or after
    * 150 ms. May be called from any thread.
    */
-  CompletableFuture<Void> hold() {
+  @Override
+  public CompletableFuture<Void> hold() {
     return onLoop(() -> {
       tracker.cutover().hold();
       CompletableFuture<Void> quiet = new CompletableFuture<>();
@@ -278,7 +287,8 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
   }
 
   /** Ends a hold, unless forwarding. May be called from any thread. */
-  void resume() {
+  @Override
+  public void resume() {
     loop.execute(() -> {
       tracker.cutover().resume();
       forwarder.review();
@@ -289,13 +299,29 @@ final class RouterProcess implements Receiver, InboundDecoder.Listener, AutoClos
    * Sends the held and all later requests to the next plan, irreversibly. They wait while no
    * successor is connected. May be called from any thread.
    */
-  CompletableFuture<Void> forward() {
+  @Override
+  public CompletableFuture<Void> forward() {
     return CompletableFuture.runAsync(
         () -> {
           tracker.cutover().forward(successors);
           forwarder.review();
         },
         loop);
+  }
+
+  @Override
+  public CompletableFuture<Void> awaitRequests() {
+    CompletableFuture<Void> ended = new CompletableFuture<>();
+    loop.execute(() -> awaitRequests(ended, System.nanoTime()));
+    return ended;
+  }
+
+  private void awaitRequests(CompletableFuture<Void> ended, long beforeNanos) {
+    if (tracker.cutover().hasRequestsFrom(beforeNanos)) {
+      var _ = loop.schedule(() -> awaitRequests(ended, beforeNanos), 5, TimeUnit.MILLISECONDS);
+    } else {
+      ended.complete(null);
+    }
   }
 
   private CompletableFuture<Void> onLoop(Supplier<CompletableFuture<Void>> action) {

@@ -48,7 +48,13 @@ record TrainingCluster(List<PortAnnouncement> processes) {
     Path planFile = Files.writeString(directory.resolve("plan.json"), PlanJson.write(plan));
     Path addresses = directory.resolve("addresses.json");
     List<String> common =
-        List.of("--plan", planFile.toString(), "--addresses", addresses.toString());
+        List.of(
+            "--plan",
+            planFile.toString(),
+            "--addresses",
+            addresses.toString(),
+            "--control-port",
+            "0");
     for (PhysicalNode node : plan.placement().nodes()) {
       String data = directory.resolve(node.name()).toString();
       start(NodeMain::main, common, "--node", node.name(), "--data", data, "--copy-port", "0");

@@ -45,11 +45,14 @@ final class Acceptor {
   }
 
   /**
-   * Starts to listen. Must not be called on the event loop's thread.
+   * Starts to listen, unless it does already. Must not be called on the event loop's thread.
    *
    * @throws IOException if the port is in use
    */
   void listen(int port) throws IOException {
+    if (server != null) {
+      return;
+    }
     ChannelFuture bound =
         new ServerBootstrap()
             .group(loop)

@@ -16,6 +16,7 @@ final class FlowControl {
   private final Witnesses witnesses;
   private final Set<Peer> behind = new HashSet<>();
   private boolean held;
+  private volatile boolean loading;
 
   FlowControl(Set<String> siblings, RestartGroupLinks group, Witnesses witnesses) {
     this.witnesses = witnesses;
@@ -30,7 +31,12 @@ final class FlowControl {
 
   /** Whether the node may read from a peer. */
   boolean mayRead(Peer peer) {
-    return (!isBlocked() && !held) || siblings.contains(peer.name());
+    return !loading && ((!isBlocked() && !held) || siblings.contains(peer.name()));
+  }
+
+  /** Sets whether the node has no state yet, and so cannot take any message. Thread-safe. */
+  void loading(boolean isLoading) {
+    loading = isLoading;
   }
 
   /**

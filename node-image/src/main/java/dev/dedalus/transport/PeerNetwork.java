@@ -108,6 +108,12 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     acceptor.listen(settings.port());
   }
 
+  /** Sets whether the process only shakes hands, because it has no state yet. Thread-safe. */
+  public void setLoading(boolean loading) {
+    flowControl.loading(loading);
+    loop.execute(this::applyFlowControl);
+  }
+
   /** The port that peers connect to. May be called from any thread. */
   public int port() {
     return acceptor.port();

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.toCollection;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.cutover.Fence;
 import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.frame.MalformedFrameException;
@@ -39,6 +40,8 @@ final class MemoryWal implements DurabilityBarrier, PausableNode {
   private byte[] written = {};
   private long lifeMillis;
   private Optional<RecordedRows> loaded = Optional.empty();
+  private Fence fence;
+  private boolean forgetsFences;
   private int restarts;
   private volatile boolean paused;
 
@@ -46,6 +49,7 @@ final class MemoryWal implements DurabilityBarrier, PausableNode {
     this.kept = WalSchema.of(placement, node, "");
     this.disk = disk;
     this.log = open();
+    this.fence = Fence.on(disk);
     log.restore(stands::take);
     begin();
   }
@@ -86,6 +90,7 @@ final class MemoryWal implements DurabilityBarrier, PausableNode {
     paused = false;
     changes.clear();
     log = open();
+    fence = forgetsFences ? Fence.inMemory() : Fence.on(disk);
     DurableStateModel found = new DurableStateModel();
     log.restore(found::take);
     if (!found.equals(stands)) {
@@ -98,6 +103,16 @@ final class MemoryWal implements DurabilityBarrier, PausableNode {
     }
     written = new byte[0];
     begin();
+  }
+
+  /** Returns the fence of the current incarnation. */
+  Fence fence() {
+    return fence;
+  }
+
+  /** Makes the mistake of not reading the fence after a restart. */
+  void forgetFences() {
+    forgetsFences = true;
   }
 
   /** Returns how often the power has come back. */

@@ -33,6 +33,12 @@ final class MigrationEvents {
     IGNORED_ROWS_DIFFER,
     COORDINATOR_DIES,
     COORDINATOR_STALLS,
+    /** The coordinator stalls during a cutover, and continues after its successor has begun. */
+    COORDINATOR_IS_DEPOSED,
+    COMMIT_TIMES_OUT,
+    /** An old router is cut off from the coordinator, but not from its clients and nodes. */
+    ROUTER_LEFT_OUT,
+    FENCED_NODE_FAILS,
     OLD_NODE_FAILS,
     NEW_NODE_FAILS,
     DELTA_INSERTS,
@@ -72,6 +78,10 @@ final class MigrationEvents {
     require(missing, Event.NEW_NODE_FAILS, Phase.BULK_COPY, Phase.BETWEEN_RELEASES);
     require(missing, Event.OLD_NODE_FAILS, Phase.BULK_COPY, Phase.BEFORE_COMMIT);
     require(missing, Event.COORDINATOR_STALLS, Phase.BULK_COPY, Phase.LAST_DELTA);
+    require(missing, Event.COORDINATOR_IS_DEPOSED, Phase.LAST_DELTA, Phase.BEFORE_COMMIT);
+    require(missing, Event.COMMIT_TIMES_OUT, Phase.BEFORE_COMMIT, Phase.AFTER_COMMIT);
+    require(missing, Event.ROUTER_LEFT_OUT, Phase.BULK_COPY, Phase.BULK_COPY);
+    require(missing, Event.FENCED_NODE_FAILS, Phase.LAST_DELTA, Phase.AFTER_COMMIT);
     require(missing, Event.DELTA_INSERTS, Phase.DELTAS, Phase.LAST_DELTA);
     require(missing, Event.DELTA_DELETES, Phase.DELTAS, Phase.LAST_DELTA);
     require(missing, Event.RETRY, Phase.BULK_COPY, Phase.BETWEEN_RELEASES);

@@ -114,6 +114,10 @@ final class MigrationScenario {
       }
       if (random.nextInt(troubleOneIn) == 0) {
         plans.getLast().trouble();
+        plans.stream()
+            .limit(plans.size() - 1L)
+            .filter(old -> old.routers().areThere())
+            .forEach(SimulatedPlan::trouble);
       }
       if (random.nextInt(stepOneIn) == 0) {
         step(false);
@@ -121,6 +125,7 @@ final class MigrationScenario {
       round();
     }
     calmly(() -> move.isEmpty(), () -> step(true));
+    plans.subList(0, plans.size() - 1).forEach(old -> old.routers().set(false));
     clients.insist();
     calmly(clients::areAnswered, this::askOn);
     clients.look();
@@ -204,7 +209,7 @@ final class MigrationScenario {
       return;
     }
     move.get().advance(calm);
-    move.get().after().filter(plan -> plan != plans.getLast()).ifPresent(plans::add);
+    move.get().after().filter(plan -> plan != plans.getLast()).ifPresent(this::add);
     if (move.get().isOver()) {
       Optional<SimulatedPlan> committed = move.get().after();
       move.get().close();
@@ -213,6 +218,12 @@ final class MigrationScenario {
         afterCommit(committed.get());
       }
     }
+  }
+
+  /** The routers of the previous plan may stay, but not those of earlier ones. */
+  private void add(SimulatedPlan committed) {
+    plans.subList(0, plans.size() - 1).forEach(old -> old.routers().set(false));
+    plans.add(committed);
   }
 
   private void round() throws MalformedFrameException {

@@ -28,6 +28,7 @@ class NodeOptionsTest {
             0,
             0,
             0,
+            0,
             OptionalLong.empty()),
         parse());
     assertEquals(
@@ -40,9 +41,10 @@ class NodeOptionsTest {
             1,
             2,
             3,
+            5,
             OptionalLong.of(4)),
         parse(
-            "--data d --restore b --port 1 --health-port 2 --copy-port 3 --parent-pid 4"
+            "--data d --restore b --port 1 --health-port 2 --copy-port 3 --control-port 5 --parent-pid 4"
                 .split(" ")));
   }
 

@@ -61,7 +61,8 @@ final class SimulatedMigration implements AutoCloseable {
           Event.NEW_NODE_FAILS,
           Event.NEW_NODE_FAILS,
           Event.OLD_NODE_FAILS,
-          Event.COORDINATOR_STALLS);
+          Event.COORDINATOR_STALLS,
+          Event.COORDINATOR_IS_DEPOSED);
 
   /** Deliberate errors, which show that the checks can fail. */
   enum Mistake {
@@ -75,13 +76,18 @@ final class SimulatedMigration implements AutoCloseable {
     /** The old routers keep running after the commit. */
     TWO_PLANS,
     /** The rules change whatever the positions of the replicas are. */
-    NO_POSITION_GUARD
+    NO_POSITION_GUARD,
+    /** A fenced node runs again after a restart. */
+    FORGETFUL_FENCE,
+    /** The fences are lifted after a commit that has timed out, although it has succeeded. */
+    ROLLBACK_AFTER_COMMIT
   }
 
   private enum State {
     WAITING_FOR_NODES,
     RUNNING,
     FAILED,
+    LIFTING_FENCES,
     ROLLING_BACK,
     FINISHED
   }
@@ -98,6 +104,10 @@ final class SimulatedMigration implements AutoCloseable {
   private final MigrationEvents events;
   private final SplittableRandom random;
   private final SimulatedScheduler scheduler;
+
+  /** Empty if the old routers stop instead, as they do for released node images. */
+  private final Optional<SimulatedCutover> cutover;
+
   private final List<Operation> held = new ArrayList<>();
   private final List<SimulatedSource> sources = new ArrayList<>();
   private final List<SimulatedTarget> waiting = new ArrayList<>();
@@ -137,6 +147,16 @@ final class SimulatedMigration implements AutoCloseable {
     this.random = random;
     this.scheduler = new SimulatedScheduler(random);
     this.coordinator = scheduler.process();
+    boolean fences =
+        switch (mistake) {
+          case LATE_CUTOVER, NO_LAST_DELTA, TWO_PLANS -> false;
+          case FORGETFUL_FENCE, ROLLBACK_AFTER_COMMIT -> true;
+          case NONE, ONE_LEFT_OUT, NO_POSITION_GUARD -> random.nextInt(4) > 0;
+        };
+    this.cutover =
+        fences
+            ? Optional.of(new SimulatedCutover(from, scheduler, mistake, this::note, random))
+            : Optional.empty();
   }
 
   /** Whether only one of the two plans runs, and all its nodes have been released. */
@@ -171,7 +191,7 @@ final class SimulatedMigration implements AutoCloseable {
     }
     supervise();
     if (state == State.FAILED) {
-      recover(calm);
+      takeOver(calm);
     }
     if (state == State.WAITING_FOR_NODES && (after.isPresent() || from.isReady())) {
       startCoordinator(calm);
@@ -222,11 +242,15 @@ final class SimulatedMigration implements AutoCloseable {
     }
     state = State.RUNNING;
     coordinator = scheduler.process();
+    SimulatedProcess self = coordinator;
     coordinator.start(() -> {
       try {
-        coordinate();
-        state = State.FINISHED;
+        coordinate(calm);
+        state = self.equals(coordinator) ? State.FINISHED : state;
       } catch (IOException failed) {
+        if (!self.equals(coordinator)) {
+          return;
+        }
         // A change of the program also fails if its nodes stay slow or down.
         boolean isPostponed = String.valueOf(failed.getMessage()).contains("cannot change yet");
         if (!disturbed && !isPostponed && from.crashes() == crashesBefore) {
@@ -238,7 +262,7 @@ final class SimulatedMigration implements AutoCloseable {
     });
   }
 
-  private void coordinate() throws IOException {
+  private void coordinate(boolean calm) throws IOException {
     RestoreCoordinator restore =
         new RestoreCoordinator(SimulatedTarget.ID, targetNames, targetPorts, conversion, scheduler);
     if (after.isPresent()) {
@@ -263,19 +287,27 @@ final class SimulatedMigration implements AutoCloseable {
         from.lag(log);
         IntStream.range(0, LAG_TURNS).forEach(_ -> serveClients());
       }
-      hasRouters = true;
+      hasRouters = cutover.isEmpty();
       serveClients();
       enter(Phase.LAST_DELTA);
       logs.stream().filter(from::hasLag).forEach(_ -> note(Event.REPLICA_LAGS));
+      if (cutover.isPresent()) {
+        cutover.get().run(transfer, calm, this::awaitCommit, this::commit);
+        return;
+      }
       from.routers().set(mistake == Mistake.LATE_CUTOVER);
       if (mistake != Mistake.NO_LAST_DELTA) {
         transfer.follow();
       }
-      enter(Phase.BEFORE_COMMIT);
-      serveClients();
+      awaitCommit();
       commit();
       transfer.release();
     }
+  }
+
+  private void awaitCommit() {
+    enter(Phase.BEFORE_COMMIT);
+    serveClients();
   }
 
   /** Lets time pass. Each wait ends a call of {@link #advance}, so that clients get their turn. */
@@ -291,10 +323,11 @@ final class SimulatedMigration implements AutoCloseable {
       note(targetNames.size() > sources.size() ? Event.SPLIT : Event.MERGE);
     }
     sources.forEach(source -> add(oldRows, source.node(), inherited(source)));
-    from.routers().set(mistake == Mistake.TWO_PLANS);
+    from.routers().set(cutover.isPresent() || mistake == Mistake.TWO_PLANS);
     SimulatedPlan plan =
         new SimulatedPlan(next, MemoryNetwork.waiting(next, compiled, from.now()), random);
     held.forEach(plan.routers()::ask);
+    from.routers().succeededBy(plan.routers());
     hasRouters = false;
     after = Optional.of(plan);
     enter(Phase.AFTER_COMMIT);
@@ -323,6 +356,19 @@ final class SimulatedMigration implements AutoCloseable {
     all.computeIfAbsent(node.logical(), first -> new TreeSet<>()).addAll(rows);
   }
 
+  /** Starts the successor, which first aborts or completes the cutover in the old plan. */
+  private void takeOver(boolean calm) {
+    state = State.LIFTING_FENCES;
+    cutover.ifPresent(SimulatedCutover::abort);
+    coordinator = scheduler.process();
+    coordinator.start(() -> {
+      if (cutover.isPresent()) {
+        cutover.get().recover();
+      }
+      recover(calm);
+    });
+  }
+
   private void recover(boolean calm) {
     if (after.isEmpty()) {
       from.routers().set(true);
@@ -340,6 +386,7 @@ final class SimulatedMigration implements AutoCloseable {
   /** Restarts the processes that have ended, and lets released nodes run. */
   private void supervise() throws IOException {
     sources.forEach(SimulatedSource::supervise);
+    cutover.ifPresent(SimulatedCutover::supervise);
     released.forEach(SimulatedSource::supervise);
     for (SimulatedTarget target : List.copyOf(waiting)) {
       if (target.loaded().isPresent() && !target.disk().hasFailed()) {
@@ -391,7 +438,7 @@ final class SimulatedMigration implements AutoCloseable {
     int nodes = sources.size() + targetNames.size();
     planFault(Phase.BULK_COPY, 7, 14 * nodes);
     planFault(Phase.DELTAS, 7, 10 * nodes);
-    planFault(Phase.LAST_DELTA, 6, 9 * nodes);
+    planFault(Phase.LAST_DELTA, 4, (cutover.isPresent() ? 40 : 9) * nodes);
     planFault(Phase.BEFORE_COMMIT, 3, 1);
     planFault(Phase.AFTER_COMMIT, 2, 3);
     planFault(Phase.BETWEEN_RELEASES, 2, 3 * targetNames.size());
@@ -426,6 +473,14 @@ final class SimulatedMigration implements AutoCloseable {
         note(fault);
         coordinator.suspend(STALL_NANOS);
       }
+      case COORDINATOR_IS_DEPOSED -> {
+        if (cutover.isPresent() && (phase == Phase.LAST_DELTA || phase == Phase.BEFORE_COMMIT)) {
+          note(fault);
+          coordinator.suspend(random.nextLong(STALL_NANOS));
+          coordinator = scheduler.process();
+          state = State.FAILED;
+        }
+      }
       case NEW_NODE_FAILS -> {
         List<SimulatedTarget> failing = random.nextInt(4) == 0 ? waiting : List.of(any(waiting));
         failing.forEach(target -> target.disk().failAt(calls));
@@ -441,7 +496,10 @@ final class SimulatedMigration implements AutoCloseable {
   }
 
   private void note(Event event) {
-    disturbed |= FAULTS.contains(event);
+    disturbed |=
+        FAULTS.contains(event)
+            || event == Event.FENCED_NODE_FAILS
+            || event == Event.COMMIT_TIMES_OUT;
     events.add(event, phase);
   }
 
@@ -452,6 +510,7 @@ final class SimulatedMigration implements AutoCloseable {
   @Override
   public void close() {
     scheduler.close();
+    from.routers().resume();
   }
 
   @Override

@@ -1,13 +1,16 @@
 package dev.dedalus.node;
 
+import dev.dedalus.cutover.Fence;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.value.Value.NodeValue;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +31,7 @@ final class SimulatedPlan {
   private final SplittableRandom random;
   private final Set<PhysicalNode> slow = new LinkedHashSet<>();
   private final Set<PhysicalNode> away = new LinkedHashSet<>();
+  private final Map<PhysicalNode, Fence> volatileFences = new HashMap<>();
   private Optional<NodeValue> lagging = Optional.empty();
   private int lagRounds;
 
@@ -71,6 +75,7 @@ final class SimulatedPlan {
       return !slow.contains(node)
           && lagging.filter(node.logical()::equals).isEmpty()
           && !away.contains(node)
+          && !(log == null ? volatileFence(node) : log.fence()).isRaised()
           && (log == null || !log.isPaused());
     });
   }
@@ -122,6 +127,7 @@ final class SimulatedPlan {
   /** Restarts a node after a power failure, together with the other parts of its logical node. */
   void restart(PhysicalNode node) {
     away.remove(node);
+    volatileFences.remove(node);
     network.restart(node);
   }
 
@@ -141,6 +147,16 @@ final class SimulatedPlan {
 
   boolean isReady(PhysicalNode node) {
     return network.isReady(node);
+  }
+
+  /** Returns the fence of a node's current incarnation. */
+  Fence fence(PhysicalNode node) {
+    MemoryWal log = network.logs().get(node.name());
+    return log == null ? volatileFence(node) : log.fence();
+  }
+
+  private Fence volatileFence(PhysicalNode node) {
+    return volatileFences.computeIfAbsent(node, _ -> Fence.inMemory());
   }
 
   /** Whether a node is without power. */

@@ -1,5 +1,8 @@
 package dev.dedalus.node;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.cutover.RouterCommands;
 import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.history.Clients;
@@ -21,11 +24,15 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 
 /** The routers of nodes in memory, as clients see them; or none. */
-final class SimulatedRouters {
+final class SimulatedRouters implements RouterCommands.Router {
   private static final String NAME = "router-0";
+  private static final Future<?> DONE = CompletableFuture.completedFuture(NAME);
 
   private final Placement placement;
   private final MemoryNetwork network;
@@ -35,7 +42,12 @@ final class SimulatedRouters {
   /** The shard of each request that these routers have sent, by client and id. */
   private final Map<List<Value>, Integer> shards = new HashMap<>();
 
+  private final List<Operation> held = new ArrayList<>();
   private boolean there = true;
+  private boolean holds;
+  private boolean forwards;
+  private boolean hasOneLeftOut;
+  private Optional<SimulatedRouters> successors = Optional.empty();
 
   SimulatedRouters(Placement placement, MemoryNetwork network, SplittableRandom random) {
     this.placement = placement;
@@ -54,8 +66,69 @@ final class SimulatedRouters {
     this.there = there;
   }
 
-  /** Hands on a request, to whichever instance it may be. */
+  /** Adds a router that no command reaches, and that keeps its clients. */
+  void leaveOneOut() {
+    hasOneLeftOut = true;
+  }
+
+  /** Sets the routers of the plan that has been committed. */
+  void succeededBy(SimulatedRouters next) {
+    successors = Optional.of(next);
+  }
+
+  @Override
+  public Future<?> connectSuccessors(String planHash, List<String> addresses) {
+    return DONE;
+  }
+
+  @Override
+  public void dropSuccessors() {}
+
+  @Override
+  public Future<?> hold() {
+    holds = true;
+    return DONE;
+  }
+
+  @Override
+  public void resume() {
+    holds = false;
+    List<Operation> waiting = List.copyOf(held);
+    held.clear();
+    waiting.forEach(this::ask);
+  }
+
+  @Override
+  public Future<?> forward() {
+    assertTrue(successors.isPresent(), "a router was told to forward before the commit");
+    forwards = true;
+    resume();
+    return DONE;
+  }
+
+  @Override
+  public Future<?> awaitRequests() {
+    return DONE;
+  }
+
+  @Override
+  public Future<?> listen() {
+    return DONE;
+  }
+
+  /** Takes a request at one of the routers. */
   void ask(Operation asked) {
+    if ((hasOneLeftOut && random.nextBoolean()) || !(holds || forwards)) {
+      dispatch(asked);
+    } else if (forwards) {
+      successors.orElseThrow().ask(asked);
+    } else {
+      held.add(asked);
+    }
+  }
+
+  /** Sends a request to whichever instance it may go to. */
+  private void dispatch(Operation asked) {
     CheckedProgram program = placement.program();
     Request request =
         program.requests().stream()

@@ -47,7 +47,7 @@ final class RouterChild implements AutoCloseable {
     int status =
         new RouterLifecycle(
                 settings, addresses, answersMax, System.out, StreamLog.ofProcess(settings.name()))
-            .run();
+            .run(0);
     Runtime.getRuntime().halt(status);
   }
 

@@ -110,6 +110,13 @@ final class Applier {
 
   /** Steps 4 to 6. */
   Outcome apply(List<DesiredObject> workload, ProtocolTls tls) {
+    decision
+        .action()
+        .activePlan()
+        .filter(_ -> !(decision.action().verdict() instanceof Verdict.Hibernated))
+        .ifPresent(plan ->
+            new MigrationFinalizer(fetched, plan)
+                .liftFences(context.getClient(), services.migrations(), decision.blueprint(plan)));
     Applied applied =
         switch (decision.action()) {
           case ReconcileAction.Wait _, ReconcileAction.Commit _ -> Applied.NOTHING;

@@ -7,6 +7,7 @@ import dev.dedalus.operator.apply.InterruptionNotice;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.decide.PlanSelector;
 import dev.dedalus.operator.decide.ReconcileAction;
+import dev.dedalus.operator.decide.ReconcileAction.Commit.Kind;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.migrate.Migration;
 import dev.dedalus.operator.migrate.MigrationFinalizer;
@@ -58,7 +59,9 @@ record Decider(
     boolean isAnnounced = notice.hasElapsed(protocol);
     ReconcileAction action = selected.action();
     if (action instanceof ReconcileAction.Recreate recreate && isAnnounced) {
-      action = new ReconcileAction.Commit(recreate.from(), recreate.to(), recreate.loss());
+      action =
+          new ReconcileAction.Commit(
+              recreate.from(), recreate.to(), recreate.loss(), Kind.RECREATE);
     } else if (action instanceof ReconcileAction.Migrate migrate) {
       action = advance(migrate, observed, blueprints, drafts);
     }
@@ -99,8 +102,12 @@ record Decider(
     MigrationProgress progress =
         new Migration(observed.fetched(), migrations, blueprints.apply(migrate.from()), to)
             .next(observed.stoppedRouters(), observed.pods(), drafts.configMap(to.planName()));
-    return progress instanceof MigrationProgress.Transferred
-        ? new ReconcileAction.Commit(Optional.of(migrate.from()), migrate.to(), migrate.loss())
+    return progress instanceof MigrationProgress.Transferred(boolean fences)
+        ? new ReconcileAction.Commit(
+            Optional.of(migrate.from()),
+            migrate.to(),
+            migrate.loss(),
+            fences ? Kind.FENCE : Kind.STOPPED_ROUTERS)
         : migrate.at(progress);
   }
 }

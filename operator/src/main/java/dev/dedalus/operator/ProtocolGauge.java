@@ -4,6 +4,7 @@ import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.BackupStatus;
 import dev.dedalus.crds.status.Condition;
+import dev.dedalus.crds.status.CutoverStatus;
 import dev.dedalus.crds.status.JobFailure;
 import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.crds.status.ProtocolStatus;
@@ -43,6 +44,15 @@ enum ProtocolGauge {
   MIGRATION_BLOCKED(
       "migration.blocked",
       "1 while a live migration has failed or has waited for pods for more than a minute"),
+  MIGRATION_PAUSE(
+      "migration.last.pause.seconds", "How long the latest live migration paused requests"),
+  MIGRATION_DURATION(
+      "migration.last.stage.seconds",
+      "The duration of each stage of the latest live migration",
+      "stage"),
+  MIGRATION_RELAYED(
+      "migration.last.relayed.bytes",
+      "The durable state that passed through the operator in the latest live migration"),
   BACKUP_SUCCESS(
       "backup.last.success.timestamp.seconds",
       "When the last backup was stored, in Unix time, or 0"),
@@ -125,6 +135,7 @@ enum ProtocolGauge {
       values.put(MIGRATION_STAGE.series(stage.name()), isCurrent ? 1 : 0);
     }
     values.put(MIGRATION_BLOCKED.series(), migration != null && migration.blocked() ? 1 : 0);
+    Optional.ofNullable(status.cutover()).ifPresent(cutover -> addCutover(cutover, values));
     Optional.ofNullable(status.tls())
         .map(TlsSummary::certificateExpiry)
         .map(Instant::parse)
@@ -141,6 +152,16 @@ enum ProtocolGauge {
       values.keySet().removeIf(series -> series.gauge().needsPods());
     }
     return values;
+  }
+
+  private static void addCutover(CutoverStatus cutover, Map<Series, Number> values) {
+    Optional.ofNullable(cutover.pauseMillis())
+        .ifPresent(millis -> values.put(MIGRATION_PAUSE.series(), millis / 1e3));
+    cutover
+        .stageMillis()
+        .forEach((stage, millis) -> values.put(MIGRATION_DURATION.series(stage), millis / 1e3));
+    Optional.ofNullable(cutover.relayedBytes())
+        .ifPresent(bytes -> values.put(MIGRATION_RELAYED.series(), bytes));
   }
 
   private static void addBackups(BackupStatus backup, Map<Series, Number> values) {

@@ -15,6 +15,8 @@ import dev.dedalus.operator.plan.OperatorSettings;
 import dev.dedalus.operator.plan.PlanSearch;
 import dev.dedalus.operator.poll.PodPoller;
 import dev.dedalus.operator.scale.Autoscaler;
+import dev.dedalus.operator.status.CutoverJournal;
+import dev.dedalus.operator.status.StaleStatusException;
 import dev.dedalus.operator.tls.ProtocolTls;
 import dev.dedalus.operator.tls.TlsServices;
 import dev.dedalus.operator.validate.LibraryUpdates;
@@ -51,6 +53,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
   private final PodPoller poller;
   private final Decider decider;
   private final Applier.Services services;
+  private final Committer committer;
   private final Reporter reporter;
   private final ReconcileMetrics metrics;
   private final DecisionLog log = new DecisionLog();
@@ -74,6 +77,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     this.services =
         new Applier.Services(
             settings, migrations, certificates, new DriftRateLimiter(clock), clock);
+    this.committer = new Committer(migrations, clock);
     this.reporter = new Reporter(metrics, notice.period(), clock);
     this.metrics = metrics;
   }
@@ -94,6 +98,8 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     ObjectWriter writer = new ObjectWriter(context, protocol);
     try (var _ = metrics.start(protocol)) {
       return runStages(protocol, context, writer);
+    } catch (StaleStatusException changed) {
+      return skip(protocol, "the protocol has changed in the meantime", SOON);
     } catch (KubernetesClientException error) {
       if (ApiErrors.isGone(error)) {
         return skip(protocol, "an object or the namespace is being deleted", GONE);
@@ -111,6 +117,9 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     if (Fetch.isStale(observed.fetched(), context.getClient())) {
       return skip(protocol, "the cache is behind the API server", SOON);
     }
+    if (CutoverJournal.abortInterrupted(protocol, context)) {
+      return skip(protocol, "an interrupted cutover was aborted first", SOON);
+    }
     if (!observed.orphans().isEmpty()) {
       // A decision would take the orphans' pods and certificates for missing.
       observed.orphans().forEach(writer::adopt);
@@ -126,8 +135,9 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     Applier applier = new Applier(services, context, writer, observed, decision);
     applier.storePlans();
     if (decision.action() instanceof ReconcileAction.Commit commit) {
-      reporter.commit(protocol, context, commit);
-      log.committed(protocol, commit.to());
+      if (committer.commit(protocol, context, commit, decision.blueprint(commit.to()))) {
+        log.committed(protocol, commit.to());
+      }
       return UpdateControl.<ProtocolResource>noUpdate().rescheduleAfter(SOON);
     }
     ProtocolTls tls = applier.storeCertificates();

@@ -60,12 +60,6 @@ record Reporter(ReconcileMetrics metrics, Duration noticePeriod, InstantSource c
     return control;
   }
 
-  /** The status names the active plan, so writing it is the commit. */
-  void commit(
-      ProtocolResource protocol, Context<ProtocolResource> context, ReconcileAction.Commit commit) {
-    new ProtocolStatusWriter(protocol, context, clock).commit(commit.to(), commit.loss());
-  }
-
   ErrorStatusUpdateControl<ProtocolResource> failure(
       ProtocolResource protocol, Context<ProtocolResource> context, Exception failure) {
     metrics.failed(protocol);

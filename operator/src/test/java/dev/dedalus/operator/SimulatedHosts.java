@@ -89,6 +89,11 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
     return move == null || released.contains(move);
   }
 
+  /** Lets the nodes of a plan become ready. */
+  void release(Blueprint plan) {
+    released.add(String.valueOf(plan.move()));
+  }
+
   void proceed() {
     proceeds.countDown();
   }

@@ -94,9 +94,14 @@ final class ChildProcess {
     return log.last();
   }
 
-  /** Asks the process to end. */
+  /** Ends the process at once: closing its input tells it that its parent is gone. */
   void stop() {
     process.destroy();
+  }
+
+  /** Only sends the signal, so that the process can shut down gracefully. */
+  void drain() {
+    var _ = process.toHandle().destroy();
   }
 
   /**

@@ -1,6 +1,9 @@
 package dev.dedalus.cli.local;
 
+import dev.dedalus.admin.cutover.ControlGroup;
+import dev.dedalus.admin.cutover.ControlProtocol;
 import dev.dedalus.admin.health.Readiness;
+import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.process.PortAnnouncement;
 import java.io.EOFException;
 import java.io.IOException;
@@ -8,6 +11,7 @@ import java.net.ServerSocket;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,8 +60,9 @@ final class ClusterStartup {
 
   /** Runs the start; returns what each process has announced, by name. */
   SortedMap<String, PortAnnouncement> run() throws LocalClusterException, IOException {
-    if (options.takeover().isPresent()) {
-      takeOver(options.takeover().get());
+    Optional<MigrationSource> migration = options.takeover();
+    if (migration.isPresent()) {
+      startBeside(migration.get());
     } else {
       requireFreePorts();
       start(name -> true);
@@ -68,8 +73,23 @@ final class ClusterStartup {
     announcements.forEach(
         (name, announcement) -> addresses.put(name, "127.0.0.1:" + announcement.port()));
     directory.writeAddresses(addresses);
+    if (migration.isPresent()) {
+      migration.get().cutOver(options.routers().stream().map(addresses::get).toList());
+      admitClients(announcements);
+    }
     awaitReady(announcements);
     return announcements;
+  }
+
+  /** The new routers share the client ports with the old ones from now on. */
+  private void admitClients(SortedMap<String, PortAnnouncement> announcements) throws IOException {
+    var ports =
+        TransferPorts.ofControl(directory.plan(), announcements, options.routers()::contains);
+    try (ControlGroup routers = ControlGroup.connect(ports, Scheduler.SYSTEM)) {
+      routers.requireAll();
+      routers.require(ControlProtocol.LISTEN);
+    }
+    deadlineNanos = System.nanoTime() + options.startMax().toNanos();
   }
 
   /**
@@ -114,33 +134,22 @@ final class ClusterStartup {
   private void start(Predicate<String> which) throws IOException {
     for (ProcessSpec spec : options.processes()) {
       if (which.test(spec.name())) {
-        children.put(spec.name(), command.first(spec));
+        children.put(spec.name(), command.first(spec, options.takeover().isPresent()));
       }
     }
     deadlineNanos = System.nanoTime() + options.startMax().toNanos();
   }
 
-  /**
-   * Routers come last: clients are connected to them from then on, and wait. However many rows
-   * there are, each group has as much time as any start.
-   */
-  private void takeOver(MigrationSource migration) throws LocalClusterException, IOException {
+  /** However many rows there are, each group of processes has as much time as any start. */
+  private void startBeside(MigrationSource migration) throws LocalClusterException, IOException {
     Set<String> waiting = migration.nodes();
-    List<String> routers = options.routers();
+
     start(waiting::contains);
     awaitAll("open its state transfer port", child -> child.waiting().isDone());
     SortedMap<String, Integer> ports = new TreeMap<>();
     children.forEach((name, child) -> ports.put(name, child.waiting().join()));
     prepare(migration, ports);
-    Predicate<ChildProcess> isThere =
-        child -> waiting.contains(child.name()) || child.announced().isDone();
-    start(name -> !waiting.contains(name) && !routers.contains(name));
-    awaitAll("announce its ports", isThere);
-    migration.follow();
-    start(routers::contains);
-    awaitAll("announce its ports", isThere);
-    migration.hand();
-    deadlineNanos = System.nanoTime() + options.startMax().toNanos();
+    start(name -> !waiting.contains(name));
   }
 
   /** If a node exits during the bulk copy, only its output has the cause, such as a full heap. */

@@ -1,6 +1,7 @@
 package dev.dedalus.cli.local;
 
 import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.process.PortAnnouncement;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -8,15 +9,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
@@ -37,7 +38,7 @@ public final class LocalCluster implements AutoCloseable {
           Thread.ofPlatform().daemon().name("restarts").factory());
   private final Thread shutdownHook = new Thread(this::stopAll, "local-cluster-stop");
   private SortedMap<String, PortAnnouncement> announcements = new TreeMap<>();
-  private final Set<String> unwanted = ConcurrentHashMap.newKeySet();
+
   private volatile boolean closing;
 
   private LocalCluster(LocalOptions options, RunDirectory directory, ClusterListener listener) {
@@ -117,12 +118,15 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /** Ends the routers once they have answered what is under way; nodes go on. */
-  public void endRouters() {
-    unwanted.addAll(options.routers());
-    if (stop(child -> unwanted.contains(child.name()))) {
-      Thread.currentThread().interrupt();
-    }
+  /** The control port of each node, by name. */
+  public Map<String, Endpoint> nodeControls() throws IOException {
+    return TransferPorts.ofControl(
+        plan(), announcements, Predicate.not(options.routers()::contains));
+  }
+
+  /** The control port of each router, by name. */
+  public Map<String, Endpoint> routerControls() throws IOException {
+    return TransferPorts.ofControl(plan(), announcements, options.routers()::contains);
   }
 
   /** Ends all processes, at the latest by force, and deletes the run directory. */
@@ -150,9 +154,9 @@ public final class LocalCluster implements AutoCloseable {
     }
   }
 
-  /** Whether a process is to run. */
-  boolean isWanted(String name) {
-    return !closing && !unwanted.contains(name);
+  /** Whether the processes are to run. */
+  boolean isWanted() {
+    return !closing;
   }
 
   /** Does something unless the cluster ends. */
@@ -194,8 +198,8 @@ public final class LocalCluster implements AutoCloseable {
     var _ = scheduler.shutdownNow();
     // Routers first: what is under way can still be answered.
     List<String> routers = options.routers();
-    boolean interrupted = stop(child -> routers.contains(child.name()));
-    interrupted |= stop(child -> true);
+    boolean interrupted = stop(child -> routers.contains(child.name()), ChildProcess::drain);
+    interrupted |= stop(child -> true, ChildProcess::stop);
     try {
       directory.delete();
     } catch (IOException e) {
@@ -208,9 +212,9 @@ public final class LocalCluster implements AutoCloseable {
   }
 
   /** Returns whether the thread was interrupted meanwhile. */
-  private boolean stop(Predicate<ChildProcess> which) {
+  private boolean stop(Predicate<ChildProcess> which, Consumer<ChildProcess> how) {
     List<ChildProcess> stopped = children.values().stream().filter(which).toList();
-    stopped.forEach(ChildProcess::stop);
+    stopped.forEach(how);
     long deadlineNanos = System.nanoTime() + STOP_NANOS;
     boolean interrupted = false;
     for (ChildProcess child : stopped) {

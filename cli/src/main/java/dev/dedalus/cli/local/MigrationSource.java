@@ -2,6 +2,7 @@ package dev.dedalus.cli.local;
 
 import dev.dedalus.admin.transfer.Endpoint;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -23,17 +24,11 @@ public interface MigrationSource {
   void prepare(Map<String, Endpoint> waiting) throws IOException;
 
   /**
-   * Transfers the changes made so far, while the old cluster still serves clients.
+   * Performs the cutover, once all new processes have started. Returns when the new nodes run, and
+   * the old routers forward their requests.
    *
-   * @throws IOException if the transfer failed; the new cluster then stops
-   */
-  void follow() throws IOException;
-
-  /**
-   * Performs the cutover, once all new processes have started and their routers queue requests.
-   * Returns when the nodes have all their rows and have resumed.
-   *
+   * @param routers the peer address of each new router, beginning with router 0
    * @throws IOException if the cutover failed; the new cluster then stops
    */
-  void hand() throws IOException;
+  void cutOver(List<String> routers) throws IOException;
 }

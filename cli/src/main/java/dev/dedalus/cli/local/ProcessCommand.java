@@ -34,9 +34,14 @@ final class ProcessCommand {
     return new StartRecords(data);
   }
 
-  /** Starts a process on any free ports, except for those that its arguments name. */
-  ChildProcess first(ProcessSpec spec) throws IOException {
-    return start(spec, List.of());
+  /**
+   * Starts a process on any free ports, except for those that its arguments name.
+   *
+   * @param migrates whether a router's client port still belongs to the router of another plan
+   */
+  ChildProcess first(ProcessSpec spec, boolean migrates) throws IOException {
+    boolean waits = migrates && spec.arguments().contains(CLIENT_PORT);
+    return start(spec, waits ? List.of("--listen", "later") : List.of());
   }
 
   /** Starts a process on the ports that it had, so that its peers need no new address. */
@@ -50,6 +55,9 @@ final class ProcessCommand {
     if (before.copyPort().isPresent()) {
       ports.addAll(List.of("--copy-port", Integer.toString(before.copyPort().getAsInt())));
     }
+    before
+        .controlPort()
+        .ifPresent(port -> ports.addAll(List.of("--control-port", Integer.toString(port))));
     return start(spec, ports);
   }
 

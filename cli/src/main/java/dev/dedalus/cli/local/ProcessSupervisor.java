@@ -47,7 +47,7 @@ final class ProcessSupervisor {
         child
             .ended()
             .thenAccept(failure -> {
-              if (cluster.isWanted(spec.name())) {
+              if (cluster.isWanted()) {
                 ended(failure);
               }
             });

@@ -2,6 +2,7 @@ package dev.dedalus.cli.local;
 
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.TransferSecret;
+import dev.dedalus.process.PortAnnouncement;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -9,8 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
-/** Connects to the state transfer ports of a local cluster, with the cluster's secret. */
+/**
+ * Connects to the state transfer ports and control ports of a local cluster, with the cluster's
+ * secret.
+ */
 public final class TransferPorts {
   private TransferPorts() {}
 
@@ -28,5 +33,18 @@ public final class TransferPorts {
     return Files.notExists(secret)
         ? Endpoint.at(addresses)
         : TransferSecret.read(secret).presentTo(Endpoint.at(addresses));
+  }
+
+  /** Returns the control ports of the processes whose names match. */
+  static Map<String, Endpoint> ofControl(
+      Path plan, Map<String, PortAnnouncement> processes, Predicate<String> names)
+      throws IOException {
+    Map<String, Integer> ports = new TreeMap<>();
+    processes.forEach((name, process) -> {
+      if (names.test(name)) {
+        ports.put(name, process.controlPort().orElseThrow());
+      }
+    });
+    return of(plan, ports);
   }
 }

@@ -4,6 +4,7 @@ import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.cli.local.StartRecords;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.cutover.Fence;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Conversion;
 import dev.dedalus.plan.DurableSchema;
@@ -169,6 +170,19 @@ public final class DataDirectory {
       terminal.errors().println("migrated the data in " + folder + " to the new plan" + cause);
     } catch (PlanFormatException e) {
       throw CommandException.input(file + " is not a valid plan: " + e.getMessage());
+    } catch (IOException e) {
+      throw CommandException.failed("cannot use " + folder + ": " + Causes.describe(e));
+    }
+  }
+
+  /**
+   * Lets the stopped nodes of the recorded plan run again after a cutover that has not committed.
+   */
+  void removeFences(Plan recorded) throws CommandException {
+    try {
+      for (PhysicalNode node : Backup.nodes(recorded)) {
+        Fence.remove(nodes().resolve(node.name()));
+      }
     } catch (IOException e) {
       throw CommandException.failed("cannot use " + folder + ": " + Causes.describe(e));
     }

@@ -1,8 +1,14 @@
 package dev.dedalus.cli.running;
 
+import dev.dedalus.admin.cutover.ControlGroup;
+import dev.dedalus.admin.cutover.CutoverAttempt;
+import dev.dedalus.admin.cutover.NextRouters;
+import dev.dedalus.admin.cutover.Timeline;
+import dev.dedalus.admin.cutover.Timeline.Stage;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
+import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.cli.local.MigrationSource;
 import dev.dedalus.cli.local.TransferPorts;
 import dev.dedalus.plan.Conversion;
@@ -14,6 +20,7 @@ import dev.dedalus.value.Sha256;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -23,7 +30,7 @@ import java.util.Set;
  * The migration commits when the data directory records the next plan. Until then, the old plan can
  * resume.
  */
-final class LocalMigration implements MigrationSource, AutoCloseable {
+final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, AutoCloseable {
   private static final int ID_BYTES = 6;
 
   private final LocalProtocol from;
@@ -33,9 +40,13 @@ final class LocalMigration implements MigrationSource, AutoCloseable {
   private final Optional<PaxosResize> resize;
   private final DataDirectory.Generation target;
   private Optional<PreCopyTransfer> handover = Optional.empty();
-  private boolean waits;
+  private final Timeline timeline = new Timeline(System::nanoTime);
+  private long attempt;
+
+  /** Whether the commit has been tried, and is not known to have failed. */
+  private boolean isInDoubt;
+
   private boolean isDone;
-  private long beganNanos;
 
   /**
    * Creates a migration without starting it.
@@ -75,6 +86,7 @@ final class LocalMigration implements MigrationSource, AutoCloseable {
 
   @Override
   public void prepare(Map<String, Endpoint> waiting) throws IOException {
+    timeline.end(Stage.StartingNodes);
     PreCopyTransfer early =
         new PreCopyTransfer(
             new RestoreCoordinator(id(), Backup.hosts(to.placement()), waiting, conversion),
@@ -84,29 +96,61 @@ final class LocalMigration implements MigrationSource, AutoCloseable {
     early.begin(
         Backup.hosts(from.plan().placement()),
         TransferPorts.of(from.planFile(), from.reach().copyPorts()));
+    timeline.end(Stage.Copying);
   }
 
   @Override
-  public void follow() throws IOException {
-    handover.orElseThrow().catchUp();
-  }
-
-  @Override
-  public void hand() throws IOException {
-    follow();
-    beganNanos = System.nanoTime();
-    waits = true;
-    from.endRouters();
-    handover.orElseThrow().follow();
-    try {
-      folder.commit(target);
-      isDone = true;
-    } catch (IOException failed) {
-      // The plan file may have been replaced before the failure.
-      isDone = folder.isCurrent(target);
-      throw failed;
+  public void cutOver(List<String> routers) throws IOException {
+    timeline.end(Stage.StartingRouters);
+    PreCopyTransfer transfer = handover.orElseThrow();
+    transfer.catchUp();
+    try (CutoverAttempt cutover =
+        CutoverAttempt.connect(
+            from.cluster().nodeControls(),
+            from.cluster().routerControls(),
+            new NextRouters(to.hash(), routers),
+            Scheduler.SYSTEM)) {
+      cutover.run(cutover.attemptAfter(0), transfer, this, timeline);
     }
-    handover.orElseThrow().release();
+  }
+
+  /** The attempt needs no record: the next start of the directory removes all fences. */
+  @Override
+  public void begin(long number) {
+    attempt = number;
+  }
+
+  @Override
+  public void commit() throws IOException {
+    isInDoubt = true;
+    folder.commit(target);
+    isDone = true;
+  }
+
+  /** The plan file may have been replaced before a commit failed. */
+  @Override
+  public void abort() throws IOException {
+    isDone = folder.isCurrent(target);
+    if (isDone) {
+      throw new IOException("the data directory records the new plan");
+    }
+    isInDoubt = false;
+  }
+
+  /**
+   * Makes sure that the processes of the old plan serve again after a failure.
+   *
+   * @return false if they must be stopped, and the recorded plan must be started
+   */
+  boolean restoreOldPlan() {
+    try {
+      if (attempt > 0 && !isInDoubt) {
+        ControlGroup.lift(from.cluster().nodeControls(), attempt, Scheduler.SYSTEM);
+      }
+      return !isInDoubt;
+    } catch (IOException stillFenced) {
+      return false;
+    }
   }
 
   /** Closes the state transfer, which stops following the changes of the old nodes. */
@@ -117,18 +161,12 @@ final class LocalMigration implements MigrationSource, AutoCloseable {
     }
   }
 
-  /** Whether the cutover has begun, which stops the old routers and makes clients wait. */
-  boolean waits() {
-    return waits;
-  }
-
   /** Whether the migration has committed, after which the old plan must never run again. */
   boolean isDone() {
     return isDone;
   }
 
-  /** The value of {@link System#nanoTime} at the start of the cutover. */
-  long beganNanos() {
-    return beganNanos;
+  Timeline timeline() {
+    return timeline;
   }
 }

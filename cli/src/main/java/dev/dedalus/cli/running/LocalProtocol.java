@@ -79,9 +79,8 @@ public final class LocalProtocol implements BenchedProtocol {
     return start(plan, options.keepingIn(data).takingOver(move), terminal, signal);
   }
 
-  /** Takes no clients any more; nodes go on. */
-  void endRouters() {
-    cluster.endRouters();
+  LocalCluster cluster() {
+    return cluster;
   }
 
   private static LocalOptions options(Plan plan, List<Integer> ports) {
@@ -204,7 +203,7 @@ public final class LocalProtocol implements BenchedProtocol {
         copyPorts,
         Optional.of(cluster.plan()),
         false,
-        0,
+        LastMigration.NONE,
         Optional.empty());
   }
 

@@ -28,7 +28,7 @@ public final class MigratableProtocol implements AutoCloseable {
   private final Terminal terminal;
   private final StopSignal signal;
   private LocalProtocol current;
-  private Duration waited = Duration.ZERO;
+  private LastMigration last = LastMigration.NONE;
 
   /**
    * Starts the protocol.
@@ -55,6 +55,9 @@ public final class MigratableProtocol implements AutoCloseable {
 
   private LocalProtocol start(Plan plan, List<Integer> before) throws CommandException {
     List<Integer> ports = port.isPresent() ? LocalOptions.ports(port, plan.routers()) : before;
+    if (folder.isPresent()) {
+      folder.get().removeFences(plan);
+    }
     return LocalProtocol.keep(
         plan, ports, access, folder.map(DataDirectory::nodes), terminal, signal);
   }
@@ -67,7 +70,7 @@ public final class MigratableProtocol implements AutoCloseable {
   /** The information that other commands need to reach the protocol. */
   public RunningProtocol.Reach reach() {
     RunningProtocol.Reach reach = current.reach();
-    return folder.isPresent() ? reach.moving(waited.toMillis()) : reach;
+    return folder.isPresent() ? reach.moving(last) : reach;
   }
 
   /**
@@ -132,7 +135,7 @@ public final class MigratableProtocol implements AutoCloseable {
     try {
       current =
           LocalProtocol.takeOver(next.plan(), ports, access, move.wals(), move, terminal, signal);
-      waited = Duration.ofNanos(System.nanoTime() - move.beganNanos());
+      last = LastMigration.of(move.timeline());
       before.close();
     } catch (CommandException failed) {
       String outcome =
@@ -140,7 +143,7 @@ public final class MigratableProtocol implements AutoCloseable {
               ? "the migration has committed, but the new plan must restart: "
               : "the migration failed, and the old plan continues: ";
       terminal.errors().println(outcome + failed.getMessage());
-      if (move.waits()) {
+      if (!move.restoreOldPlan()) {
         before.close();
         if (signal.isTold()) {
           // The data directory records which plan the next start runs.

@@ -34,7 +34,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
    * @param copyPorts where nodes hand out copies of what they keep, by their names
    * @param plan the file with what runs
    * @param moves whether it can get another plan
-   * @param waitedMillis how long clients waited when it got another plan last
+   * @param last the timeline of its latest migration
    * @param next the hash of the plan that it is getting
    */
   public record Reach(
@@ -44,7 +44,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
       SortedMap<String, Integer> copyPorts,
       Optional<Path> plan,
       boolean moves,
-      long waitedMillis,
+      LastMigration last,
       Optional<String> next) {
     /** Nowhere yet. */
     static final Reach NONE =
@@ -55,7 +55,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
             new TreeMap<>(),
             Optional.empty(),
             false,
-            0,
+            LastMigration.NONE,
             Optional.empty());
 
     public Reach {
@@ -64,26 +64,15 @@ public record RunningProtocol(String name, long process, String started, Reach r
       copyPorts = Collections.unmodifiableSortedMap(new TreeMap<>(copyPorts));
     }
 
-    /**
-     * The same, but it can get another plan.
-     *
-     * @param waited how long clients waited when it did last, in milliseconds
-     */
-    Reach moving(long waited) {
-      return new Reach(clientHost, clientPorts, healthPorts, copyPorts, plan, true, waited, next);
+    /** Returns a copy for a protocol that can migrate. */
+    Reach moving(LastMigration latest) {
+      return new Reach(clientHost, clientPorts, healthPorts, copyPorts, plan, true, latest, next);
     }
 
     /** The same while it is getting another plan. */
     Reach movingTo(String hash) {
       return new Reach(
-          clientHost,
-          clientPorts,
-          healthPorts,
-          copyPorts,
-          plan,
-          moves,
-          waitedMillis,
-          Optional.of(hash));
+          clientHost, clientPorts, healthPorts, copyPorts, plan, moves, last, Optional.of(hash));
     }
   }
 
@@ -116,7 +105,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
     reach.copyPorts().forEach(copies::put);
     reach.plan().ifPresent(plan -> json.put("plan", plan.toString()));
     json.put("moves", reach.moves());
-    json.put("waitedMillis", reach.waitedMillis());
+    reach.last().addTo(json);
     reach.next().ifPresent(hash -> json.put("next", hash));
     return json.toString();
   }
@@ -142,7 +131,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
                   ports(json.path("copyPorts")),
                   Optional.ofNullable(json.path("plan").textValue()).map(Path::of),
                   json.path("moves").asBoolean(),
-                  json.path("waitedMillis").asLong(),
+                  LastMigration.read(json),
                   Optional.ofNullable(json.path("next").textValue()))));
     } catch (JsonProcessingException | IllegalArgumentException e) {
       return Optional.empty();

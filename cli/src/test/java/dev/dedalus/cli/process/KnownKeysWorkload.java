@@ -28,11 +28,16 @@ final class KnownKeysWorkload implements AutoCloseable {
   /** Puts every key once. */
   void putAll(int clients) {
     Load.complete(
-        clients, versions.length, (client, key) -> ask(client, "put", key, value(key, 0)));
+        clients, versions.length, (client, key) -> ask(store, client, "put", key, value(key, 0)));
   }
 
   /** Starts clients that read values, or swap them for the next. A repeated swap would fail. */
   Load start(int clients) {
+    return start(clients, store);
+  }
+
+  /** Like {@link #start(int)}, with other clients of the same store. */
+  Load start(int clients, RegisterWorkload.Store via) {
     int keysPerClient = Math.max(1, versions.length / clients);
     return new Load(
         clients,
@@ -40,27 +45,29 @@ final class KnownKeysWorkload implements AutoCloseable {
         (client, random) -> {
           int key = client - 1 + clients * random.nextInt(keysPerClient);
           if (random.nextBoolean()) {
-            ask(client, "get", key);
+            ask(via, client, "get", key);
           } else {
-            ask(client, "compare", key, value(key, 0), value(key, 1));
+            ask(via, client, "compare", key, value(key, 0), value(key, 1));
           }
         });
   }
 
   /** Reads every key, and fails if any answer so far was incorrect. */
   void checkAll(int clients) {
-    Load.complete(clients, versions.length, (client, key) -> ask(client, "get", key));
+    Load.complete(clients, versions.length, (client, key) -> ask(store, client, "get", key));
     assertEquals(
         "lost 0, doubled 0, wrong 0",
         "lost %s, doubled %d, wrong %s"
             .formatted(lost, doubled.get() + store.duplicateReplies(), wrong));
   }
 
-  private void ask(int client, String operation, int key, String... values) throws Exception {
+  private void ask(
+      RegisterWorkload.Store via, int client, String operation, int key, String... values)
+      throws Exception {
     String[] fields = new String[values.length + 1];
     fields[0] = "key-" + key;
     System.arraycopy(values, 0, fields, 1, values.length);
-    String answer = store.ask(client, operation, fields);
+    String answer = via.ask(client, operation, fields);
     switch (answer) {
       case "stored" -> {}
       case "swapped" -> versions[key]++;

@@ -63,7 +63,8 @@ class ReadyBenchmark {
     words.addAll(List.of("-cp", caches.classPath(), NodeMain.class.getName()));
     words.addAll(List.of("--plan", ClassCaches.PLAN.toString(), "--node", "leader-0-0"));
     Path addresses = Files.writeString(folder.resolve("addresses.json"), "{}");
-    words.addAll(List.of("--addresses", addresses.toString(), "--copy-port", "0"));
+    words.addAll(
+        List.of("--addresses", addresses.toString(), "--copy-port", "0", "--control-port", "0"));
     words.addAll(List.of("--data", Files.createTempDirectory(folder, "data").toString()));
     return words;
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.dedalus.admin.cutover.Timeline;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cli.Outcome;
 import dev.dedalus.cli.terminal.CommandException;
@@ -13,6 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +41,7 @@ class RunningProtocolsTest {
         new TreeMap<>(Map.of("leader-0-0", 4713)),
         Optional.of(Path.of("plan.json")),
         true,
-        12,
+        new LastMigration(12, Map.of(Timeline.Stage.Holding, Duration.ofMillis(12))),
         Optional.of("0123"));
   }
 

@@ -19,6 +19,9 @@ public enum EventReason {
           + " operator restored it."),
   MigrationStarted(
       Type.NORMAL, "The operator has begun to create the new pods of a live migration."),
+  MigrationCommitted(
+      Type.NORMAL,
+      "A live migration has cut over. The message gives the pause and the duration of each stage."),
   MigrationBlocked(
       Type.WARNING,
       "A stage of a migration has failed, or has waited for pods for more than a minute. The"

@@ -3,6 +3,10 @@ package dev.dedalus.crds.status;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The progress of a live migration that has not been committed yet. */
@@ -23,7 +27,29 @@ public record MigrationStatus(
             "The node image that cannot read the target plan. The field is present only in the"
                 + " stage `WaitingForImage`.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
-        @Nullable String rejectedImage) {
+        @Nullable String rejectedImage,
+    @JsonPropertyDescription("The time spent in each earlier stage, in milliseconds.")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        Map<String, Long> stageMillis,
+    @JsonPropertyDescription("The bytes of durable state that have been copied so far.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable Long copiedBytes,
+    @JsonPropertyDescription("The bytes to copy. They grow while clients keep writing.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable Long totalBytes) {
+
+  @SuppressWarnings("NullAway") // what a document leaves out is null
+  public MigrationStatus {
+    stageMillis =
+        stageMillis == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(stageMillis));
+  }
+
+  /** Returns a copy that has entered another stage. */
+  public MigrationStatus in(Stage next, Instant now) {
+    return new MigrationStatus(
+        targetPlan, next.name(), now.toString(), false, null, stageMillis, copiedBytes, totalBytes);
+  }
+
   /** The stages of a migration before its commit. */
   public enum Stage {
     StartingNodes,

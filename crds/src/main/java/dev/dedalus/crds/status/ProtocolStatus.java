@@ -92,13 +92,15 @@ public record ProtocolStatus(
     @JsonPropertyDescription(
             "The progress of a restore from object storage. The field is absent without"
                 + " `spec.restore.source`.")
-        @Nullable RestoreStatus restore) {
+        @Nullable RestoreStatus restore,
+    @JsonPropertyDescription("The latest cutover of a live migration, with its timeline.")
+        @Nullable CutoverStatus cutover) {
 
   /** Nothing was looked at yet. */
   public static final ProtocolStatus NONE =
       new ProtocolStatus(
           -1, List.of(), null, null, null, List.of(), null, List.of(), List.of(), null, null, null,
-          null, null, null, null, null, null);
+          null, null, null, null, null, null, null);
 
   @SuppressWarnings("NullAway") // what a document leaves out is null
   public ProtocolStatus {
@@ -135,6 +137,20 @@ public record ProtocolStatus(
     Copy copy = new Copy();
     copy.backup = scheduled;
     copy.restore = restored;
+    return copy.build();
+  }
+
+  /** Returns a copy with another state of the migration. */
+  public ProtocolStatus withMigration(MigrationStatus current) {
+    Copy copy = new Copy();
+    copy.migration = current;
+    return copy.build();
+  }
+
+  /** Returns a copy with another state of the cutover. */
+  public ProtocolStatus withCutover(CutoverStatus latest) {
+    Copy copy = new Copy();
+    copy.cutover = latest;
     return copy.build();
   }
 
@@ -230,6 +246,7 @@ public record ProtocolStatus(
     @Nullable TlsSummary tls = tls();
     @Nullable BackupStatus backup = backup();
     @Nullable RestoreStatus restore = restore();
+    @Nullable CutoverStatus cutover = cutover();
 
     ProtocolStatus build() {
       return new ProtocolStatus(
@@ -250,7 +267,8 @@ public record ProtocolStatus(
           shards,
           tls,
           backup,
-          restore);
+          restore,
+          cutover);
     }
   }
 }

@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 
 /** The whole plan for its nodes, packed, with the names under which they find each other. */
@@ -77,6 +79,13 @@ public final class PlanConfigMap {
       addresses.put("router-" + router, address(blueprint, blueprint.routerSet() + "-" + router));
     }
     return addresses.toPrettyString() + "\n";
+  }
+
+  /** The peer address of each of the plan's routers, beginning with router 0. */
+  public static List<String> routerAddresses(Blueprint blueprint) {
+    return IntStream.range(0, blueprint.plan().routers())
+        .mapToObj(router -> address(blueprint, blueprint.routerSet() + "-" + router))
+        .toList();
   }
 
   private static String address(Blueprint blueprint, String pod) {

@@ -113,8 +113,18 @@ public sealed interface ReconcileAction {
    *
    * @param loss the state that the change discards, as a noun phrase
    */
-  record Commit(Optional<PlanResource> from, PlanResource to, Optional<String> loss)
+  record Commit(Optional<PlanResource> from, PlanResource to, Optional<String> loss, Kind kind)
       implements ReconcileAction {
+    /** How the old plan is kept from serving clients. */
+    public enum Kind {
+      /** Its pods are replaced afterwards. */
+      RECREATE,
+      /** Its routers have stopped, and the last changes have been copied. */
+      STOPPED_ROUTERS,
+      /** Its nodes are fenced, and the last changes are copied, just before the commit. */
+      FENCE
+    }
+
     @Override
     public Verdict verdict() {
       return new Verdict.Running("");

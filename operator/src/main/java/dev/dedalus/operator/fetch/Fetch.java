@@ -82,7 +82,7 @@ public final class Fetch {
   }
 
   /**
-   * Whether the cached protocol names a different active plan than the API server does. After a
+   * Whether the cached protocol names another active plan or cutover than the API server. After a
    * migration has been committed, nothing may be done for the previous plan. Only protocols with a
    * migration pay for the extra read.
    */
@@ -90,8 +90,9 @@ public final class Fetch {
     ProtocolResource protocol = fetched.protocol();
     return fetched.plans().stream().anyMatch(plan -> plan.getSpec().move() != null)
         && live(protocol, client)
-            .filter(now ->
-                Objects.equals(now.getStatus().activePlan(), protocol.getStatus().activePlan()))
+            .map(ProtocolResource::getStatus)
+            .filter(now -> Objects.equals(now.activePlan(), protocol.getStatus().activePlan()))
+            .filter(now -> Objects.equals(now.cutover(), protocol.getStatus().cutover()))
             .isEmpty();
   }
 

@@ -1,5 +1,6 @@
 package dev.dedalus.operator.migrate;
 
+import dev.dedalus.admin.transfer.PreCopyTransfer.Progress;
 import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.crds.status.MigrationStatus.Stage;
 import dev.dedalus.inputs.RecordedState;
@@ -19,16 +20,18 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Advances a live migration (docs/operate/migration.md) by one step per reconcile. Clients talk
- * only to routers, so once the old plan's routers have stopped, the last changes of its nodes can
- * be copied and nothing that those nodes do afterwards is observable.
+ * Advances a live migration (docs/operate/migration.md) by one step per reconcile. Each step is
+ * derived from the cluster's state. The last one hands over to the cutover, which fences the old
+ * nodes ({@link Fencing}).
  *
- * <p>Each step is derived from the cluster's state. The old routers are stopped only while every
- * precondition of the commit holds; any other step restores them, which is the rollback.
+ * <p>Nodes of released images have no fence. Their routers stop instead, so that no client can
+ * observe what the nodes do after the last copy. They are stopped only while every precondition of
+ * the commit holds; any other step restores them, which is the rollback.
  */
 public final class Migration {
   /** How long requests may wait before the cutover is rolled back. */
@@ -46,6 +49,7 @@ public final class Migration {
   private final Blueprint to;
   private final String move;
   private final Instant now;
+  private final Optional<Fencing> fencing;
 
   /** Creates the migration for one reconcile. */
   public Migration(Fetched fetched, MigrationTasks tasks, Blueprint from, Blueprint to) {
@@ -55,6 +59,7 @@ public final class Migration {
     this.to = to;
     this.move = String.valueOf(to.move());
     this.now = tasks.now();
+    this.fencing = tasks.transfer().fencing().filter(own -> own.isSupported(to));
   }
 
   /**
@@ -84,6 +89,9 @@ public final class Migration {
     if (set(to.routerSet()).filter(Migration::isReady).isEmpty()) {
       return startRouters();
     }
+    if (fencing.isPresent()) {
+      return connect(fencing.get(), processes);
+    }
     if (stopped.isEmpty() || pods.hasOldRouters() || RouterSelector.isNarrowed(fetched)) {
       return cutover("the routers of plan " + from.planName() + " to stop");
     }
@@ -93,10 +101,28 @@ public final class Migration {
       return delta;
     }
     return tasks.hasSucceededRecently(key)
-        ? new MigrationProgress.Transferred()
+        ? new MigrationProgress.Transferred(false)
         : delta.withTask(_ ->
             tasks.startUnlessRecent(
                 protocol(), move, key, () -> tasks.transfer().transferDelta(to)));
+  }
+
+  /** Prepares the cutover in the background, while clients are served. */
+  private MigrationProgress connect(Fencing cutover, String processes) {
+    String key = move + "/" + processes + "/connected";
+    Step step =
+        new Step(
+            MigrationStage.ROUTERS,
+            oldRevision(),
+            "copying the latest changes to plan " + to.planName(),
+            status(Stage.StartingRouters, false));
+    if (tasks.isBusy(move)) {
+      return step;
+    }
+    return tasks.hasSucceededRecently(key) && fetched.protocol().getStatus().migration() != null
+        ? new MigrationProgress.Transferred(true)
+        : step.withTask(client ->
+            tasks.startAgain(protocol(), move, key, () -> cutover.connect(client, from, to)));
   }
 
   /** The step that removes the new nodes instead of letting them crash in a loop. */
@@ -121,18 +147,13 @@ public final class Migration {
             MigrationStage.WITHDRAWN,
             RouterSelector.retainedRevision(fetched, from.routerSet()),
             message,
-            new MigrationStatus(
-                to.planName(),
-                Stage.WaitingForImage.name(),
-                since(Stage.WaitingForImage).toString(),
-                true,
-                image)));
+            status(Stage.WaitingForImage, true)));
   }
 
   /** The step after a failure, or while an old router makes a safe cutover impossible. */
   private Optional<Step> failure(MigrationPods pods) {
     Optional<String> stuck = pods.stuckOldRouter(now);
-    if (stuck.isPresent()) {
+    if (stuck.isPresent() && fencing.isEmpty()) {
       String message =
           "router pod "
               + stuck.get()
@@ -168,9 +189,10 @@ public final class Migration {
                 set -> from.planName().equals(set.getMetadata().getLabels().get(ObjectLabels.PLAN)))
             .filter(set -> !set.getMetadata().getName().equals(from.routerSet()))
             .allMatch(Migration::isReady);
-    boolean routersCanStop =
-        isCuttingOver() || (!oldRevision().isEmpty() && !pods.hasUnstableOldRouter());
-    return nodesAreReady && routersCanStop
+    boolean routersCanEnd =
+        isCuttingOver()
+            || (!oldRevision().isEmpty() && (fencing.isPresent() || !pods.hasUnstableOldRouter()));
+    return nodesAreReady && routersCanEnd
         ? Optional.empty()
         : Optional.of(
             waiting(
@@ -180,7 +202,16 @@ public final class Migration {
 
   /** Starts the bulk copy. After an operator restart in the cutover, this is also a rollback. */
   private Step copy(String processes) {
-    Step step = serving(Stage.Copying, "copying the durable state to plan " + to.planName(), false);
+    String progress =
+        tasks
+            .transfer()
+            .progress(to)
+            .filter(copy -> copy.totalBytes() > 0)
+            .map(copy -> " (" + 100 * copy.copiedBytes() / copy.totalBytes() + " %)")
+            .orElse("");
+    Step step =
+        serving(
+            Stage.Copying, "copying the durable state to plan " + to.planName() + progress, false);
     return tasks.isBusy(move)
         ? step
         : step.withTask(client ->
@@ -207,7 +238,11 @@ public final class Migration {
     return new Step(
         MigrationStage.CUTOVER,
         "",
-        "cutover: requests wait for " + awaited,
+        "cutover: requests wait for "
+            + awaited
+            + (tasks.transfer().fencing().isPresent()
+                ? "; connections close, because a cutover without that needs a newer node image in both plans"
+                : ""),
         status(Stage.Cutover, false));
   }
 
@@ -230,7 +265,22 @@ public final class Migration {
   }
 
   private MigrationStatus status(Stage stage, boolean blocked) {
-    return new MigrationStatus(to.planName(), stage.name(), since(stage).toString(), blocked, null);
+    MigrationStatus before = fetched.protocol().getStatus().migration();
+    Map<String, Long> earlier = Map.of();
+    if (before != null && before.targetPlan().equals(to.planName())) {
+      earlier =
+          before.hasStage(stage) ? before.stageMillis() : StageTimes.after(before, since(stage));
+    }
+    Optional<Progress> copy = tasks.transfer().progress(to);
+    return new MigrationStatus(
+        to.planName(),
+        stage.name(),
+        since(stage).toString(),
+        blocked,
+        stage == Stage.WaitingForImage ? to.plan().nodeImage() : null,
+        earlier,
+        copy.map(Progress::copiedBytes).orElse(null),
+        copy.map(Progress::totalBytes).orElse(null));
   }
 
   private boolean hasLasted(Stage stage, Duration time) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.crds.Durability;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.status.CutoverStatus;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.apply.ObjectWriter;
@@ -45,6 +46,17 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
       MigrationTasks tasks,
       Blueprint blueprint) {
     store.recordStateTransferred(fetched, plan, blueprint);
+    if (RouterSelector.otherRouters(fetched, blueprint.routerSet()).stream()
+        .anyMatch(this::isOfPreviousPlan)) {
+      tasks
+          .transfer()
+          .fencing()
+          .ifPresent(fencing ->
+              tasks.startUrgent(
+                  protocol(),
+                  "forward/" + blueprint.move(),
+                  () -> fencing.forward(client, blueprint)));
+    }
     String release = "release/" + blueprint.move();
     if (!isReady() && !tasks.hasSucceeded(release)) {
       tasks.startUrgent(protocol(), release, () -> tasks.transfer().release(client, blueprint));
@@ -66,6 +78,22 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
                   "whenDeleted"));
     }
     return Optional.empty();
+  }
+
+  /** Lets the plan's nodes run again if the latest cutover has been aborted. */
+  public void liftFences(KubernetesClient client, MigrationTasks tasks, Blueprint blueprint) {
+    CutoverStatus last = fetched.protocol().getStatus().cutover();
+    if (last != null
+        && last.is(CutoverStatus.State.Aborted)
+        && last.sourcePlan().equals(blueprint.planName())) {
+      String key = "lift/" + fetched.protocol().getMetadata().getUid() + "/" + last.attempt();
+      tasks
+          .transfer()
+          .fencing()
+          .ifPresent(fencing ->
+              tasks.startUrgent(
+                  protocol(), key, () -> fencing.lift(client, blueprint, last.attempt())));
+    }
   }
 
   /**
@@ -118,7 +146,8 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
         .filter(set -> Objects.equals(set.getSpec().getReplicas(), 0))
         .forEach(set -> writer.patch(set, blueprint.plan().routers(), "spec", "replicas"));
     RouterSelector.otherRouters(fetched, routers).stream()
-        .filter(set -> isMigrationTarget(set) && !set.isMarkedForDeletion())
+        .filter(
+            set -> (isMigrationTarget(set) || isRetiredRouters(set)) && !set.isMarkedForDeletion())
         .forEach(writer::delete);
     if (RouterSelector.isNarrowed(fetched)
         && RouterSelector.retainedRevision(fetched, routers).isEmpty()) {
@@ -154,8 +183,19 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
         .filter(object ->
             !(object instanceof StatefulSet set)
                 || !isOfPreviousPlan(set)
+                || isRetiredRouters(set)
                 || (isReady() && deletesItsVolumes(set) && StatefulSetState.of(set).isSeen()))
         .toList();
+  }
+
+  /**
+   * Whether these are old routers that may stop, because the Service has the new ones. They do not
+   * wait for the new nodes: an old router that restarts would no longer forward its requests.
+   */
+  private boolean isRetiredRouters(StatefulSet set) {
+    return isOfPreviousPlan(set)
+        && RouterSelector.routers(fetched).contains(set)
+        && !RouterSelector.isNarrowed(fetched);
   }
 
   /** Whether a StatefulSet belongs to the plan that this one was migrated from. */

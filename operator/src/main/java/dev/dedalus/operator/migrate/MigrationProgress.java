@@ -11,8 +11,12 @@ public sealed interface MigrationProgress {
   /** The migration has not begun, because the change to the active plan is unfinished. */
   record Queued() implements MigrationProgress {}
 
-  /** All state is transferred, so the migration can commit. */
-  record Transferred() implements MigrationProgress {}
+  /**
+   * The migration can commit.
+   *
+   * @param fences whether the old plan still serves, so that {@link Fencing#cutOver} must commit
+   */
+  record Transferred(boolean fences) implements MigrationProgress {}
 
   /**
    * One step of a migration that cannot be committed yet.

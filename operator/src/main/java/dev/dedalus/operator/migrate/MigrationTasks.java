@@ -107,7 +107,7 @@ public final class MigrationTasks {
   }
 
   /** Records a failure outside any task, which delays the migration like a failed task. */
-  synchronized void fail(String move, String failure) {
+  public synchronized void fail(String move, String failure) {
     Work work = new Work(move, PAUSE);
     finish(work, failure);
     remember(move + "/failed", work);

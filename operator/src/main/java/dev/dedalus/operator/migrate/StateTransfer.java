@@ -1,9 +1,11 @@
 package dev.dedalus.operator.migrate;
 
+import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.operator.build.Blueprint;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.io.IOException;
+import java.util.Optional;
 
 /** Transfers the durable state of one plan's nodes to the nodes of the next plan. */
 public interface StateTransfer {
@@ -32,6 +34,16 @@ public interface StateTransfer {
    * @throws IOException if a node cannot be reached; it can be retried
    */
   void release(KubernetesClient client, Blueprint to) throws IOException;
+
+  /** Returns how far the copy to a plan has come; empty if none has begun. */
+  default Optional<PreCopyTransfer.Progress> progress(Blueprint to) {
+    return Optional.empty();
+  }
+
+  /** Returns the cutover with fences; empty if the old routers must stop instead. */
+  default Optional<Fencing> fencing() {
+    return Optional.empty();
+  }
 
   /** Drops any transfer that was prepared for this protocol. */
   void abandon(ResourceID protocol);

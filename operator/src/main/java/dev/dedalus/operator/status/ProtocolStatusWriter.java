@@ -26,6 +26,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
+import java.net.HttpURLConnection;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
@@ -83,26 +84,49 @@ public final class ProtocolStatusWriter {
         action instanceof ReconcileAction.Migrate migrate ? migrate.split() : Optional.empty());
     if (hasChanged(status)) {
       // Not left to the SDK, which would log an error and retry if the protocol is gone by now.
-      context.resourceOperations().serverSideApplyPrimaryStatus(patch(status));
+      var _ = replace(protocol, status, context);
     }
     return status;
   }
 
   /**
    * Commits a change of plan by making its target the active plan. There is no way back after this
-   * write. A later reconcile reads it, and releases the new nodes or replaces the pods.
-   *
-   * @param loss the state that the change discards
+   * write. A later reconcile reads it, and replaces the pods.
    */
-  public void commit(PlanResource target, Optional<String> loss) {
-    String name = target.getMetadata().getName();
-    Instant now = clock.instant().truncatedTo(ChronoUnit.SECONDS);
-    Optional<String> message =
-        loss.map(state -> "at " + now + ", the change to plan " + name + " discarded " + state)
-            .map(text -> Truncation.toCharacters(text, Condition.MESSAGE_MAX));
-    ProtocolStatus status = protocol.getStatus().committed(name, message.orElse(null));
+  public void commit(ReconcileAction.Commit change) {
+    ProtocolStatus status = committed(protocol.getStatus(), change, clock.instant());
     writeEvents(status, Applied.NOTHING, Optional.empty());
-    context.resourceOperations().serverSideApplyPrimaryStatus(patch(status));
+    var _ = replace(protocol, status, context);
+  }
+
+  static ProtocolStatus committed(
+      ProtocolStatus before, ReconcileAction.Commit change, Instant time) {
+    String name = change.to().getMetadata().getName();
+    Instant now = time.truncatedTo(ChronoUnit.SECONDS);
+    Optional<String> message =
+        change
+            .loss()
+            .map(state -> "at " + now + ", the change to plan " + name + " discarded " + state)
+            .map(text -> Truncation.toCharacters(text, Condition.MESSAGE_MAX));
+    return before.committed(name, message.orElse(null));
+  }
+
+  /**
+   * Writes a status, and returns the protocol as it is afterwards. The write is conditional, so an
+   * operator that has lost its lease cannot undo a commit or an abort.
+   *
+   * @throws StaleStatusException if the protocol has changed since it was read
+   */
+  static ProtocolResource replace(
+      ProtocolResource protocol, ProtocolStatus status, Context<ProtocolResource> context) {
+    try {
+      return context.resourceOperations().serverSideApplyPrimaryStatus(patch(protocol, status));
+    } catch (KubernetesClientException refusal) {
+      if (refusal.getCode() == HttpURLConnection.HTTP_CONFLICT) {
+        throw new StaleStatusException(refusal);
+      }
+      throw refusal;
+    }
   }
 
   /** The status update for a reconcile that threw. The SDK writes it and retries with backoff. */
@@ -128,7 +152,7 @@ public final class ProtocolStatusWriter {
             exposure());
     ProtocolStatus status = build(inputs, Optional.empty());
     return hasChanged(status)
-        ? ErrorStatusUpdateControl.patchStatus(patch(status))
+        ? ErrorStatusUpdateControl.patchStatus(patch(protocol, status))
         : ErrorStatusUpdateControl.noStatusUpdate();
   }
 
@@ -181,10 +205,11 @@ public final class ProtocolStatusWriter {
     return !serialization.asJson(protocol.getStatus()).equals(serialization.asJson(status));
   }
 
-  private ProtocolResource patch(ProtocolStatus status) {
+  private static ProtocolResource patch(ProtocolResource protocol, ProtocolStatus status) {
     ProtocolResource patch = new ProtocolResource();
     patch.getMetadata().setName(protocol.getMetadata().getName());
     patch.getMetadata().setNamespace(protocol.getMetadata().getNamespace());
+    patch.getMetadata().setResourceVersion(protocol.getMetadata().getResourceVersion());
     patch.setStatus(status);
     return patch;
   }

@@ -101,7 +101,8 @@ public final class StatusBuilder {
         content().map(RecordedState::shards).orElse(null),
         null,
         inputs.before().backup(),
-        inputs.before().restore());
+        inputs.before().restore(),
+        inputs.before().cutover());
   }
 
   private void open() {

@@ -47,6 +47,7 @@ class InterruptionNoticeTest {
             null,
             null,
             null,
+            null,
             null));
     return protocol;
   }

@@ -182,18 +182,19 @@ public final class PreCopyTransfer implements Closeable {
     long from = scheduler.nanos();
     for (Optional<String> obstacle = check.get(); obstacle.isPresent(); obstacle = check.get()) {
       if (scheduler.nanos() - from > patience.limit().toNanos()) {
-        throw new IOException(
-            "the %s cannot change yet, because after %d s %s; see docs/operate/replicas.md"
-                .formatted(
-                    resize.isPresent() || coordinator.conversion().cloned().isPresent()
-                        ? "number of nodes"
-                        : "program",
-                    patience.limit().toSeconds(),
-                    obstacle.get()));
+        throw postponed(patience.limit(), obstacle.get());
       }
       scheduler.sleep(patience.pause().toNanos());
       transferDelta();
     }
+  }
+
+  /** Returns the error for an {@link #obstacle} that has lasted too long. */
+  public IOException postponed(Duration after, String obstacle) {
+    boolean resizes = resize.isPresent() || coordinator.conversion().cloned().isPresent();
+    return new IOException(
+        "the %s cannot change yet, because after %d s %s; see docs/operate/replicas.md"
+            .formatted(resizes ? "number of nodes" : "program", after.toSeconds(), obstacle));
   }
 
   /**

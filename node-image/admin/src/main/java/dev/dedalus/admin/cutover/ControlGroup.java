@@ -1,0 +1,121 @@
+package dev.dedalus.admin.cutover;
+
+import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.Scheduler;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+
+/** Connections to the control ports of several processes, which get each command concurrently. */
+public final class ControlGroup implements AutoCloseable {
+  private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
+
+  private final Scheduler scheduler;
+  private final Map<String, ControlClient> clients = new ConcurrentSkipListMap<>();
+  private final List<IOException> unreachable = new ArrayList<>();
+
+  private ControlGroup(Scheduler scheduler) {
+    this.scheduler = scheduler;
+  }
+
+  /** Connects to the processes that answer, and leaves out the others. */
+  public static ControlGroup connect(Map<String, Endpoint> endpoints, Scheduler scheduler) {
+    ControlGroup group = new ControlGroup(scheduler);
+    List<Callable<Object>> calls = new ArrayList<>();
+    new TreeMap<>(endpoints)
+        .forEach((name, endpoint) ->
+            calls.add(() -> group.clients.put(name, ControlClient.connect(name, endpoint))));
+    group.unreachable.addAll(failures(calls, scheduler));
+    return group;
+  }
+
+  /**
+   * Lifts the fences of an attempt that can no longer commit, over new connections.
+   *
+   * @throws IOException if a node may still be fenced; the call must then be repeated
+   */
+  public static void lift(Map<String, Endpoint> nodes, long attempt, Scheduler scheduler)
+      throws IOException {
+    List<Callable<Object>> calls = new ArrayList<>();
+    new TreeMap<>(nodes)
+        .forEach((name, endpoint) ->
+            calls.add(() -> {
+              try (ControlClient node = ControlClient.connect(name, endpoint)) {
+                String command = ControlProtocol.LIFT + " " + FenceId.endOf(attempt).text();
+                return node.call(command, COMMAND_TIMEOUT);
+              }
+            }));
+    throwFirst(failures(calls, scheduler));
+  }
+
+  /** Throws the reason why a process was left out, if any was. */
+  public void requireAll() throws IOException {
+    throwFirst(unreachable);
+  }
+
+  /** Returns the names of the connected processes. */
+  public List<String> names() {
+    return List.copyOf(clients.keySet());
+  }
+
+  /** Returns the highest attempt that any of the nodes knew when it was connected. */
+  long highestAttempt() {
+    return clients.values().stream().mapToLong(ControlClient::highestAttempt).max().orElse(0);
+  }
+
+  /** Sends a command that must succeed in all connected processes. */
+  public void require(String command) throws IOException {
+    throwFirst(send(command, COMMAND_TIMEOUT));
+  }
+
+  /** Sends a command to all connected processes, and returns the failures. */
+  List<IOException> send(String command, Duration timeout) {
+    return failures(
+        clients.values().stream()
+            .<Callable<Object>>map(client -> () -> client.call(command, timeout))
+            .toList(),
+        scheduler);
+  }
+
+  /** Runs calls concurrently, and returns the I/O errors that they throw. */
+  static List<IOException> failures(List<Callable<Object>> calls, Scheduler scheduler) {
+    List<IOException> failures = new ArrayList<>();
+    try {
+      for (Future<Object> call : scheduler.invokeAll(calls)) {
+        try {
+          var _ = call.get();
+        } catch (ExecutionException failed) {
+          switch (failed.getCause()) {
+            case IOException cause -> failures.add(cause);
+            case RuntimeException defect -> throw defect;
+            case Error error -> throw error;
+            case null, default -> throw new IllegalStateException(failed);
+          }
+        }
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      failures.add(new InterruptedIOException("interrupted during a cutover"));
+    }
+    return failures;
+  }
+
+  static void throwFirst(List<IOException> failures) throws IOException {
+    if (!failures.isEmpty()) {
+      throw failures.getFirst();
+    }
+  }
+
+  @Override
+  public void close() {
+    clients.values().forEach(ControlClient::close);
+  }
+}

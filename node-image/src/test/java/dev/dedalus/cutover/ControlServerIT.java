@@ -1,0 +1,173 @@
+package dev.dedalus.cutover;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.TransferConnection;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The words of version 1 of the control protocol, and the limits of the port. */
+@Timeout(120)
+class ControlServerIT {
+  private static final int MILLIS_MAX = 60_000;
+
+  private final Fence fence = Fence.inMemory();
+  private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
+
+  private final class Process implements NodeCommands.Node, RouterCommands.Router {
+    private Future<?> called(String call) {
+      calls.add(call);
+      return CompletableFuture.completedFuture(call);
+    }
+
+    @Override
+    public Fence fence() {
+      return fence;
+    }
+
+    @Override
+    public Future<?> fenceChanged() {
+      return called("raised " + fence.isRaised());
+    }
+
+    @Override
+    public Future<?> connectSuccessors(String planHash, List<String> addresses) {
+      return called(planHash + addresses);
+    }
+
+    @Override
+    public void dropSuccessors() {
+      calls.add("drop");
+    }
+
+    @Override
+    public Future<?> hold() {
+      return called("hold");
+    }
+
+    @Override
+    public void resume() {
+      calls.add("resume");
+    }
+
+    @Override
+    public Future<?> forward() {
+      return called("forward");
+    }
+
+    @Override
+    public Future<?> awaitRequests() {
+      return called("await");
+    }
+
+    @Override
+    public Future<?> listen() {
+      return CompletableFuture.failedFuture(new IOException("the port\nis in use"));
+    }
+  }
+
+  private ControlServer node() throws IOException {
+    return ControlServer.start(0, () -> new NodeCommands(() -> Optional.of(new Process())));
+  }
+
+  private ControlServer router() throws IOException {
+    return ControlServer.start(0, RouterCommands.of(new Process()));
+  }
+
+  private static TransferConnection connect(ControlServer server) throws IOException {
+    var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
+    return new TransferConnection(Endpoint.at(address).connect(MILLIS_MAX), MILLIS_MAX);
+  }
+
+  private static String call(TransferConnection connection, String command) throws IOException {
+    connection.writeLine(command);
+    return connection.readLine();
+  }
+
+  @Test
+  void aNodeIsFencedAndLifted() throws IOException {
+    try (ControlServer server = node();
+        TransferConnection node = connect(server)) {
+      assertEquals("done hello 0", call(node, "hello"));
+      assertEquals("done fence", call(node, "fence 3 1"));
+      assertEquals("done hello 3", call(node, "hello"));
+      assertEquals("done lift", call(node, "lift 3 999999999"));
+      assertEquals(List.of("raised true", "raised false"), List.copyOf(calls));
+      assertEquals(
+          "failed fence: attempt 3 is over; the latest attempt is 3", call(node, "fence 3 2"));
+      assertEquals(
+          "failed fence: expected the attempt and the round of a fence", call(node, "fence -4"));
+      assertEquals("failed hold: a node has no such command", call(node, "hold 1"));
+    }
+  }
+
+  @Test
+  void aRouterHoldsAndForwards() throws IOException {
+    try (ControlServer server = router();
+        TransferConnection router = connect(server)) {
+      assertEquals("done successors", call(router, "successors abc 2\na:1\nb:2"));
+      assertEquals("done hold", call(router, "hold 60000"));
+      assertEquals("done forward", call(router, "forward"));
+      assertEquals("done await", call(router, "await"));
+      assertEquals(List.of("abc[a:1, b:2]", "hold", "forward", "await"), List.copyOf(calls));
+      assertEquals("failed listen: the port is in use", call(router, "listen"));
+      assertEquals(
+          "failed successors: expected a plan and 1 to 128 routers",
+          call(router, "successors abc 129"));
+    }
+  }
+
+  @Test
+  void aHoldEndsByItselfIfTheCoordinatorFallsSilent() throws Exception {
+    try (ControlServer server = router();
+        TransferConnection router = connect(server)) {
+      assertEquals("done hold", call(router, "hold 1"));
+      assertEquals(List.of("hold", "resume"), List.of(calls.take(), calls.take()));
+    }
+  }
+
+  @Test
+  void aDeposedCoordinatorCannotEndTheHoldOfItsSuccessor() throws Exception {
+    try (ControlServer server = router();
+        TransferConnection deposed = connect(server)) {
+      try (TransferConnection successor = connect(server)) {
+        assertEquals("done hold", call(deposed, "hold 60000"));
+        assertEquals("done hold", call(successor, "hold 60000"));
+        assertEquals("done resume", call(deposed, "resume"));
+        assertEquals(List.of("hold", "hold"), List.copyOf(calls));
+        calls.clear();
+      }
+      assertEquals("resume", calls.take());
+    }
+  }
+
+  @Test
+  void aConnectionBeyondTheLimitClosesTheOldest() throws IOException {
+    List<TransferConnection> open = new ArrayList<>();
+    try (ControlServer server = node()) {
+      while (open.size() <= ControlServer.CONNECTIONS_MAX) {
+        open.add(connect(server));
+        assertEquals("done hello 0", call(open.getLast(), "hello"));
+      }
+      assertThrows(EOFException.class, open.getFirst()::readLine);
+      assertEquals("done hello 0", call(open.get(1), "hello"));
+    } finally {
+      for (TransferConnection connection : open) {
+        connection.close();
+      }
+    }
+  }
+}

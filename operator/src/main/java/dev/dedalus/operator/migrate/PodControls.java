@@ -1,0 +1,73 @@
+package dev.dedalus.operator.migrate;
+
+import dev.dedalus.admin.cutover.ControlGroup;
+import dev.dedalus.admin.cutover.ControlProtocol;
+import dev.dedalus.admin.cutover.CutoverAttempt;
+import dev.dedalus.admin.cutover.NextRouters;
+import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.Scheduler;
+import dev.dedalus.crds.resource.PodEndpoint;
+import dev.dedalus.operator.build.Blueprint;
+import dev.dedalus.operator.build.NodePod;
+import dev.dedalus.operator.build.ObjectLabels;
+import dev.dedalus.operator.build.PlanConfigMap;
+import dev.dedalus.operator.fetch.Fetch;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Reaches the control ports of a protocol's pods through port forwards of the API server. */
+record PodControls(KubernetesClient client) {
+  /** Whether the image of a plan has a control port. A single answer proves that. */
+  boolean exist(Blueprint plan) {
+    try (ControlGroup nodes = ControlGroup.connect(nodes(plan), Scheduler.SYSTEM)) {
+      return !nodes.names().isEmpty();
+    }
+  }
+
+  CutoverAttempt connect(Blueprint from, Blueprint to) throws IOException {
+    return CutoverAttempt.connect(nodes(from), oldRouters(to), successors(to), Scheduler.SYSTEM);
+  }
+
+  void lift(Blueprint plan, long attempt) throws IOException {
+    ControlGroup.lift(nodes(plan), attempt, Scheduler.SYSTEM);
+  }
+
+  void forward(Blueprint to) throws IOException {
+    CutoverAttempt.forward(oldRouters(to), successors(to), Scheduler.SYSTEM);
+  }
+
+  private static NextRouters successors(Blueprint to) {
+    return new NextRouters(to.plan().hash(), PlanConfigMap.routerAddresses(to));
+  }
+
+  private Map<String, Endpoint> nodes(Blueprint plan) {
+    return endpoints(plan, NodePod.of(plan).stream().map(NodePod::pod));
+  }
+
+  /** Lists the pods, because a plan does not say how many routers have been added to it. */
+  private Map<String, Endpoint> oldRouters(Blueprint to) {
+    List<Pod> pods = Fetch.pods(client, new ResourceID(to.protocol(), to.namespace()));
+    return endpoints(
+        to,
+        pods.stream()
+            .map(Pod::getMetadata)
+            .filter(pod -> "router".equals(pod.getLabels().get(ObjectLabels.ROLE)))
+            .filter(pod -> !Objects.equals(to.move(), pod.getLabels().get(ObjectLabels.MOVE)))
+            .map(pod -> pod.getName()));
+  }
+
+  private Map<String, Endpoint> endpoints(Blueprint plan, Stream<String> pods) {
+    Map<String, Endpoint> endpoints = new TreeMap<>();
+    pods.forEach(pod ->
+        endpoints.put(
+            pod, new PodEndpoint(client, plan.namespace(), pod, ControlProtocol.POD_PORT)));
+    return endpoints;
+  }
+}

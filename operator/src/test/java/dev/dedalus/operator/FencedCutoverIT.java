@@ -1,0 +1,246 @@
+package dev.dedalus.operator;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.admin.cutover.CutoverAttempt.Journal;
+import dev.dedalus.admin.cutover.Timeline;
+import dev.dedalus.crds.status.ConditionType;
+import dev.dedalus.crds.status.CutoverStatus;
+import dev.dedalus.crds.status.ProtocolStatus;
+import dev.dedalus.operator.build.Blueprint;
+import dev.dedalus.operator.migrate.Fencing;
+import dev.dedalus.operator.migrate.StateTransfer;
+import dev.dedalus.testcluster.NeedsCluster;
+import dev.dedalus.testcluster.TestCluster;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The operator's part of a cutover with fences, on a real API server. The pods' part is simulated
+ * here, and real in {@code CutoverE2E}.
+ */
+@NeedsCluster
+class FencedCutoverIT {
+  private static final String NAME = "store";
+  private static final String OLD_ROUTER = "store-router-0";
+  private static final String STORE =
+      """
+      program: {library: quorum-write}
+      access: {routers: {min: 2, max: 2}}
+      goals: {maxPods: %d}
+      """;
+
+  private final AtomicLong hours = new AtomicLong();
+  private final List<String> calls = new CopyOnWriteArrayList<>();
+
+  /** What each attempt does after it has begun. Later attempts commit. */
+  private final Queue<Attempt> attempts = new ConcurrentLinkedQueue<>();
+
+  private OperatorFixture fixture;
+  private SimulatedHosts hosts;
+  private String old;
+
+  private interface Attempt {
+    void run(Journal journal) throws IOException;
+  }
+
+  @BeforeEach
+  void start(TestCluster cluster) {
+    fixture = OperatorFixture.unique(cluster, "fenced");
+    fixture.clock = () -> Instant.now().plus(Duration.ofHours(hours.get()));
+    fixture.stopOperator();
+    fixture.transfer = new Transfer();
+    hosts = new SimulatedHosts(fixture, NAME, SimulatedHosts.Stage.COPYING);
+    hosts.start();
+    fixture.startOperator();
+    fixture.apply(NAME, STORE.formatted(7));
+    hosts.await("the first plan", this::isReady);
+    old = String.valueOf(status().activePlan());
+  }
+
+  @AfterEach
+  void stop() {
+    hosts.close();
+    fixture.close();
+  }
+
+  @Test
+  void theOldRoutersRunUntilTheCommitAndTheTimelineIsReported() {
+    fixture.apply(NAME, STORE.formatted(9));
+    awaitNewPlan();
+    assertEquals("attempt 1 with 2 old routers", calls.getFirst());
+    assertFalse(calls.contains("lift 1"));
+    assertEquals(40, cutover().pauseMillis());
+    assertTrue(cutover().stageMillis().containsKey("Copying"), cutover()::toString);
+    String event = fixture.events(NAME, "MigrationCommitted").getFirst();
+    assertTrue(event.contains("paused requests for 40 ms; preparation: StartingNodes"), event);
+    List<String> activations = fixture.events(NAME, "PlanActive");
+    assertEquals(2, activations.size(), activations::toString);
+  }
+
+  @Test
+  @Tag("slow-operator")
+  void aRouterOnADeadHostBlocksNothing() {
+    hosts.loseHost(OLD_ROUTER);
+    fixture.client.pods().inNamespace(fixture.namespace).withName(OLD_ROUTER).delete();
+    hours.set(1);
+    fixture.apply(NAME, STORE.formatted(9));
+    hosts.await("the commit", () -> !old.equals(status().activePlan()));
+    assertTrue(hosts.pods().stream().map(SimulatedHosts::name).anyMatch(OLD_ROUTER::equals));
+  }
+
+  @Test
+  @Tag("slow-operator")
+  void anInterruptedAttemptIsAbortedBeforeItsFencesAreLiftedAndCannotCommitLater() {
+    AtomicReference<Journal> deposed = new AtomicReference<>();
+    attempts.add(journal -> {
+      deposed.set(journal);
+      throw new IOException("the operator stalls");
+    });
+    fixture.apply(NAME, STORE.formatted(9));
+    hosts.await("the rollback", () -> calls.contains("lift 1"));
+    assertThrows(IOException.class, Objects.requireNonNull(deposed.get())::commit);
+    assertEquals(old, status().activePlan());
+    hosts.await("the event", () -> !fixture.warnings(NAME, "MigrationRolledBack").isEmpty());
+    assertTrue(fixture.warnings(NAME, "MigrationRolledBack").getFirst().contains("stalls"));
+    hours.set(1);
+    awaitNewPlan();
+    assertEquals(2, cutover().attempt());
+  }
+
+  @Test
+  @Tag("slow-operator")
+  void aSpecThatIsRevertedDuringTheCutoverFailsTheCommit() {
+    attempts.add(journal -> {
+      fixture.apply(NAME, STORE.formatted(7) + "paused: true\n");
+      journal.commit();
+    });
+    fixture.apply(NAME, STORE.formatted(9));
+    hosts.await("the rollback", () -> calls.contains("lift 1"));
+    assertEquals(old, status().activePlan());
+  }
+
+  @Test
+  @Tag("slow-operator")
+  void aFailureAfterTheCommitReleasesTheNewNodesAndLiftsNothing() {
+    attempts.add(journal -> {
+      journal.commit();
+      throw new IOException("a new node is unreachable");
+    });
+    fixture.apply(NAME, STORE.formatted(9));
+    awaitNewPlan();
+    assertTrue(calls.containsAll(List.of("forward", "release")), calls::toString);
+    assertFalse(calls.contains("lift 1"));
+  }
+
+  private void awaitNewPlan() {
+    hosts.await(
+        "the new plan",
+        () ->
+            !old.equals(status().activePlan())
+                && isReady()
+                && hosts.pods().stream().allMatch(pod -> SimulatedHosts.move(pod) != null));
+    assertTrue(cutover().is(CutoverStatus.State.Committed));
+    assertEquals(old, cutover().sourcePlan());
+  }
+
+  private boolean isReady() {
+    return status().trueCondition(ConditionType.Ready).isPresent();
+  }
+
+  private ProtocolStatus status() {
+    return fixture.protocol(NAME).getStatus();
+  }
+
+  private CutoverStatus cutover() {
+    return Objects.requireNonNull(status().cutover());
+  }
+
+  private final class Transfer implements StateTransfer, Fencing {
+    private volatile String prepared = "";
+
+    @Override
+    public void prepare(KubernetesClient client, Blueprint from, Blueprint to, String processes) {
+      prepared = processes;
+    }
+
+    @Override
+    public boolean isPrepared(Blueprint to, String processes) {
+      return prepared.equals(processes);
+    }
+
+    @Override
+    public void transferDelta(Blueprint to) {
+      throw new AssertionError("the old routers were stopped");
+    }
+
+    @Override
+    public void release(KubernetesClient client, Blueprint to) {
+      assertNotEquals(old, status().activePlan());
+      calls.add("release");
+      hosts.release(to);
+    }
+
+    @Override
+    public void abandon(ResourceID protocol) {
+      prepared = "";
+    }
+
+    @Override
+    public Optional<Fencing> fencing() {
+      return Optional.of(this);
+    }
+
+    @Override
+    public boolean isSupported(Blueprint to) {
+      return true;
+    }
+
+    @Override
+    public void connect(KubernetesClient client, Blueprint from, Blueprint to) {}
+
+    @Override
+    public void cutOver(Blueprint to, long lastAttempt, Journal journal, Timeline timeline)
+        throws IOException {
+      journal.begin(lastAttempt + 1);
+      long routers =
+          hosts.pods().stream()
+              .filter(pod -> SimulatedHosts.isRouter(pod) && SimulatedHosts.move(pod) == null)
+              .filter(pod -> !pod.isMarkedForDeletion())
+              .count();
+      calls.add("attempt " + cutover().attempt() + " with " + routers + " old routers");
+      timeline.add(Timeline.Stage.Fencing, Duration.ofMillis(40));
+      Objects.requireNonNullElse(attempts.poll(), Journal::commit).run(journal);
+    }
+
+    @Override
+    public void lift(KubernetesClient client, Blueprint from, long attempt) {
+      assertTrue(cutover().is(CutoverStatus.State.Aborted));
+      calls.add("lift " + attempt);
+    }
+
+    @Override
+    public void forward(KubernetesClient client, Blueprint to) {
+      calls.add("forward");
+    }
+  }
+}
