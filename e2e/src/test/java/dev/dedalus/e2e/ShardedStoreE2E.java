@@ -38,10 +38,7 @@ class ShardedStoreE2E {
   /** Leaves the CPU to the pods that start, and keeps the keys few enough to read them all. */
   private static final Duration WRITE_PAUSE = Duration.ofMillis(300);
 
-  /**
-   * An idempotency key would be of no use while its home router is down. A retry needs none,
-   * because each key of the store only ever gets one value.
-   */
+  /** A retry needs no idempotency key, because each key of the store only ever gets one value. */
   private static final Policy RETRIES = new Policy(10, 100, false, false);
 
   private final TestCluster cluster;
