@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.load.Load;
 import dev.dedalus.load.RetryingClient;
 import dev.dedalus.load.RetryingClient.Policy;
@@ -14,11 +13,8 @@ import dev.dedalus.testcluster.TestCluster;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,14 +35,11 @@ class OperatorUpgradeE2E {
   private static final int KEYS_PER_STAGE = 20;
   private static final int TIMEOUT_SECONDS = 120;
 
-  /** Leaves the CPU to the pods that start, and keeps the keys few enough to read them all. */
-  private static final Duration WRITE_PAUSE = Duration.ofMillis(500);
-
   private final TestCluster cluster;
   private final InetSocketAddress hostPort;
   private final KeyValues store;
   private final SecuredProtocol protocol;
-  private final AtomicInteger keys = new AtomicInteger();
+  private final NewKeys keys = new NewKeys();
 
   OperatorUpgradeE2E(TestCluster cluster) {
     this.cluster = cluster;
@@ -69,7 +62,7 @@ class OperatorUpgradeE2E {
       String before = planAndPods();
 
       try (RetryingClient http = client(directory.resolve("ca.crt"));
-          Load writers = new Load(CLIENTS, 0, (_, _) -> writeNewKey(http))) {
+          Load writers = new Load(CLIENTS, 0, (_, _) -> keys.write(http))) {
         writers.awaitAnswers(KEYS_PER_STAGE);
         protocol.await("a backup by release 3", () -> backupImage().endsWith(Release.THIRD.tag()));
 
@@ -82,7 +75,7 @@ class OperatorUpgradeE2E {
         writers.awaitAnswers(KEYS_PER_STAGE);
         writers.stop();
 
-        Load.complete(CLIENTS, keys.get(), (_, key) -> requireKey(http, key));
+        keys.requireAll(http, CLIENTS);
         assertEquals(List.of(), http.failures());
       }
       assertEquals(before, planAndPods());
@@ -187,17 +180,5 @@ class OperatorUpgradeE2E {
         new CurlTransport(cluster, 1, options),
         List.of("https://" + protocol.host() + ":8080"),
         new Policy(TIMEOUT_SECONDS, 0, false, false));
-  }
-
-  private void writeNewKey(RetryingClient http) throws Exception {
-    LockSupport.parkNanos(WRITE_PAUSE.toNanos());
-    int key = keys.getAndIncrement();
-    JsonNode reply = http.ask("put", Map.of("key", "key" + key, "value", "value" + key));
-    assertEquals("stored", reply.path("reply").asText(), reply::toString);
-  }
-
-  private static void requireKey(RetryingClient http, int key) throws Exception {
-    JsonNode reply = http.ask("get", Map.of("key", "key" + key));
-    assertEquals("value" + key, reply.at("/fields/value").asText(), reply::toString);
   }
 }

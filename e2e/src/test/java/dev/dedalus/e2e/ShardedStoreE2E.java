@@ -1,9 +1,7 @@
 package dev.dedalus.e2e;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.load.Load;
 import dev.dedalus.load.RetryingClient;
 import dev.dedalus.load.RetryingClient.Policy;
@@ -11,12 +9,8 @@ import dev.dedalus.testcluster.Capability;
 import dev.dedalus.testcluster.Faults;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
-import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -35,9 +29,6 @@ class ShardedStoreE2E {
   private static final int CLIENTS = 4;
   private static final int KEYS_PER_STAGE = 50;
 
-  /** Leaves the CPU to the pods that start, and keeps the keys few enough to read them all. */
-  private static final Duration WRITE_PAUSE = Duration.ofMillis(300);
-
   /** A retry needs no idempotency key, because each key of the store only ever gets one value. */
   private static final Policy RETRIES = new Policy(10, 100, false, false);
 
@@ -45,7 +36,7 @@ class ShardedStoreE2E {
   private final Machines machines;
   private final KeyValues store;
   private final SecuredProtocol protocol;
-  private final AtomicInteger keys = new AtomicInteger();
+  private final NewKeys keys = new NewKeys();
 
   ShardedStoreE2E(TestCluster cluster) {
     cluster.require(Capability.FAULTS);
@@ -68,7 +59,7 @@ class ShardedStoreE2E {
     int dnsHost = machines.behind("kube-system", "kube-dns");
 
     try (RetryingClient http = client(dnsHost);
-        Load writers = new Load(CLIENTS, 0, (_, _) -> writeNewKey(http))) {
+        Load writers = new Load(CLIENTS, 0, (_, _) -> keys.write(http))) {
       writers.awaitAnswers(KEYS_PER_STAGE);
       scale(8);
       writers.awaitAnswers(KEYS_PER_STAGE);
@@ -81,8 +72,8 @@ class ShardedStoreE2E {
         writers.awaitAnswers(KEYS_PER_STAGE);
         // All keys are acknowledged once the writers have stopped.
         writers.stop();
-        Load.complete(CLIENTS, keys.get(), (_, key) -> requireKey(http, key));
-        System.err.printf("%d keys, %s, %s%n", keys.get(), http.summary(), writers.takeWaits());
+        keys.requireAll(http, CLIENTS);
+        System.err.printf("%d keys, %s, %s%n", keys.count(), http.summary(), writers.takeWaits());
       } finally {
         faults.start(victim);
         machines.await(victim, "True");
@@ -133,17 +124,5 @@ class ShardedStoreE2E {
         new CurlTransport(cluster, host, options),
         List.of("http://" + protocol.serviceAddress()),
         RETRIES);
-  }
-
-  private void writeNewKey(RetryingClient http) throws Exception {
-    LockSupport.parkNanos(WRITE_PAUSE.toNanos());
-    int key = keys.getAndIncrement();
-    JsonNode reply = http.ask("put", Map.of("key", "key" + key, "value", "value" + key));
-    assertEquals("stored", reply.path("reply").asText(), reply::toString);
-  }
-
-  private static void requireKey(RetryingClient http, int key) throws Exception {
-    JsonNode reply = http.ask("get", Map.of("key", "key" + key));
-    assertEquals("value" + key, reply.at("/fields/value").asText(), reply::toString);
   }
 }

@@ -39,6 +39,8 @@ final class MigrationEvents {
     /** An old router is cut off from the coordinator, but not from its clients and nodes. */
     ROUTER_LEFT_OUT,
     FENCED_NODE_FAILS,
+    /** The last copy hangs, and the cutover rolls itself back. */
+    PAUSE_EXPIRES,
     OLD_NODE_FAILS,
     NEW_NODE_FAILS,
     DELTA_INSERTS,
@@ -80,6 +82,7 @@ final class MigrationEvents {
     require(missing, Event.COORDINATOR_STALLS, Phase.BULK_COPY, Phase.LAST_DELTA);
     require(missing, Event.COORDINATOR_IS_DEPOSED, Phase.LAST_DELTA, Phase.BEFORE_COMMIT);
     require(missing, Event.COMMIT_TIMES_OUT, Phase.BEFORE_COMMIT, Phase.AFTER_COMMIT);
+    require(missing, Event.PAUSE_EXPIRES, Phase.LAST_DELTA, Phase.LAST_DELTA);
     require(missing, Event.ROUTER_LEFT_OUT, Phase.BULK_COPY, Phase.BULK_COPY);
     require(missing, Event.FENCED_NODE_FAILS, Phase.LAST_DELTA, Phase.AFTER_COMMIT);
     require(missing, Event.DELTA_INSERTS, Phase.DELTAS, Phase.LAST_DELTA);

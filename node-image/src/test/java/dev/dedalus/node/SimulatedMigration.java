@@ -257,6 +257,9 @@ final class SimulatedMigration implements AutoCloseable {
           throw new AssertionError("the migration failed without a fault", failed);
         }
         lastFailure = failed.toString();
+        if (lastFailure.contains("were not copied within")) {
+          note(Event.PAUSE_EXPIRES);
+        }
         state = State.FAILED;
       }
     });

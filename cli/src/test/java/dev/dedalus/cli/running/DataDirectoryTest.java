@@ -6,11 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.admin.cutover.FenceId;
 import dev.dedalus.cli.Outcome;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.cutover.Fence;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
+import dev.dedalus.transfer.Backup;
+import dev.dedalus.wal.DirectoryDisk;
+import dev.dedalus.wal.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +67,23 @@ class DataDirectoryTest {
     data.prepare(plan(), List.of(), TERMINAL);
     assertEquals("rwx------", permissions(created));
     assertEquals("rw-------", permissions(data.planFile()));
+  }
+
+  @Test
+  void theFencesOfAnUncommittedCutoverAreRemovedUnlessTheNodeRuns() throws Exception {
+    Plan plan = plan();
+    DataDirectory data = new DataDirectory(folder);
+    data.prepare(plan, List.of(), TERMINAL);
+    Path node = data.nodes().resolve(Backup.nodes(plan).getFirst().name());
+    try (Disk locked = DirectoryDisk.take(node)) {
+      Fence.on(locked).raise(new FenceId(1, 1));
+      assertThrows(CommandException.class, () -> data.removeFences(plan));
+      assertTrue(Fence.on(locked).isRaised());
+    }
+
+    data.removeFences(plan);
+
+    assertFalse(Fence.on(DirectoryDisk.look(node)).isRaised());
   }
 
   private static String permissions(Path path) throws IOException {
