@@ -14,6 +14,7 @@ import dev.dedalus.engine.operators.HeadSink;
 import dev.dedalus.engine.operators.NodeMemory;
 import dev.dedalus.engine.operators.NodeStores;
 import dev.dedalus.engine.operators.OutgoingMessages;
+import dev.dedalus.engine.operators.Preloader;
 import dev.dedalus.engine.operators.RegisterRelation;
 import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.engine.operators.StageSchedule;
@@ -25,9 +26,7 @@ import dev.dedalus.engine.plan.DuplicateAnalysis;
 import dev.dedalus.engine.plan.JoinPlans;
 import dev.dedalus.engine.plan.RulePlan;
 import dev.dedalus.engine.plan.SchemaInference;
-import dev.dedalus.engine.storage.BlobColumns;
 import dev.dedalus.engine.storage.BlobPool;
-import dev.dedalus.engine.storage.Index;
 import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.engine.storage.NodeDictionary;
 import dev.dedalus.engine.storage.RowLayout;
@@ -74,7 +73,7 @@ public final class CompiledNode {
   private final NodeStores stores;
   private final OutgoingMessages outgoing = new OutgoingMessages();
   private final CompiledRuleSet code;
-  private final int constantRules;
+  private final Preloader preloader;
   private final DeltaWiring wiring;
   private final StepBatchBuilder batchBuilder;
   private final TickLoop tickLoop;
@@ -149,9 +148,7 @@ public final class CompiledNode {
             memory,
             cogroupRowsMax);
     this.storedRows = new StoredRowCount(given, stores);
-    fillConstants();
     this.code = RuleGenerator.compile(plan.order(), stores, joins, codec, worklist, shared);
-    this.constantRules = joins.constant().size();
     StageSchedule schedule =
         new StageSchedule(given, plan, joins, stores, code, codec, worklist, stageOf);
     this.batchBuilder = new StepBatchBuilder(given.gates().handedOver());
@@ -167,6 +164,8 @@ public final class CompiledNode {
             schedule,
             batchBuilder,
             new CompiledTimers(DeclaredTimers.keyedMillis(placement, part)));
+    this.preloader =
+        new Preloader(given, plan, joins, stores, code, worklist, schedule, wiring, limits);
     this.tickLoop = new TickLoop(schedule.stages(), worklist, stores, registers(), batchBuilder);
   }
 
@@ -188,27 +187,6 @@ public final class CompiledNode {
         .registers()
         .forEach(declared -> registers[declared.top()] = stores.registerOf(declared.rows()));
     return registers;
-  }
-
-  private void fillConstants() {
-    given
-        .constants()
-        .forEach((relation, rows) ->
-            given
-                .store(relation)
-                .ifPresent(store -> rows.forEach(row -> fillConstant(store, row))));
-  }
-
-  private void fillConstant(int store, Row row) {
-    Table table = stores.table(store);
-    codec.write(row, table.key);
-    int added = table.add();
-    if (added >= 0) {
-      new BlobColumns(codec.blobs(), stores.columns(store).handles()).retain(table, added);
-      for (Index index : stores.indexesOf(store)) {
-        index.add(added);
-      }
-    }
   }
 
   /**
@@ -245,6 +223,11 @@ public final class CompiledNode {
   /** Returns the generated class, for tests. */
   Class<?> generatedClass() {
     return code.getClass();
+  }
+
+  /** Returns the number of rows that the first step must still visit, for tests. */
+  long pendingRows() {
+    return preloader.pendingRows() + (durable == null ? 0 : durable.stagedRows());
   }
 
   /** Returns the node's cogroup operators, for tests. */
@@ -327,8 +310,9 @@ public final class CompiledNode {
         recoveredRows > 0
             ? limits.forRecovery(recoveredRows)
             : limits.forStep((long) others.size() + batch.entries().size(), 0));
-    for (int i = 0; i < constantRules; i++) {
-      code.runConstant(i);
+    preloader.runConstantRules();
+    if (recovered != null) {
+      recovered.finishLoading();
     }
     for (Fact fact : others) {
       if (!wiring.recordIfSeen(fact)) {
@@ -437,7 +421,8 @@ public final class CompiledNode {
   public DurableRowSink keep(
       List<LoggedRelation> relations, int firstNumber, ChangeBuffer changes) {
     DurableState made =
-        new DurableState(relations, firstNumber, changes, stores, catalog, codec, this::sweepBlobs);
+        new DurableState(
+            relations, firstNumber, changes, stores, catalog, codec, preloader, this::sweepBlobs);
     durable = made;
     return made;
   }
@@ -475,7 +460,7 @@ public final class CompiledNode {
 
   /** Like {@link #stateBytes}, but an upper estimate; see {@link NodeMemory#peakBytes}. */
   public long peakStateBytes(long bufferBytes) {
-    return memory.peakBytes(bufferBytes) + (durable == null ? 0 : 2 * durable.recoveredBytes());
+    return memory.peakBytes(bufferBytes) + (durable == null ? 0 : 2 * durable.stagedBytes());
   }
 
   /** Returns the number of rows that each relation retains across ticks. */

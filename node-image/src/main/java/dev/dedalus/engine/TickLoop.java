@@ -78,6 +78,7 @@ final class TickLoop {
       for (int next = worklist.take(0); next >= 0; next = worklist.take(next)) {
         run(stages[next]);
       }
+      confirmForgets();
       worklist.endTick();
       changing = endTick(ticks + 1 > ticksMax);
       batchBuilder.nextTick();
@@ -97,6 +98,13 @@ final class TickLoop {
     } else {
       stage.run();
     }
+  }
+
+  private void confirmForgets() {
+    for (int i = 0; i < worklist.matching.size; i++) {
+      stores.rows(worklist.matching.items[i]).confirmForgets();
+    }
+    worklist.matching.clear();
   }
 
   private List<Integer> endTick(boolean last) {

@@ -25,6 +25,7 @@ final class DeltaApplier implements DeltaReceiver.Sink {
   /** Applies deltas until the coordinator tells the node to start. */
   void await(DeltaReceiver rows) throws IOException {
     try (rows) {
+      to.endBatch();
       rows.await(log.lifeMillis(), this);
     }
   }
@@ -35,7 +36,7 @@ final class DeltaApplier implements DeltaReceiver.Sink {
     to.row(relation, comes, row);
     if (changes.size() >= BYTES_AT_ONCE) {
       try {
-        keep();
+        write();
       } catch (IOException failed) {
         throw new UncheckedIOException(failed);
       }
@@ -44,6 +45,11 @@ final class DeltaApplier implements DeltaReceiver.Sink {
 
   @Override
   public void keep() throws IOException {
+    write();
+    to.endBatch();
+  }
+
+  private void write() throws IOException {
     log.write(changes, log.lifeMillis());
   }
 }

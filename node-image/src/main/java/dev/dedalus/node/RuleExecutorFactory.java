@@ -9,6 +9,8 @@ import dev.dedalus.engine.plan.DeclaredTimers;
 import dev.dedalus.engine.plan.NotCompiledException;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepSettings;
+import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.frame.WireInput;
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.health.RateLimitedLog;
 import dev.dedalus.placement.Placement;
@@ -173,8 +175,20 @@ final class RuleExecutorFactory {
     List<S> sinks =
         perShard(
             at -> attachment.attach(at, schema.relations(), schema.firstNumber(shards.get(at))));
-    kept.handOut(
-        (number, comes, row) -> sinks.get(schema.shardOffsetOf(number)).row(number, comes, row));
+    DurableRowSink all =
+        new DurableRowSink() {
+          @Override
+          public void row(int number, boolean comes, WireInput row) throws MalformedFrameException {
+            sinks.get(schema.shardOffsetOf(number)).row(number, comes, row);
+          }
+
+          @Override
+          public void endBatch() {
+            sinks.forEach(DurableRowSink::endBatch);
+          }
+        };
+    kept.handOut(all);
+    all.endBatch();
     return sinks;
   }
 

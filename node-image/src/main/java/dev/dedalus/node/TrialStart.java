@@ -72,9 +72,11 @@ final class TrialStart {
 
   private void step(List<CompiledNode> shards, DurableRowSource rows) throws IOException {
     try {
-      executors.loadUnlogged(shards, to -> rows.handOut(checking(shards, to)));
       for (CompiledNode shard : shards) {
         var _ = shard.time();
+      }
+      executors.loadUnlogged(shards, to -> rows.handOut(checking(shards, to)));
+      for (CompiledNode shard : shards) {
         var _ = shard.step(List.of(), StepBatch.EMPTY);
         requireFit(shards);
       }

@@ -13,4 +13,9 @@ public interface DurableRowSink {
    * @throws MalformedFrameException if the bytes are not a row of the relation
    */
   void row(int relation, boolean comes, WireInput row) throws MalformedFrameException;
+
+  /**
+   * Says that no more rows follow for now, so that the sink can do the work that it has put off.
+   */
+  default void endBatch() {}
 }

@@ -1,9 +1,11 @@
 package dev.dedalus.engine;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.engine.plan.NotCompiledException;
 import dev.dedalus.evaluate.StepException;
+import dev.dedalus.evaluate.StepLimits;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
@@ -11,10 +13,13 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Compiled rules and the reference evaluator send the same, on random programs. */
 class CompiledConstructsTest {
@@ -176,6 +181,33 @@ class CompiledConstructsTest {
     for (long seed = 0; seed < 10; seed++) {
       assertTrue(CompiledLibraryTest.run(Placement.asWritten(program), seed) > 0);
     }
+  }
+
+  /** The engine propagates one of the two insertions first, and the rule then matches briefly. */
+  @ParameterizedTest
+  @CsvSource({"a, b", "b, a"})
+  void forgetsNoRowThatMatchedOnlyWithinATick(String item, String pin) {
+    TwinNode node =
+        new TwinNode(
+            """
+            program shelf;
+            request put(id: int);
+            request get(id: int) -> found;
+            reply found(id: int);
+            component shelf {
+              table a(k: int);
+              table b(k: int);
+              a(k) :- put(_, k).
+              b(k) :- put(_, k).
+              forget ITEM(k) :- ITEM(k), !PIN(k).
+              found@c(k) :~ get(c, k), ITEM(k).
+            }
+            """
+                .replace("ITEM", item)
+                .replace("PIN", pin),
+            StepLimits.STANDARD);
+    node.ask("put", 1);
+    assertEquals(List.of("found(1)"), node.ask("get", 1));
   }
 
   static Optional<CheckedProgram> program(String text) {

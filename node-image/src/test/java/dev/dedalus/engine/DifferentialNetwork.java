@@ -61,6 +61,7 @@ final class DifferentialNetwork {
   private final List<Twin> nodes = new ArrayList<>();
   private final TreeMap<PhysicalNode, Twin> byNode = new TreeMap<>(PhysicalNode.ORDER);
   private final Optional<SharedRuleClasses> shared;
+  private boolean scrambles;
   private long steps;
   private long messages;
 
@@ -90,9 +91,21 @@ final class DifferentialNetwork {
     nodes.stream().filter(twin -> !twin.isBehindGate).forEach(twin -> twin.step(List.of()));
   }
 
+  /** Restarts every node that is not at a gate, often from rows that it never had together. */
+  void restartFromRandomRows() {
+    scrambles = true;
+    nodes.stream().filter(twin -> twin.across.isEmpty()).forEach(Twin::restart);
+  }
+
   /** Clients send requests, some at a time; in the end all have arrived. */
   void runRequests() {
-    for (int i = 0; i < REQUESTS && !program.requests().isEmpty(); i++) {
+    runRequests(REQUESTS);
+    run(STEPS_MAX);
+  }
+
+  /** Sends some bursts of requests, and leaves messages in flight. */
+  void runRequests(int bursts) {
+    for (int i = 0; i < bursts && !program.requests().isEmpty(); i++) {
       for (int burst = random.nextInt(4); burst >= 0; burst--) {
         Request request = program.requests().get(random.nextInt(program.requests().size()));
         int instance = random.nextInt(program.component(request.component()).instances());
@@ -103,7 +116,6 @@ final class DifferentialNetwork {
       }
       run(random.nextInt(STEPS_MAX / 10));
     }
-    run(STEPS_MAX);
   }
 
   /** A client sends a request to a logical node. */
@@ -223,10 +235,13 @@ final class DifferentialNetwork {
     /** It crashes, and starts again with what it keeps. */
     void restart() {
       StepSettings settings = firstSettings.withIncarnation(++starts);
-      Set<Fact> facts = kept.facts();
       if (random.nextBoolean()) {
         kept.moveOn(compiled);
       }
+      if (scrambles && random.nextBoolean()) {
+        kept.scramble(random);
+      }
+      Set<Fact> facts = kept.facts();
       function = StepFunction.of(placement, node, settings);
       begin(settings);
       if (random.nextBoolean()) {
@@ -241,7 +256,7 @@ final class DifferentialNetwork {
 
     private void begin(StepSettings settings) {
       compiled = new CompiledNode(placement, node, settings, cogroupRowsMax, shared);
-      kept.start(compiled);
+      kept.startWithHistory(compiled, random);
     }
 
     List<Fact> some() {

@@ -33,15 +33,42 @@ final class RandomConstructs {
 
   /** The program of a seed; some have errors. */
   static String of(long seed) {
-    RandomConstructs program = new RandomConstructs(new SplittableRandom(seed));
-    program.generate();
-    program.groups();
-    program.values();
+    return new RandomConstructs(new SplittableRandom(seed)).complete().text("");
+  }
+
+  /** Like {@link #of}, with tables that are not durable, and forget rules that join views. */
+  static String forRecovery(long seed) {
+    RandomConstructs program = new RandomConstructs(new SplittableRandom(seed)).complete();
+    program.forgetByJoins();
+    return program.text(program.any(List.of("", "", " keeps t0, t1, t2", " keeps t1, t3")));
+  }
+
+  private RandomConstructs complete() {
+    generate();
+    groups();
+    values();
+    return this;
+  }
+
+  private String text(String keeps) {
     return "program random;\n"
-        + String.join("\n", program.globals)
-        + "\ncomponent a[2] {\n  "
-        + String.join("\n  ", program.lines)
+        + String.join("\n", globals)
+        + "\ncomponent a[2]"
+        + keeps
+        + " {\n  "
+        + String.join("\n  ", lines)
         + "\n}\n";
+  }
+
+  private void forgetByJoins() {
+    for (Relation table : read) {
+      if (table.persistent && oneIn(2)) {
+        List<Bound> bound = new ArrayList<>();
+        table.types.forEach(type -> bound.add(new Bound("y" + bound.size(), type)));
+        String columns = bound.stream().map(Bound::name).collect(Collectors.joining(", "));
+        lines.add("forget " + table.name + "(" + columns + ") :- " + body(bound, List.of()) + ".");
+      }
+    }
   }
 
   private boolean oneIn(int n) {

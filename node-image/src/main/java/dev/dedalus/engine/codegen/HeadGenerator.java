@@ -45,11 +45,14 @@ final class HeadGenerator {
         .findFirst();
   }
 
-  /** Emits an early exit for retractions from a forget rule, which have no effect. */
+  /** Emits an early exit for retractions from a forget rule that has no match to undo. */
   void skipIgnoredRetraction(HeadSink head, Label fail) {
-    if (head instanceof HeadSinks.Forget) {
+    if (head instanceof HeadSinks.Forget(CountedRelation rows)) {
+      Label proceed = code.newLabel();
       sign();
-      code.iflt(fail);
+      code.ifge(proceed);
+      RuntimeMember.RELATION_IGNORES_FORGET_RETRACTIONS.emit(objects.load(code, rows)).ifne(fail);
+      code.labelBinding(proceed);
     }
   }
 
@@ -57,6 +60,11 @@ final class HeadGenerator {
   void write(HeadSink head, List<Operand> columns) {
     if (head instanceof HeadSinks.Forget(CountedRelation rows) && row(rows, columns).isPresent()) {
       objects.load(code, rows).iload(row(rows, columns).orElseThrow());
+      if (context.isTransient()) {
+        code.iconst_1();
+      } else {
+        sign();
+      }
       RuntimeMember.RELATION_ALLOW_FORGET.emit(code);
     } else if (head instanceof HeadSinks.NextTick(CountedRelation rows)
         && !context.isTransient()

@@ -43,7 +43,9 @@ final class RuntimeMember {
   static final RuntimeMember RELATION_SIZE = method(CountedRelation.class, "size");
   static final RuntimeMember RELATION_FIND = method(CountedRelation.class, "find");
   static final RuntimeMember RELATION_ALLOW_FORGET =
-      method(CountedRelation.class, "allowForget", int.class);
+      method(CountedRelation.class, "allowForget", int.class, int.class);
+  static final RuntimeMember RELATION_IGNORES_FORGET_RETRACTIONS =
+      method(CountedRelation.class, "ignoresForgetRetractions");
   static final RuntimeMember RELATION_SUPPORT_NEXT =
       method(CountedRelation.class, "supportNext", int.class, int.class);
 

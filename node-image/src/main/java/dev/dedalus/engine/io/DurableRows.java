@@ -1,5 +1,7 @@
 package dev.dedalus.engine.io;
 
+import dev.dedalus.engine.operators.CountedRelation;
+import dev.dedalus.engine.operators.RegisterRelation;
 import dev.dedalus.engine.operators.RetentionListener;
 import dev.dedalus.engine.storage.BlobColumns;
 import dev.dedalus.engine.storage.BlobPool;
@@ -16,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the changes of one durable relation for the write-ahead log. Recovered rows are already
- * in the log, so retaining them in the first step is not logged again.
+ * in the log, so retaining them is not logged again. They go straight to their table if the
+ * relation is preloaded. Otherwise they are <em>staged</em>, and the first step inserts them.
  *
  * <p>Insertions are logged at the end of the step, so a row that the same step deletes is never
  * logged. A register that changes in every tick therefore costs two changes per step.
@@ -27,7 +30,10 @@ final class DurableRows implements RetentionListener {
   private final BlobColumns blobs;
   private final ChangeBuffer changes;
   private final RowBytes encoded = new RowBytes(LeafCodec.BUFFER_BYTES_RETAINED);
-  private @Nullable Table recovered;
+  private final long[] decoded;
+  private @Nullable CountedRelation relation;
+  private @Nullable RegisterRelation register;
+  private @Nullable Table staged;
 
   /** The table whose insertions wait for the end of the step; null if none may wait. */
   private @Nullable Table deferring;
@@ -47,34 +53,72 @@ final class DurableRows implements RetentionListener {
     this.number = number;
     this.columns = columns;
     this.changes = changes;
+    this.decoded = new long[columns.width()];
+  }
+
+  /** Makes recovered rows go straight to a relation's table. */
+  void loadInto(CountedRelation rows) {
+    relation = rows;
+  }
+
+  /** Makes recovered rows go straight to a register, unless their key has a row. */
+  void loadInto(RegisterRelation rows) {
+    register = rows;
   }
 
   /** Applies a recovered insertion or deletion. */
   void start(boolean comes, WireInput row) throws MalformedFrameException {
-    Table rows = recovered;
-    if (rows == null) {
-      rows = new Table(columns.width());
-      recovered = rows;
-    }
-    columns.read(row, rows.key, 0);
-    if (!comes) {
-      removeIfPresent(rows, rows.key, 0);
+    if (relation != null) {
+      columns.read(row, relation.key(), 0);
+      if (comes) {
+        relation.load();
+      } else {
+        relation.unload();
+      }
       return;
     }
-    int added = rows.add();
-    if (added >= 0) {
-      blobs.retain(rows, added);
+    columns.read(row, decoded, 0);
+    if (register != null && !comes) {
+      register.unload(decoded);
+    }
+    if (comes && (register == null || !register.tryLoad(decoded, 0))) {
+      stage(decoded);
+    } else if (staged != null) {
+      removeIfPresent(staged, decoded, 0);
     }
   }
 
-  /** Returns the recovered rows, or null if there are none. */
-  @Nullable Table recovered() {
-    return recovered;
+  private void stage(long[] cells) {
+    if (staged == null) {
+      staged = new Table(columns.width());
+    }
+    int added = staged.add(cells, 0);
+    if (added >= 0) {
+      blobs.retain(staged, added);
+    }
+  }
+
+  /** Moves the staged rows whose keys have become free into the register. */
+  void promoteStaged() {
+    Table rows = staged;
+    if (register != null && rows != null) {
+      for (int row : rows.rows()) {
+        if (register.tryLoad(rows.cells, row * rows.width)) {
+          removeIfPresent(rows, rows.cells, row * rows.width);
+        }
+      }
+      staged = rows.size() == 0 ? null : rows;
+    }
+  }
+
+  /** Returns the recovered rows that wait for the first step, or null if there are none. */
+  @Nullable Table staged() {
+    return staged;
   }
 
   @Override
   public void change(long[] cells, int from, boolean comes) {
-    if (recovered == null || !comes || !removeIfPresent(recovered, cells, from)) {
+    if (staged == null || !comes || !removeIfPresent(staged, cells, from)) {
       write(cells, from, comes);
     }
   }
@@ -93,7 +137,7 @@ final class DurableRows implements RetentionListener {
       if (!takeUnlogged(row)) {
         write(table.cells, from, false);
       }
-    } else if (recovered == null || !removeIfPresent(recovered, table.cells, from)) {
+    } else if (staged == null || !removeIfPresent(staged, table.cells, from)) {
       markUnlogged(row);
     }
   }
@@ -147,10 +191,10 @@ final class DurableRows implements RetentionListener {
     encoded.clear();
   }
 
-  /** Logs the deletion of the recovered rows that the first step did not retain. */
+  /** Logs the deletion of the staged rows that the first step did not retain. */
   void endStart() {
-    Table rows = recovered;
-    recovered = null;
+    Table rows = staged;
+    staged = null;
     if (rows != null) {
       for (int row : rows.rows()) {
         write(rows.cells, row * rows.width, false);

@@ -5,7 +5,9 @@ import dev.dedalus.engine.operators.CountedRelation;
 import dev.dedalus.engine.operators.DeltaWiring;
 import dev.dedalus.engine.operators.HeadSink;
 import dev.dedalus.engine.operators.NodeStores;
+import dev.dedalus.engine.operators.Preloader;
 import dev.dedalus.engine.operators.RegisterRelation;
+import dev.dedalus.engine.operators.RetentionTracker;
 import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.engine.storage.Table;
 import dev.dedalus.evaluate.StepRules;
@@ -27,12 +29,28 @@ import org.jspecify.annotations.Nullable;
  * before the first step, logs later changes, and writes snapshots.
  */
 public final class DurableState implements DurableRowSink {
+  /**
+   * Deleted rows keep their memory until they are propagated. That happens when they exceed both
+   * this size and a share of the loaded rows, so that its cost is amortized.
+   */
+  private static final int DELETED_BYTES_MIN = 256 * 1024;
+
+  private static final int DELETED_SHARE = 16;
+
+  /** The least that a row occupies in a table, beyond its encoded size. */
+  private static final int ROW_OVERHEAD_BYTES = 24;
+
   private final List<LoggedRelation> relations;
   private final List<DurableRows> rows = new ArrayList<>();
   private final NodeStores stores;
   private final int[] numbers;
   private final int firstNumber;
   private final Runnable sweep;
+  private final Preloader preloader;
+  private final List<RetentionTracker> loaded = new ArrayList<>();
+  private long loadedBytes;
+  private long deletedBytes;
+  private boolean hasUnpropagatedRows;
 
   /**
    * Attaches to the stores of a node that has not started.
@@ -47,7 +65,9 @@ public final class DurableState implements DurableRowSink {
       NodeStores stores,
       Catalog catalog,
       LeafCodec codec,
+      Preloader preloader,
       Runnable sweep) {
+    this.preloader = preloader;
     this.sweep = sweep;
     this.firstNumber = firstNumber;
     this.relations = relations;
@@ -76,16 +96,59 @@ public final class DurableState implements DurableRowSink {
       if (cogroups != null) {
         cogroups.rows().logTo(store, of);
       }
+      if (preloader.isPreloaded(kept.relation().name())) {
+        preload(store, of);
+      }
+    }
+  }
+
+  private void preload(int store, DurableRows of) {
+    RegisterRelation register = stores.registerOf(store);
+    if (register != null) {
+      of.loadInto(register);
+      loaded.add(register.retention);
+    } else {
+      of.loadInto(stores.rows(store));
+      loaded.add(stores.rows(store).retention);
     }
   }
 
   @Override
   public void row(int relation, boolean comes, WireInput row) throws MalformedFrameException {
+    long bytes = (long) row.left() + ROW_OVERHEAD_BYTES;
     rows.get(relation - firstNumber).start(comes, row);
-    if (!comes) {
-      // The log can hold many times more bytes than the state that it leads to.
+    hasUnpropagatedRows = true;
+    loadedBytes = Math.max(0, loadedBytes + (comes ? bytes : -bytes));
+    deletedBytes += comes ? 0 : bytes;
+    // The log can hold many times more bytes than the state that it leads to.
+    if (deletedBytes > Math.max(DELETED_BYTES_MIN, loadedBytes / DELETED_SHARE)) {
+      endBatch();
+    }
+  }
+
+  @Override
+  public void endBatch() {
+    if (takeBatch()) {
+      preloader.propagateBeforeStep(size());
       sweep.run();
     }
+  }
+
+  /** Like {@link #endBatch}, at the beginning of the first step. */
+  public void finishLoading() {
+    if (takeBatch()) {
+      preloader.propagate();
+    }
+  }
+
+  private boolean takeBatch() {
+    if (!hasUnpropagatedRows) {
+      return false;
+    }
+    hasUnpropagatedRows = false;
+    deletedBytes = 0;
+    rows.forEach(DurableRows::promoteStaged);
+    return true;
   }
 
   /** The names of the relations. */
@@ -95,40 +158,45 @@ public final class DurableState implements DurableRowSink {
     return names;
   }
 
-  /** Returns the number of recovered rows. */
+  /** Returns the number of recovered rows, before the first step. */
   public long size() {
-    return rows.stream().map(DurableRows::recovered).mapToLong(DurableState::size).sum();
+    return stagedRows() + loaded.stream().mapToLong(RetentionTracker::count).sum();
   }
 
-  private static long size(@Nullable Table recovered) {
-    return recovered == null ? 0 : recovered.size();
+  /** Returns the number of recovered rows that the first step must insert. */
+  public long stagedRows() {
+    return rows.stream().map(DurableRows::staged).mapToLong(DurableState::size).sum();
   }
 
-  /** Returns the heap space of the recovered rows, without their blobs; 0 after the first step. */
-  public long recoveredBytes() {
+  private static long size(@Nullable Table staged) {
+    return staged == null ? 0 : staged.size();
+  }
+
+  /** Returns the heap space of the staged rows, without their blobs; 0 after the first step. */
+  public long stagedBytes() {
     long bytes = 0;
     for (DurableRows of : rows) {
-      Table recovered = of.recovered();
-      bytes += recovered == null ? 0 : recovered.usedBytes(0);
+      Table staged = of.staged();
+      bytes += staged == null ? 0 : staged.usedBytes(0);
     }
     return bytes;
   }
 
-  /** Feeds the recovered rows to the first tick, where {@code new} does not match them. */
+  /** Feeds the staged rows to the first tick, where {@code new} does not match them. */
   public void begin(StepRules given, DeltaWiring wiring) {
     for (int i = 0; i < numbers.length; i++) {
-      Table recovered = rows.get(i).recovered();
-      if (recovered != null) {
+      Table staged = rows.get(i).staged();
+      if (staged != null) {
         String relation = relations.get(i).relation().name();
         Optional<String> seen = given.seen(relation);
         Table known = seen.map(wiring::seen).orElse(null);
         if (known != null) {
-          copy(recovered, known);
+          copy(staged, known);
         } else {
-          seen.map(stores::arrivals).ifPresent(head -> copy(recovered, head));
+          seen.map(stores::arrivals).ifPresent(head -> copy(staged, head));
         }
-        // This comes last because a register retains a row at once, removing it from "recovered".
-        copy(recovered, Objects.requireNonNull(stores.arrivals(relation)));
+        // This comes last because a register retains a row at once, removing it from "staged".
+        copy(staged, Objects.requireNonNull(stores.arrivals(relation)));
       }
     }
   }
@@ -157,16 +225,16 @@ public final class DurableState implements DurableRowSink {
 
   /** Writes a snapshot between steps. Before the first step, it consists of the recovered rows. */
   public void handOut(DurableRowSink to) throws MalformedFrameException {
+    endBatch();
     for (int i = 0; i < numbers.length; i++) {
       DurableRows of = rows.get(i);
-      Table recovered = of.recovered();
-      if (recovered != null) {
-        for (int row : recovered.rows()) {
-          of.handOut(recovered.cells, row * recovered.width, to);
+      Table staged = of.staged();
+      if (staged != null) {
+        for (int row : staged.rows()) {
+          of.handOut(staged.cells, row * staged.width, to);
         }
-      } else {
-        handOut(of, numbers[i], to);
       }
+      handOut(of, numbers[i], to);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.dedalus.engine.operators;
 
+import dev.dedalus.engine.plan.PreloadPlan;
 import dev.dedalus.engine.storage.BatchQueue;
 import dev.dedalus.engine.storage.BlobColumns;
 import dev.dedalus.engine.storage.Capacity;
@@ -9,6 +10,7 @@ import dev.dedalus.engine.storage.IntList;
 import dev.dedalus.engine.storage.Table;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,7 +56,8 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   private final IntList transientRows = new IntList();
   private final BatchQueue touched = new BatchQueue();
   private final BatchQueue touchedNext = new BatchQueue();
-  private final IntList forgettable = new IntList();
+  private final ForgetMatches forgettable = new ForgetMatches();
+  private final IntConsumer withdrawForget = this::withdrawForget;
   private @Nullable RegisterRelation register;
   private int[] support = new int[8];
   private int[] next = new int[8];
@@ -240,6 +243,68 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     }
   }
 
+  /** Inserts the recovered row in {@link #key}. It is retained, and already in the log. */
+  public void load() {
+    int row = row();
+    if ((flags[row] & CARRIED) == 0) {
+      toggleLoaded(row);
+    }
+  }
+
+  /** Deletes the recovered row in {@link #key}, if it was loaded. */
+  public void unload() {
+    int row = table.find();
+    if (row != Table.NONE && (flags[row] & CARRIED) != 0) {
+      toggleLoaded(row);
+    }
+  }
+
+  private void toggleLoaded(int row) {
+    flags[row] ^= CARRIED;
+    retention.updateUnlogged((flags[row] & CARRIED) != 0);
+    touch(row);
+    touchNext(row);
+  }
+
+  /** Like {@link #run}, before the first step. The changes that a mode excludes stay buffered. */
+  void preload(PreloadPlan.Mode mode) {
+    IntList changed = touched.take();
+    for (int i = 0; i < changed.size; i++) {
+      int row = changed.items[i];
+      flags[row] &= ~TOUCHED;
+      boolean loaded = (flags[row] & CARRIED) != 0;
+      boolean is = loaded || support[row] > 0;
+      boolean visible = mode == PreloadPlan.Mode.ALL ? is : loaded;
+      if (visible != ((flags[row] & PRESENT) != 0)) {
+        change(row, visible);
+      }
+      if (is != visible) {
+        touch(row);
+      }
+      drop(row);
+    }
+  }
+
+  /** Unlists the rows that the end of the first tick would leave as they are. */
+  void discardSettledWork() {
+    IntList ending = touchedNext.take();
+    for (int i = 0; i < ending.size; i++) {
+      int row = ending.items[i];
+      flags[row] &= ~TOUCHED_NEXT;
+      boolean loaded = (flags[row] & CARRIED) != 0;
+      if (loaded != (next[row] > 0 || (persistent && loaded))) {
+        touchNext(row);
+      }
+      drop(row);
+    }
+    forgettable.withdraw(withdrawForget);
+  }
+
+  /** Returns the number of rows that are listed for this tick, its end, or the end of the step. */
+  int pendingRows() {
+    return touched.size() + touchedNext.size() + forgettable.tentativeRows();
+  }
+
   private void checkGain(int rows) {
     if (limited) {
       worklist.budget.checkGain(number, rows);
@@ -325,18 +390,44 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     register = by;
   }
 
-  /** Allows the row in {@link #key} to be deleted after this step. */
-  void allowForget() {
-    allowForget(find());
+  /** Like {@link #allowForget(int, int)}, for the row in {@link #key}. */
+  void allowForget(int sign) {
+    int row = sign > 0 ? find() : table.find();
+    if (row != Table.NONE) {
+      allowForget(row, sign);
+    }
   }
 
-  /** Allows a row to be deleted after this step; ignores {@link Table#NONE}. */
-  public void allowForget(int row) {
-    if (row != Table.NONE && (flags[row] & FORGETTABLE) == 0) {
-      flags[row] |= FORGETTABLE;
-      forgettable.add(row);
+  /** Allows (1) a row to be deleted after this step, or retracts (-1) that within the tick. */
+  public void allowForget(int row, int sign) {
+    if (sign < 0 || (flags[row] & FORGETTABLE) != 0) {
+      forgettable.count(row, sign);
+      return;
+    }
+    flags[row] |= FORGETTABLE;
+    if (forgettable.tentativeRows() == 0) {
+      worklist.matching.add(number);
+    }
+    forgettable.add(row);
+  }
+
+  /** Whether a forget rule can skip its retractions, because this tick has matched no row. */
+  public boolean ignoresForgetRetractions() {
+    return forgettable.tentativeRows() == 0;
+  }
+
+  /** Decides, after the stages of a tick, which of its matches of forget rules stand. */
+  public void confirmForgets() {
+    forgettable.withdraw(withdrawForget);
+    if (forgettable.confirmed.size == 0) {
       worklist.scheduleForget(number);
     }
+    forgettable.confirm();
+  }
+
+  private void withdrawForget(int row) {
+    flags[row] &= ~FORGETTABLE;
+    drop(row);
   }
 
   /**
@@ -346,8 +437,8 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
    */
   public boolean forget() {
     boolean any = false;
-    for (int i = 0; i < forgettable.size; i++) {
-      int row = forgettable.items[i];
+    for (int i = 0; i < forgettable.confirmed.size; i++) {
+      int row = forgettable.confirmed.items[i];
       flags[row] &= ~FORGETTABLE;
       if (register != null && (flags[row] & PRESENT) != 0) {
         register.release(row);
@@ -356,7 +447,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
         any |= stopRetaining(row);
       }
     }
-    forgettable.clear();
+    forgettable.confirmed.clear();
     return any;
   }
 
@@ -385,7 +476,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     transientRows.trim();
     touched.trim();
     touchedNext.trim();
-    forgettable.trim();
+    forgettable.trim(table.top);
   }
 
   /** Returns the total length of the strings, bytes and sets in the rows. */

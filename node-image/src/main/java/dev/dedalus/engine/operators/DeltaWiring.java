@@ -115,6 +115,11 @@ public final class DeltaWiring {
     return timers;
   }
 
+  /** Whether the engine runs the keyed timers. */
+  boolean isTimed() {
+    return isTimed;
+  }
+
   private Row row(int store, int row) {
     RowLayout columns = stores.columns(store);
     Table table = stores.table(store);
@@ -127,7 +132,7 @@ public final class DeltaWiring {
     Table known = new Table(table.width);
     seen.put(first.seen(), known);
     return (row, sign) -> {
-      if (sign > 0) {
+      if (sign > 0 && !worklist.isPreloading()) {
         int from = row * table.width;
         if (!worklist.isFirst() || known.find(table.cells, from) == Table.NONE) {
           fresh.derive(table.cells, from);

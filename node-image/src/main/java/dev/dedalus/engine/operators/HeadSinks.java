@@ -40,14 +40,12 @@ public final class HeadSinks {
 
     @Override
     public void derive() {
-      rows.allowForget();
+      rows.allowForget(1);
     }
 
     @Override
     public void support(int sign) {
-      if (sign > 0) {
-        rows.allowForget();
-      }
+      rows.allowForget(sign);
     }
   }
 }

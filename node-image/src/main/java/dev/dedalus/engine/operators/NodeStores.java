@@ -15,6 +15,7 @@ import dev.dedalus.evaluate.StepRules;
 import dev.dedalus.evaluate.ir.Catalog;
 import dev.dedalus.evaluate.ir.Catalog.Role;
 import dev.dedalus.evaluate.ir.IndexList;
+import dev.dedalus.value.Row;
 import dev.dedalus.value.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -92,6 +93,28 @@ public final class NodeStores {
       cogroups.add(new CogroupOperator(cogroup, persistent, this, worklist, codec, cogroupRowsMax));
     }
     cogroups.forEach(memory::add);
+    fillConstants();
+  }
+
+  private void fillConstants() {
+    given
+        .constants()
+        .forEach((relation, rows) ->
+            given
+                .store(relation)
+                .ifPresent(store -> rows.forEach(row -> fillConstant(store, row))));
+  }
+
+  private void fillConstant(int store, Row row) {
+    Table table = tables[store];
+    codec.write(row, table.key);
+    int added = table.add();
+    if (added >= 0) {
+      new BlobColumns(codec.blobs(), columns.get(store).handles()).retain(table, added);
+      for (Index index : indexes[store]) {
+        index.add(added);
+      }
+    }
   }
 
   private FixpointOperator recursion(RecursiveComponents.Cycle cycle) {

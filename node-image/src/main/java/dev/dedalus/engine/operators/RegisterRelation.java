@@ -116,10 +116,7 @@ public final class RegisterRelation implements HeadSinks.NextTickSink, MemoryOwn
 
   /** Accepts a row if it is better than the current one, and returns whether it did. */
   boolean offer(long[] row, int at) {
-    for (int i = 0; i < keyColumns.length; i++) {
-      held.key[i] = row[at + keyColumns[i]];
-    }
-    int before = held.first();
+    int before = current(row, at);
     if (before != Table.NONE) {
       if (!isBetter(row, at, before)) {
         return false;
@@ -131,6 +128,41 @@ public final class RegisterRelation implements HeadSinks.NextTickSink, MemoryOwn
     held.add(now);
     retention.update(top.table, now, true);
     return true;
+  }
+
+  /** Returns the current row with the key of another row, or {@link Table#NONE}. */
+  private int current(long[] row, int at) {
+    for (int i = 0; i < keyColumns.length; i++) {
+      held.key[i] = row[at + keyColumns[i]];
+    }
+    return held.first();
+  }
+
+  /**
+   * Inserts a recovered row, which is already in the log, unless its key has another row. That row
+   * may yet be deleted, so neither may replace the other.
+   *
+   * @return whether the register holds the row
+   */
+  public boolean tryLoad(long[] row, int at) {
+    int before = current(row, at);
+    if (before != Table.NONE) {
+      return before == top.table.find(row, at);
+    }
+    System.arraycopy(row, at, top.key(), 0, offered.length);
+    held.add(top.hold());
+    retention.updateUnlogged(true);
+    return true;
+  }
+
+  /** Deletes a recovered row, if it was loaded. */
+  public void unload(long[] row) {
+    int before = current(row, 0);
+    if (before != Table.NONE && before == top.table.find(row, 0)) {
+      held.remove(before);
+      retention.updateUnlogged(false);
+      top.hold(before, -1);
+    }
   }
 
   private void evict(int row) {

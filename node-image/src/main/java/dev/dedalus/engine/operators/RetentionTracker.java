@@ -18,10 +18,15 @@ public final class RetentionTracker {
 
   /** Records that a row is now retained, or no longer is. */
   void update(Table table, int row, boolean comes) {
-    count += comes ? 1 : -1;
+    updateUnlogged(comes);
     if (listener != null) {
       listener.change(table, row, comes);
     }
+  }
+
+  /** Like {@link #update}, for a recovered change, which the log already has. */
+  void updateUnlogged(boolean comes) {
+    count += comes ? 1 : -1;
   }
 
   /** Returns the number of retained rows. */

@@ -32,6 +32,7 @@ public final class StageSchedule {
   private final List<Runnable> stages = new ArrayList<>();
   private final Map<Integer, List<Integer>> readers = new HashMap<>();
   private final Map<Integer, List<DeltaListener>> marks = new HashMap<>();
+  private final Map<Integer, List<Runnable>> folds = new HashMap<>();
   private final StageWorklist worklist;
 
   public StageSchedule(
@@ -150,7 +151,7 @@ public final class StageSchedule {
       stages.add(groupBy::foldTransient);
     } else if (stores.owner(rule.body()) instanceof StreamedAggregateInput streamed) {
       streamed.feed(groupBy, stages.size());
-      stages.add(groupBy::fold);
+      addFold(rule, groupBy);
     } else {
       int stage = stages.size();
       mark(
@@ -159,8 +160,19 @@ public final class StageSchedule {
             groupBy.mark(row, sign);
             worklist.schedule(stage);
           });
-      stages.add(groupBy::fold);
+      addFold(rule, groupBy);
     }
+  }
+
+  private void addFold(AggregateRule rule, GroupByOperator groupBy) {
+    Runnable fold = groupBy::fold;
+    stages.add(fold);
+    folds.computeIfAbsent(rule.head(), none -> new ArrayList<>()).add(fold);
+  }
+
+  /** Returns the stages of the incremental aggregates that derive a store. */
+  List<Runnable> incrementalAggregates(int store) {
+    return folds.getOrDefault(store, List.of());
   }
 
   private void count(NumberingRule rule) {

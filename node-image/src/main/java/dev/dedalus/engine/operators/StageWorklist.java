@@ -18,10 +18,14 @@ public final class StageWorklist {
 
   private final BatchQueue ending = new BatchQueue();
 
+  /** The stores whose rows a forget rule has matched in this tick, possibly more than once each. */
+  public final IntList matching = new IntList();
+
   /** The stores that have rows to forget. */
   public final IntList forgetting = new IntList();
 
   private boolean first = true;
+  private boolean preloading;
 
   /** A set of stages, as the words of a bit set without the leading zero words. */
   static final class Stages {
@@ -60,9 +64,18 @@ public final class StageWorklist {
     budget.nextTick();
   }
 
-  /** Whether the node is in its first tick. */
+  /** Whether the node's first tick has not ended yet. */
   boolean isFirst() {
     return first;
+  }
+
+  /** Whether the {@link Preloader} is propagating rows. */
+  boolean isPreloading() {
+    return preloading;
+  }
+
+  void setPreloading(boolean now) {
+    preloading = now;
   }
 
   /** Schedules a stage. */

@@ -12,6 +12,10 @@ public final class BatchQueue {
     coming.add(number);
   }
 
+  public int size() {
+    return coming.size;
+  }
+
   public boolean isEmpty() {
     return coming.size == 0;
   }

@@ -1,0 +1,74 @@
+package dev.dedalus.engine.operators;
+
+import dev.dedalus.engine.storage.Capacity;
+import dev.dedalus.engine.storage.IntList;
+import java.util.Arrays;
+import java.util.function.IntConsumer;
+
+/**
+ * The rows of one relation that forget rules have matched in this step.
+ *
+ * <p>Changes are propagated one at a time, so a rule can match in a state that the tick never has,
+ * for example before a negated row is inserted. A match is therefore <em>tentative</em> until its
+ * tick ends, and its derivations are counted until then. After that, it stands.
+ */
+final class ForgetMatches {
+  /** The rows that may be deleted at the end of the step. */
+  final IntList confirmed = new IntList();
+
+  private final IntList tentative = new IntList();
+
+  /** For a tentative row, one more than the number of its derivations; 0 for any other row. */
+  private int[] counts = {};
+
+  /** Adds a row that is neither tentative nor confirmed, with one derivation. */
+  void add(int row) {
+    if (row >= counts.length) {
+      counts = Arrays.copyOf(counts, Math.max(row + 1, 2 * counts.length));
+    }
+    counts[row] = 2;
+    tentative.add(row);
+  }
+
+  /** Adds (1) or retracts (-1) a derivation of a row, if the row is tentative. */
+  void count(int row, int sign) {
+    if (row < counts.length && counts[row] > 0) {
+      counts[row] = Math.max(1, counts[row] + sign);
+    }
+  }
+
+  int tentativeRows() {
+    return tentative.size;
+  }
+
+  /** Removes the tentative rows without a derivation, and passes each to a consumer. */
+  void withdraw(IntConsumer withdrawn) {
+    int kept = 0;
+    for (int i = 0; i < tentative.size; i++) {
+      int row = tentative.items[i];
+      if (counts[row] > 1) {
+        tentative.items[kept++] = row;
+      } else {
+        counts[row] = 0;
+        withdrawn.accept(row);
+      }
+    }
+    tentative.size = kept;
+  }
+
+  /** Confirms all tentative rows. */
+  void confirm() {
+    for (int i = 0; i < tentative.size; i++) {
+      counts[tentative.items[i]] = 0;
+      confirmed.add(tentative.items[i]);
+    }
+    tentative.clear();
+  }
+
+  /** Releases the capacity that a table whose row numbers are below {@code top} does not need. */
+  void trim(int top) {
+    counts = Capacity.trim(counts, top);
+    tentative.trim();
+    confirmed.trim();
+  }
+}
