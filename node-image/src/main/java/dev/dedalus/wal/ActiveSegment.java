@@ -100,6 +100,11 @@ final class ActiveSegment implements Closeable {
     return position;
   }
 
+  /** Returns the address of the next block. */
+  BlockAddress end() {
+    return new BlockAddress(log, number, position);
+  }
+
   long offset() {
     return WalFloor.offset(log, number);
   }

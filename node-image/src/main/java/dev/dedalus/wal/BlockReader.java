@@ -125,6 +125,12 @@ final class BlockReader implements Closeable {
     return (int) (from - windowAt);
   }
 
+  /** Skips to a later block of a segment. The header block must have been read. */
+  void skipTo(BlockAddress block) {
+    number = block.number();
+    position = block.position();
+  }
+
   /** Returns the type of the current block. */
   Kind kind() {
     return kind;

@@ -77,11 +77,17 @@ final class BlockWriter implements Closeable {
    * @return the file's size in bytes
    */
   long finish() throws IOException {
+    long bytes = finishScratch();
+    file.force();
+    return bytes;
+  }
+
+  /** Like {@link #finish}, without the fsync, for a file that no later process reads. */
+  long finishScratch() throws IOException {
     if (!changes.isEmpty()) {
       writeChanges();
     }
     write(changes.block(), Kind.END);
-    file.force();
     return position;
   }
 

@@ -64,7 +64,8 @@ final class Compaction {
   long run(Optional<Long> before, long first, long next, HeaderBlock firstBlock)
       throws IOException {
     try {
-      long bytes = merge(before, first, next, firstBlock, false);
+      long bytes =
+          merge(before, BlockAddress.startOf(first), BlockAddress.startOf(next), firstBlock, false);
       disk.rename(MERGED, WalFileNames.snapshot(next));
       disk.force();
       return bytes;
@@ -74,11 +75,13 @@ final class Compaction {
   }
 
   /**
-   * Writes the last change of each row in a range of segments, including deletions.
+   * Writes the last change of each row in a range of blocks, including deletions. The file is not
+   * fsynced.
    *
    * @param to the name of the output file
    */
-  void changes(long first, long next, HeaderBlock firstBlock, String to) throws IOException {
+  void changes(BlockAddress first, BlockAddress next, HeaderBlock firstBlock, String to)
+      throws IOException {
     try {
       var _ = merge(Optional.empty(), first, next, firstBlock, true);
       disk.rename(MERGED, to);
@@ -88,7 +91,11 @@ final class Compaction {
   }
 
   private long merge(
-      Optional<Long> before, long first, long next, HeaderBlock firstBlock, boolean withGone)
+      Optional<Long> before,
+      BlockAddress first,
+      BlockAddress next,
+      HeaderBlock firstBlock,
+      boolean withGone)
       throws IOException {
     try {
       List<Run> runs = sort(before, first, next, withGone);
@@ -108,7 +115,8 @@ final class Compaction {
     }
   }
 
-  private List<Run> sort(Optional<Long> before, long first, long next, boolean withGone)
+  private List<Run> sort(
+      Optional<Long> before, BlockAddress first, BlockAddress next, boolean withGone)
       throws IOException {
     Optional<String> snapshot = before.map(WalFileNames::snapshot);
     long snapshotBytes = snapshot.isPresent() ? disk.size(snapshot.get()) : 0;
@@ -123,9 +131,7 @@ final class Compaction {
       if (snapshot.isPresent()) {
         sorter.startAfter(disk, snapshot.get());
       }
-      for (long log = first; log < next; log++) {
-        sorter.add(disk, WalFileNames.log(log));
-      }
+      sorter.add(disk, first, next);
       sorter.flush();
     } finally {
       latest.end();
@@ -195,7 +201,8 @@ final class Compaction {
         }
         advance(newest, next);
       }
-      return out.finish();
+      // Only a snapshot has no deletions, and only a snapshot outlives the process.
+      return withGone ? out.finishScratch() : out.finish();
     }
   }
 

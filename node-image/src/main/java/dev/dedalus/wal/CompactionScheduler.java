@@ -33,8 +33,11 @@ final class CompactionScheduler {
   /** The segment that was active when the current task was submitted. */
   private long active;
 
-  /** The first segment that the last copy does not include, while a delta may be requested. */
+  /** The first segment that the last copy does not wholly include, while a delta may follow. */
   private long retainedFrom = NONE;
+
+  /** The first block that the last copy does not include. */
+  private BlockAddress uncopied = BlockAddress.startOf(NONE);
 
   private String whyNotRetained = NO_COPY;
   private boolean hasDeleted;
@@ -228,6 +231,7 @@ final class CompactionScheduler {
     retainedFrom = NONE;
     compact();
     retainedFrom = next;
+    uncopied = BlockAddress.startOf(next);
     return disk.open(WalFileNames.snapshot(next));
   }
 
@@ -241,16 +245,16 @@ final class CompactionScheduler {
   /**
    * Opens a file with the changes since the last copy or the last call of this method.
    *
-   * @param next the number of the active segment
+   * @param end the first block that the file does not include
    * @throws IOException if too much has changed, or if there is no copy
    */
-  Disk.DiskFile changes(long next) throws IOException {
-    active = next;
+  Disk.DiskFile changes(BlockAddress end, HeaderBlock header) throws IOException {
     if (retainedFrom == NONE) {
       throw new IOException(whyNotRetained);
     }
-    compaction.changes(retainedFrom, next, header(next), CHANGES);
-    retainedFrom = next;
+    compaction.changes(uncopied, end, header, CHANGES);
+    retainedFrom = end.log();
+    uncopied = end;
     return disk.open(CHANGES);
   }
 

@@ -36,27 +36,38 @@ final class RowSorter {
 
   /** Notes the rows of the snapshot that the segments follow. Call this before {@link #add}. */
   void startAfter(Disk disk, String snapshot) throws IOException {
-    read(disk, snapshot, changes::addOlder);
+    read(disk, snapshot, BlockAddress.startOf(0), Long.MAX_VALUE, changes::addOlder);
   }
 
-  /** Adds the changes of a complete segment, which must be newer than all added before. */
-  void add(Disk disk, String log) throws IOException {
+  /** Adds the changes from one block up to another, which must be newer than all added before. */
+  void add(Disk disk, BlockAddress from, BlockAddress until) throws IOException {
     LatestChanges.Spill spill = this::flush;
-    read(disk, log, body -> changes.add(body, spill));
+    for (long log = from.log(); log <= until.log(); log++) {
+      long end = log == until.log() ? until.position() : Long.MAX_VALUE;
+      BlockAddress start = log == from.log() ? from : BlockAddress.startOf(log);
+      if (start.position() < end) {
+        read(disk, WalFileNames.log(log), start, end, body -> changes.add(body, spill));
+      }
+    }
   }
 
   private interface BodyReader {
     void read(WireInput body) throws IOException;
   }
 
-  private static void read(Disk disk, String log, BodyReader reader) throws IOException {
+  /** Reads the blocks before the offset {@code end}, or up to the end block if that comes first. */
+  private static void read(Disk disk, String log, BlockAddress start, long end, BodyReader reader)
+      throws IOException {
     try (BlockReader blocks = new BlockReader(disk, log, WINDOW_BYTES)) {
-      while (blocks.next()) {
+      if (start.position() > 0 && blocks.next()) {
+        blocks.skipTo(start);
+      }
+      while (blocks.position() < end && blocks.next()) {
         if (blocks.kind() == Kind.CHANGES) {
           reader.read(blocks.body());
         }
       }
-      if (blocks.kind() != Kind.END) {
+      if (blocks.position() != end && blocks.kind() != Kind.END) {
         throw UnreadableWalException.damaged(disk, log, blocks.position(), "the block is invalid");
       }
     }
@@ -74,7 +85,7 @@ final class RowSorter {
         row.moveTo(start);
         out.add(row.relation(), row.comes(), row.row());
       }
-      out.finish();
+      out.finishScratch();
     }
     changes.clear();
   }

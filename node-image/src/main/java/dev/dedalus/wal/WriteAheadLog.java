@@ -271,14 +271,26 @@ public final class WriteAheadLog implements Closeable {
 
   /**
    * Copies the changes since the last copy or the last call of this method, in the background.
+   * Clients wait for the last delta of a migration, so this starts no segment and needs no fsync.
    *
    * @return a future file with each row that was inserted or deleted. The future fails if the
    *     changes exceed 1 GiB or the disk's space, or if {@link #endCopies} was called; the WAL
    *     remains usable.
-   * @throws IOException if the state of the WAL is unknown; the node must stop
    */
-  public CompletableFuture<Disk.DiskFile> changes() throws IOException {
-    return copy(snapshots::changes);
+  public CompletableFuture<Disk.DiskFile> changes() {
+    BlockAddress end = active.end();
+    HeaderBlock first = header.write(lifeMillis);
+    CompletableFuture<Disk.DiskFile> changes = new CompletableFuture<>();
+    settings
+        .others()
+        .execute(() -> {
+          try {
+            changes.complete(snapshots.changes(end, first));
+          } catch (IOException | RuntimeException failed) {
+            changes.completeExceptionally(failed);
+          }
+        });
+    return changes;
   }
 
   /** Frees the segments that are retained for {@link #changes}. Any thread may call this method. */
@@ -286,7 +298,7 @@ public final class WriteAheadLog implements Closeable {
     submit(snapshots::endCopies);
   }
 
-  /** Produces a copy or a delta from the segments before {@code next}. */
+  /** Produces a copy from the segments before {@code next}. */
   private interface Copying<T> {
     T make(long next) throws IOException;
   }

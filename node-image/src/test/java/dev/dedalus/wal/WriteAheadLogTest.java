@@ -284,6 +284,19 @@ class WriteAheadLogTest {
     followCopy(true);
   }
 
+  /** Clients wait for the last delta of a migration. */
+  @Test
+  void aDeltaStartsNoSegment() throws Exception {
+    SimulatedDisk disk = new SimulatedDisk(512, 0);
+    WriteAheadLog log = open(disk, OWNER);
+    log.copy().join().close();
+    long offset = log.offset();
+    for (int round = 0; round < 3; round++) {
+      log.changes().join().close();
+    }
+    assertEquals(offset, log.offset());
+  }
+
   private void followCopy(boolean withSnapshots) throws Exception {
     SimulatedDisk disk = new SimulatedDisk(512, 0);
     WriteAheadLog log = open(disk, OWNER);
