@@ -100,7 +100,8 @@ spec:
         - {name: tmp, mountPath: /tmp}
       volumes:
       - name: tmp
-        emptyDir: {sizeLimit: 64Mi}
+        # Up to 768Mi hold the snapshots of nodes with an earlier image during a migration.
+        emptyDir: {sizeLimit: 832Mi}
       {{- with .Values.nodeSelector }}
       nodeSelector: {{- toYaml . | nindent 8 }}
       {{- end }}

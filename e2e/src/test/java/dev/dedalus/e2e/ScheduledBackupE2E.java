@@ -53,6 +53,7 @@ class ScheduledBackupE2E {
   private static final String BUCKET = "s3://" + S3Server.BUCKET + "/";
   private static final String LOCAL_VOLUMES = "durability: {storageClassName: local}\n  ";
   private static final Duration WAIT_MAX = Duration.ofMinutes(10);
+  private static final String RELAYED = "goes through the API server";
   private static final int KEYS_MAX = 600;
   private static final int LARGE_VALUES = 670;
 
@@ -109,6 +110,7 @@ class ScheduledBackupE2E {
         server.get(stored.path("url").asText().substring(BUCKET.length())).length,
         stored.path("bytes").asInt());
     assertEquals("", warnings(before, "BackupFailed").strip());
+    assertNothingRelayed(before);
     cluster.kubectl("delete", "namespace", OLD, "--timeout=280s");
     uncordon();
 
@@ -217,6 +219,56 @@ class ScheduledBackupE2E {
     after.requireAll(NAME);
   }
 
+  /** An egress policy for the Jobs that forgets the data port. */
+  @Test
+  void aBackupWhoseDirectConnectionsAreBlockedIsRelayedAndSaysSo() throws Exception {
+    String policy =
+        """
+        apiVersion: networking.k8s.io/v1
+        kind: NetworkPolicy
+        metadata: {name: no-data-port}
+        spec:
+          podSelector: {matchLabels: {dedalus.dev/backup-of: %s}}
+          policyTypes: [Egress]
+          egress:
+          - ports:
+            - {protocol: UDP}
+            - {protocol: TCP, port: 1, endPort: 7400}
+            - {protocol: TCP, port: 7402, endPort: 65535}
+        """
+            .formatted(NAME);
+    apply(before, secret(secretKey()), policy, protocol(8, backup("0 0 29 2 *", "kv/")));
+    before.awaitReady(NAME);
+    before.fill(NAME);
+    backUpNow("relayed");
+    awaitField(before, "{.status.backup.lastSuccess.id}", "b");
+    String log = before.kubectl("logs", "job/relayed");
+    assertTrue(log.contains(RELAYED), log);
+  }
+
+  /** A Job logs a warning for each node whose data does not travel directly. */
+  private static void assertNothingRelayed(KeyValues store) {
+    String logs = jobLogs(store);
+    assertTrue(logs.contains("\"id\""), logs);
+    assertFalse(logs.contains(RELAYED), logs);
+  }
+
+  /** Reads the Job's log throughout the restore, because the Job does not outlive it. */
+  private void awaitDirectRestore() {
+    await(
+        () -> {
+          String logs = jobLogs(after);
+          assertFalse(logs.contains(RELAYED), logs);
+          return after.field(PROTOCOL, "{.status.restore.completed}").contains("Z");
+        },
+        () -> after.field(PROTOCOL, "{.status}"));
+  }
+
+  private static String jobLogs(KeyValues store) {
+    String jobs = "--selector=dedalus.dev/backup-of=" + NAME;
+    return store.kubectl("logs", jobs, "--tail=-1", "--ignore-errors");
+  }
+
   /** Prints the figures of docs/reference/performance.md. Both replicas are in the backup. */
   @Test
   void aBackupOfAGigabyteFitsTheJobsMemoryLimit() throws Exception {
@@ -240,10 +292,11 @@ class ScheduledBackupE2E {
     long bytes = Long.parseLong(success(before, "bytes"));
     System.err.printf("the backup has %,d bytes%n", bytes);
     assertTrue(bytes > 1_000_000_000L);
+    assertNothingRelayed(before);
     cluster.kubectl("delete", "namespace", OLD, "--timeout=280s");
 
     apply(after, secret(secretKey()), protocol(8, large + restore("latest", "large/")));
-    measure("restore", () -> awaitField(after, "{.status.restore.completed}", "Z"));
+    measure("restore", this::awaitDirectRestore);
     after.awaitReady(NAME);
     try (PortForward router = PortForward.open(cluster, NEW, NAME, 8080)) {
       for (int key = 0; key < LARGE_VALUES; key++) {

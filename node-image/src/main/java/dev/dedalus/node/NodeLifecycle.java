@@ -73,7 +73,9 @@ final class NodeLifecycle {
       NodeProcess node = new NodeProcess(settings, kept, host, log);
       shutdown.watch(node);
       Outcome outcome;
-      try (SnapshotServer copies = SnapshotServer.start(options.copyPort(), node.pausable())) {
+      try (SnapshotServer copies =
+          SnapshotServer.start(
+              options.copyPort(), node.pausable(), new DataPort(options, settings.tls()))) {
         outcome = serve(node, copies, addressesMax);
       } finally {
         shutdown.closeNode();

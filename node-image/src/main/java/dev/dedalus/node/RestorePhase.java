@@ -47,7 +47,9 @@ final class RestorePhase implements Closeable {
                             Optional.empty(),
                             "the node " + waitsFor(backup))),
                 registry::scrape));
-    receiver = RestoreReceiver.open(options.copyPort(), folder.path(), folder.share(), backup);
+    receiver =
+        RestoreReceiver.open(
+            options.copyPort(), folder.path(), folder.share(), backup, new DataPort(options, tls));
   }
 
   /** The node cannot tell a restore from a migration, because both pass only an ID. */

@@ -8,6 +8,7 @@ import dev.dedalus.admin.transfer.ReplicaPositions;
 import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.SnapshotClient;
+import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.semantics.CheckedProgram;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -144,7 +146,9 @@ public record ReplicaComparison(
       StoredCuts cuts)
       throws IOException {
     ReplicaPositions positions = new ReplicaPositions(List.of(log), nodes.values());
-    try (ConsistentSnapshot copies = ConsistentSnapshot.copy(nodes, endpoints)) {
+    try (ConsistentSnapshot copies =
+        ConsistentSnapshot.copy(
+            nodes, endpoints, Optional.empty(), TransferContext.ofCommand(scheduler))) {
       for (int cut = 0; cut < CUTS_MAX && !matches.gaps().isEmpty(); cut++) {
         if (cut > 0) {
           scheduler.sleep(PAUSE_NANOS);

@@ -39,7 +39,7 @@ record CopyReporter(TransferConnection connection, List<String> relations) {
   void sendReadiness(Optional<String> waitsFor) throws IOException {
     connection.writeLine(
         waitsFor
-            .map(why -> TransferProtocol.UNREADY + SnapshotServer.oneLine(why))
+            .map(why -> TransferProtocol.UNREADY + TransferConnection.oneLine(why))
             .orElse(TransferProtocol.READY));
   }
 

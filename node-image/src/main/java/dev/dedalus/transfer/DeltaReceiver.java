@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -30,9 +31,7 @@ public final class DeltaReceiver implements Closeable {
   /** The read timeout, which is long because the coordinator also waits for other nodes to load. */
   private static final int SILENCE_MILLIS_MAX = 10 * 60_000;
 
-  /** The bytes of deltas that are merged at a time if there are several source nodes. */
-  private static final int BYTES_AT_ONCE = 32 * 1024 * 1024;
-
+  private final FileReceiver files;
   private final TransferConnection connection;
   private final Disk disk;
   private final RowAssignment assignment;
@@ -42,6 +41,11 @@ public final class DeltaReceiver implements Closeable {
   /** The source rows that have become each row of a relation with a many-to-one conversion. */
   private final Map<Kept, Set<Origin>> origins = new HashMap<>();
 
+  /** The relations of which several sources can hold the same row, by their index in the header. */
+  private final Set<Integer> shared = new HashSet<>();
+
+  private RowHolders holders = new RowHolders();
+  private Optional<Boolean> hostsSeveralChildren = Optional.empty();
   private Closeable with = () -> {};
   private Runnable loaded = () -> {};
   private volatile boolean isEnded;
@@ -64,22 +68,15 @@ public final class DeltaReceiver implements Closeable {
     WireInput input() {
       return new WireInput(row.array(), row.arrayOffset(), row.capacity());
     }
-
-    static Kept view(int relation, WireInput row) {
-      return new Kept(relation, ByteBuffer.wrap(row.array(), row.position(), row.left()));
-    }
   }
 
   /** A row of a source node. */
   private record Origin(int copy, Kept row) {}
 
   DeltaReceiver(
-      TransferConnection connection,
-      Disk disk,
-      RowAssignment assignment,
-      int copies,
-      Conversion conversion) {
-    this.connection = connection;
+      FileReceiver files, Disk disk, RowAssignment assignment, int copies, Conversion conversion) {
+    this.files = files;
+    this.connection = files.coordinator();
     this.disk = disk;
     this.assignment = assignment;
     this.copies = copies;
@@ -116,9 +113,12 @@ public final class DeltaReceiver implements Closeable {
     if (copies == 0 || own.size() == 1) {
       return false;
     }
-    try (SnapshotFile source = SnapshotFile.open(disk, ReceivedFile.name(0, 0))) {
-      return source.owner().shards().count() < own.count();
+    if (hostsSeveralChildren.isEmpty()) {
+      try (SnapshotFile source = SnapshotFile.open(disk, ReceivedFile.name(0, 0))) {
+        hostsSeveralChildren = Optional.of(source.owner().shards().count() < own.count());
+      }
     }
+    return hostsSeveralChildren.get();
   }
 
   /**
@@ -163,16 +163,24 @@ public final class DeltaReceiver implements Closeable {
           ? new IOException(
               "another coordinator has taken over the migration; the node must restart")
           : gone;
+    } finally {
+      holders = new RowHolders();
+      origins.clear();
     }
   }
 
   private void hear(long lifeMillis, Sink to) throws IOException {
     connection.setReadTimeout(SILENCE_MILLIS_MAX);
     try {
+      findSharedRelations();
+      trackHolders();
       trackOrigins((relation, comes, row) -> {});
     } catch (MalformedFrameException wrong) {
       throw refuse(String.valueOf(wrong.getMessage()));
     }
+    // Deleting large files takes too long for the cutover. Later refusals still need this answer.
+    var _ = hostsSeveralChildren();
+    deleteFiles();
     connection.writeLine(TransferProtocol.LOADED);
     String line = connection.readLine();
     while (line.equals(TransferProtocol.CHANGES)) {
@@ -183,6 +191,7 @@ public final class DeltaReceiver implements Closeable {
         throw new IOException(Causes.describe(wrong), wrong);
       }
       connection.writeLine(TransferProtocol.KEPT);
+      deleteFiles();
       line = connection.readLine();
     }
     if (!line.equals(TransferProtocol.GO_ON)) {
@@ -194,13 +203,10 @@ public final class DeltaReceiver implements Closeable {
 
   private void follow(long lifeMillis, Sink to) throws IOException, MalformedFrameException {
     passes++;
-    long bytes = 0;
-    boolean disjoint = true;
     for (int copy = 0; copy < copies; copy++) {
       String name = ReceivedFile.name(passes, copy);
-      bytes += ReceivedFile.receive(connection, disk, name);
+      var _ = files.receive(disk, name);
       try (SnapshotFile changes = SnapshotFile.open(disk, name)) {
-        disjoint &= copies == 1 || changes.owner().sharding().isSharded();
         if (changes.lifeMillis() >= lifeMillis) {
           throw new IOException(
               changes.owner().node()
@@ -208,15 +214,16 @@ public final class DeltaReceiver implements Closeable {
         }
       }
     }
-    if (disjoint) {
-      for (int copy = 0; copy < copies; copy++) {
-        read(passes, copy, to);
-      }
-    } else {
-      merge(1 + (int) (bytes / BYTES_AT_ONCE), to);
-    }
+    trackHolders();
+    merge(to);
     trackOrigins(to);
     to.keep();
+  }
+
+  private void deleteFiles() throws IOException {
+    for (int copy = 0; copy < copies; copy++) {
+      disk.delete(ReceivedFile.name(passes, copy));
+    }
   }
 
   /**
@@ -259,9 +266,8 @@ public final class DeltaReceiver implements Closeable {
     return new RowFilter(assignment, rows.owner(), conversion, keyShards);
   }
 
-  private void read(int pass, int copy, DurableRowSink to)
-      throws IOException, MalformedFrameException {
-    try (SnapshotFile rows = SnapshotFile.open(disk, ReceivedFile.name(pass, copy))) {
+  private void read(int copy, DurableRowSink to) throws IOException, MalformedFrameException {
+    try (SnapshotFile rows = SnapshotFile.open(disk, ReceivedFile.name(passes, copy))) {
       RowFilter filter = filter(rows);
       List<Shard> shards = filter.descendants();
       while (rows.next()) {
@@ -275,67 +281,70 @@ public final class DeltaReceiver implements Closeable {
     }
   }
 
-  /**
-   * Merges the deltas of several source nodes of one shard. A row is deleted only if no source node
-   * still has it.
-   *
-   * @param parts the number of hash buckets in which deletions are processed, to bound memory
-   */
-  private void merge(int parts, DurableRowSink to) throws IOException, MalformedFrameException {
-    for (int part = 0; part < parts; part++) {
-      int wanted = part;
-      Set<Kept> gone = new HashSet<>();
-      for (int copy = 0; copy < copies; copy++) {
-        read(
-            passes,
-            copy,
-            (relation, comes, row) -> {
-              if (!comes && Math.floorMod(Kept.view(relation, row).hashCode(), parts) == wanted) {
-                gone.add(Kept.copy(relation, row));
-              }
-            });
-      }
-      for (int copy = 0; copy < copies && !gone.isEmpty(); copy++) {
-        gone.removeAll(held(copy, gone));
-      }
-      for (Kept row : gone) {
-        to.row(row.relation(), false, row.input());
+  /** Sources with shards hold disjoint rows. The parts and partitions of other plans may not. */
+  private void findSharedRelations() throws IOException {
+    Set<Integer> seen = new HashSet<>();
+    for (int copy = 0; copy < copies; copy++) {
+      try (SnapshotFile rows = SnapshotFile.open(disk, ReceivedFile.name(0, copy))) {
+        if (!rows.owner().sharding().isSharded()) {
+          for (int relation : filter(rows).targets()) {
+            if (!seen.add(relation)) {
+              shared.add(relation);
+            }
+          }
+        }
       }
     }
-    for (int copy = 0; copy < copies; copy++) {
+  }
+
+  private boolean isShared(int number) {
+    return !shared.isEmpty() && shared.contains(assignment.kept().owner().relationOf(number));
+  }
+
+  /** Records which sources hold the rows of the latest pass. */
+  private void trackHolders() throws IOException, MalformedFrameException {
+    for (int copy = 0; copy < copies && !shared.isEmpty(); copy++) {
+      int source = copy;
       read(
-          passes,
           copy,
           (relation, comes, row) -> {
-            if (comes) {
-              to.row(relation, true, row);
+            if (isShared(relation)) {
+              holders.set(source, relation, row, comes);
             }
           });
     }
   }
 
-  /** Returns the subset of the given rows that a source node currently has. */
-  private Set<Kept> held(int copy, Set<Kept> rows) throws IOException, MalformedFrameException {
-    Set<Kept> held = new HashSet<>();
-    for (int pass = 0; pass <= passes; pass++) {
+  /**
+   * Applies the latest pass. A row is deleted only if no source node still has it. Where sources
+   * share rows, all deletions come first, so that a key never has two rows.
+   */
+  private void merge(DurableRowSink to) throws IOException, MalformedFrameException {
+    boolean deletesFirst = !shared.isEmpty();
+    for (int copy = 0; copy < copies && deletesFirst; copy++) {
       read(
-          pass,
           copy,
-          (relation, comes, bytes) -> {
-            Kept row = Kept.view(relation, bytes);
-            if (!comes) {
-              held.remove(row);
-            } else if (rows.contains(row)) {
-              held.add(Kept.copy(relation, bytes));
+          (relation, comes, row) -> {
+            if (!comes && !(isShared(relation) && holders.isHeld(copies, relation, row))) {
+              to.row(relation, false, row);
             }
           });
     }
-    return held;
+    for (int copy = 0; copy < copies; copy++) {
+      read(
+          copy,
+          (relation, comes, row) -> {
+            if (comes || !deletesFirst) {
+              to.row(relation, comes, row);
+            }
+          });
+    }
   }
 
   @Override
   public void close() throws IOException {
-    try (Closeable _ = with) {
+    try (Closeable _ = with;
+        files) {
       connection.close();
     }
   }

@@ -1,6 +1,5 @@
 package dev.dedalus.transfer;
 
-import dev.dedalus.admin.transfer.TransferConnection;
 import dev.dedalus.wal.Disk;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -17,7 +16,7 @@ final class ReceivedFile extends OutputStream {
   private final Disk.DiskFile file;
   private long size;
 
-  private ReceivedFile(Disk.DiskFile file) {
+  ReceivedFile(Disk.DiskFile file) {
     this.file = file;
   }
 
@@ -29,14 +28,6 @@ final class ReceivedFile extends OutputStream {
    */
   static String name(int pass, int copy) {
     return PREFIX + pass + "-" + copy;
-  }
-
-  /** Stores the next file of a connection under a new name, and returns its size in bytes. */
-  static long receive(TransferConnection from, Disk disk, String name) throws IOException {
-    try (ReceivedFile received = new ReceivedFile(disk.open(name))) {
-      from.receive(received);
-      return received.size;
-    }
   }
 
   @Override

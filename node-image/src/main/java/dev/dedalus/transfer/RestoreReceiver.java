@@ -3,6 +3,8 @@ package dev.dedalus.transfer;
 import dev.dedalus.admin.backup.BackupManifest;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.transfer.ConversionLines;
+import dev.dedalus.admin.transfer.DataNetwork;
+import dev.dedalus.admin.transfer.Greeting;
 import dev.dedalus.admin.transfer.Listener;
 import dev.dedalus.admin.transfer.TransferConnection;
 import dev.dedalus.admin.transfer.TransferProtocol;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * The node's side of {@code spec.restore}: receives the node's rows from a backup before its first
@@ -54,6 +57,7 @@ public final class RestoreReceiver implements Closeable {
   private final RowAssignment assignment;
   private final String backup;
   private final Listener server;
+  private final Supplier<Optional<DataNetwork>> network;
   private final Executor threads;
   private int copies;
   private boolean resizes;
@@ -63,6 +67,7 @@ public final class RestoreReceiver implements Closeable {
    * Creates a receiver that serves a listener, and closes it at the end.
    *
    * @param backup the id of the expected backup or migration
+   * @param network gives each connection the present credentials for direct transfers, if any
    * @param threads runs the task that listens for another coordinator while deltas arrive
    */
   public RestoreReceiver(
@@ -70,7 +75,9 @@ public final class RestoreReceiver implements Closeable {
       RestoreDirectory directory,
       RowAssignment assignment,
       String backup,
+      Supplier<Optional<DataNetwork>> network,
       Executor threads) {
+    this.network = network;
     this.server = server;
     this.directory = directory;
     this.assignment = assignment;
@@ -115,14 +122,26 @@ public final class RestoreReceiver implements Closeable {
    * @param backup the id of the expected backup
    * @throws IOException if the port is in use, or the secret is unreadable
    */
-  public static RestoreReceiver open(int port, Path folder, RowAssignment assignment, String backup)
+  public static RestoreReceiver open(
+      int port,
+      Path folder,
+      RowAssignment assignment,
+      String backup,
+      Supplier<Optional<DataNetwork>> network)
       throws IOException {
     return new RestoreReceiver(
         Listener.onLoopback(port, TransferSecret.of(System.getenv())),
         RestoreDirectory.at(folder),
         assignment,
         backup,
+        network,
         task -> Thread.ofPlatform().daemon().name("reception").start(task));
+  }
+
+  /** Opens a receiver without direct transfers. */
+  public static RestoreReceiver open(int port, Path folder, RowAssignment assignment, String backup)
+      throws IOException {
+    return open(port, folder, assignment, backup, Optional::empty);
   }
 
   /** Returns the bound port. */
@@ -138,15 +157,23 @@ public final class RestoreReceiver implements Closeable {
   public Optional<DeltaReceiver> await() throws IOException {
     while (true) {
       TransferConnection connection = new TransferConnection(server.accept(), SILENCE_MILLIS_MAX);
+      FileReceiver files = new FileReceiver(connection, false, Optional.empty());
       Outcome word = Outcome.WAIT;
       try {
-        word = hear(connection);
+        String asked = connection.readLine();
+        Optional<DataNetwork> own = network.get();
+        if (Greeting.answer(asked, connection, own)) {
+          files = new FileReceiver(connection, true, own);
+          asked = connection.readLine();
+        }
+        word = hear(asked, files);
       } catch (IOException gone) {
         if (server.isClosed()) {
           throw gone;
         }
       } finally {
         if (word != Outcome.LOAD) {
+          files.close();
           connection.close();
         }
       }
@@ -157,7 +184,7 @@ public final class RestoreReceiver implements Closeable {
         }
         case LOAD -> {
           DeltaReceiver deltas =
-              new DeltaReceiver(connection, directory.share(), assignment(), copies, conversion);
+              new DeltaReceiver(files, directory.share(), assignment(), copies, conversion);
           threads.execute(() -> giveWay(deltas));
           return Optional.of(deltas);
         }
@@ -184,8 +211,8 @@ public final class RestoreReceiver implements Closeable {
   }
 
   /** Serves one connection from a coordinator. */
-  private Outcome hear(TransferConnection connection) throws IOException {
-    String asked = connection.readLine();
+  private Outcome hear(String asked, FileReceiver files) throws IOException {
+    TransferConnection connection = files.coordinator();
     if (!asked.equals(TransferProtocol.RESTORE + backup)) {
       connection.writeLine(
           asked.startsWith(TransferProtocol.RESTORE)
@@ -211,7 +238,7 @@ public final class RestoreReceiver implements Closeable {
         copies =
             Math.clamp(
                 TransferConnection.number(line, TransferProtocol.COPIES), 0, Integer.MAX_VALUE);
-        take(connection);
+        take(files);
       } catch (IOException wrong) {
         connection.writeLine(TransferProtocol.FAILED + Causes.describe(wrong));
         throw wrong;
@@ -265,11 +292,11 @@ public final class RestoreReceiver implements Closeable {
   }
 
   /** Receives the snapshots of the logical node's source nodes, and imports this node's rows. */
-  private void take(TransferConnection connection) throws IOException {
+  private void take(FileReceiver files) throws IOException {
     try (Disk disk = directory.lock()) {
       clear(disk);
       for (int copy = 0; copy < copies; copy++) {
-        var _ = ReceivedFile.receive(connection, disk, ReceivedFile.name(0, copy));
+        var _ = files.receive(disk, ReceivedFile.name(0, copy));
       }
     }
     try (InitialWal log = new InitialWal(directory.lock(), assignment.kept())) {

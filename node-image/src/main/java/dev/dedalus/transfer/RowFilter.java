@@ -8,7 +8,10 @@ import dev.dedalus.wal.SegmentHeader;
 import dev.dedalus.wal.SnapshotFile;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Selects and converts the rows that a node imports from the snapshot files of a source node. Rows
@@ -105,6 +108,14 @@ final class RowFilter {
   /** Returns the new names of the source's relations that are not discarded. */
   List<String> inherited() {
     return inherited;
+  }
+
+  /** Returns the indexes in the node's header of the relations that get rows from the source. */
+  Set<Integer> targets() {
+    return Arrays.stream(numbers)
+        .filter(number -> number != NONE)
+        .boxed()
+        .collect(Collectors.toSet());
   }
 
   /** Returns whether different rows of the current row's relation can become the same row. */

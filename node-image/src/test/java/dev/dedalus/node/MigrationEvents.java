@@ -43,6 +43,10 @@ final class MigrationEvents {
     PAUSE_EXPIRES,
     OLD_NODE_FAILS,
     NEW_NODE_FAILS,
+    /** A new node reads from an old node directly. */
+    DIRECT_READ,
+    /** A direct connection has failed, and the coordinator relays the files. */
+    RELAY,
     DELTA_INSERTS,
     DELTA_DELETES,
     /** The coordinator's successor starts again. */
@@ -85,6 +89,8 @@ final class MigrationEvents {
     require(missing, Event.PAUSE_EXPIRES, Phase.LAST_DELTA, Phase.LAST_DELTA);
     require(missing, Event.ROUTER_LEFT_OUT, Phase.BULK_COPY, Phase.BULK_COPY);
     require(missing, Event.FENCED_NODE_FAILS, Phase.LAST_DELTA, Phase.AFTER_COMMIT);
+    require(missing, Event.DIRECT_READ, Phase.BULK_COPY, Phase.LAST_DELTA);
+    require(missing, Event.RELAY, Phase.BULK_COPY, Phase.LAST_DELTA);
     require(missing, Event.DELTA_INSERTS, Phase.DELTAS, Phase.LAST_DELTA);
     require(missing, Event.DELTA_DELETES, Phase.DELTAS, Phase.LAST_DELTA);
     require(missing, Event.RETRY, Phase.BULK_COPY, Phase.BETWEEN_RELEASES);

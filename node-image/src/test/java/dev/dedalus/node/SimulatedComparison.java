@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.replicas.ReplicaComparison;
+import dev.dedalus.transfer.SimulatedDataNetwork;
 import dev.dedalus.transfer.SimulatedPort;
 import dev.dedalus.transfer.SimulatedScheduler;
 import java.io.IOException;
@@ -31,9 +32,10 @@ final class SimulatedComparison implements AutoCloseable {
     this.plan = plan;
     this.scheduler = new SimulatedScheduler(random);
     Map<String, Endpoint> ports = new TreeMap<>();
+    SimulatedDataNetwork network = new SimulatedDataNetwork(scheduler, random, () -> {});
     for (PhysicalNode node : plan.logged()) {
       SimulatedPort port = new SimulatedPort(scheduler);
-      sources.add(new SimulatedSource(scheduler, port, plan, node, _ -> {}, random));
+      sources.add(new SimulatedSource(scheduler, port, network, plan, node, _ -> {}, random));
       ports.put(node.name(), port);
     }
     int crashes = plan.crashes();

@@ -6,6 +6,8 @@ import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.admin.transfer.ShardHost;
+import dev.dedalus.admin.transfer.Spool;
+import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.history.Operation;
@@ -20,6 +22,7 @@ import dev.dedalus.plan.PaxosResize;
 import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.replication.RuleChange;
+import dev.dedalus.transfer.SimulatedDataNetwork;
 import dev.dedalus.transfer.SimulatedPort;
 import dev.dedalus.transfer.SimulatedScheduler;
 import dev.dedalus.transfer.SimulatedScheduler.SimulatedProcess;
@@ -108,6 +111,7 @@ final class SimulatedMigration implements AutoCloseable {
   /** Empty if the old routers stop instead, as they do for released node images. */
   private final Optional<SimulatedCutover> cutover;
 
+  private final SimulatedDataNetwork network;
   private final List<Operation> held = new ArrayList<>();
   private final List<SimulatedSource> sources = new ArrayList<>();
   private final List<SimulatedTarget> waiting = new ArrayList<>();
@@ -146,6 +150,7 @@ final class SimulatedMigration implements AutoCloseable {
     this.events = events;
     this.random = random;
     this.scheduler = new SimulatedScheduler(random);
+    this.network = new SimulatedDataNetwork(scheduler, random, () -> note(Event.DIRECT_READ));
     this.coordinator = scheduler.process();
     boolean fences =
         switch (mistake) {
@@ -207,7 +212,7 @@ final class SimulatedMigration implements AutoCloseable {
     crashesBefore = from.crashes();
     for (PhysicalNode node : from.logged()) {
       SimulatedPort port = new SimulatedPort(scheduler);
-      sources.add(new SimulatedSource(scheduler, port, from, node, this::note, random));
+      sources.add(new SimulatedSource(scheduler, port, network, from, node, this::note, random));
     }
     if (mistake == Mistake.ONE_LEFT_OUT) {
       sources.remove(random.nextInt(sources.size()));
@@ -217,6 +222,7 @@ final class SimulatedMigration implements AutoCloseable {
         SimulatedTarget target =
             new SimulatedTarget(
                 scheduler,
+                network,
                 next,
                 node,
                 () -> after.isPresent(),
@@ -266,8 +272,10 @@ final class SimulatedMigration implements AutoCloseable {
   }
 
   private void coordinate(boolean calm) throws IOException {
+    TransferContext context =
+        new TransferContext(scheduler, new Spool(0), Optional.empty(), _ -> note(Event.RELAY));
     RestoreCoordinator restore =
-        new RestoreCoordinator(SimulatedTarget.ID, targetNames, targetPorts, conversion, scheduler);
+        new RestoreCoordinator(SimulatedTarget.ID, targetNames, targetPorts, conversion, context);
     if (after.isPresent()) {
       var _ = restore.release();
       return;
@@ -419,7 +427,8 @@ final class SimulatedMigration implements AutoCloseable {
     plan.start(node, wal);
     waiting.remove(target);
     released.add(
-        new SimulatedSource(scheduler, target.port(), plan, node, any -> disturbed = true, random));
+        new SimulatedSource(
+            scheduler, target.port(), network, plan, node, any -> disturbed = true, random));
     if (waiting.isEmpty()) {
       enter(Phase.RELEASED);
       // A relation that the next program adds starts with its init rows.

@@ -2,6 +2,7 @@ package dev.dedalus.node;
 
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.transfer.PausableNode;
+import dev.dedalus.transfer.SimulatedDataNetwork;
 import dev.dedalus.transfer.SimulatedPort;
 import dev.dedalus.transfer.SimulatedScheduler;
 import dev.dedalus.transfer.SimulatedScheduler.SimulatedProcess;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 final class SimulatedSource implements PausableNode {
   private final SimulatedScheduler scheduler;
   private final SimulatedPort port;
+  private final SimulatedDataNetwork network;
   private final SimulatedPlan plan;
   private final PhysicalNode node;
   private final MemoryWal wal;
@@ -29,12 +31,14 @@ final class SimulatedSource implements PausableNode {
   SimulatedSource(
       SimulatedScheduler scheduler,
       SimulatedPort port,
+      SimulatedDataNetwork network,
       SimulatedPlan plan,
       PhysicalNode node,
       Consumer<MigrationEvents.Event> events,
       SplittableRandom random) {
     this.scheduler = scheduler;
     this.port = port;
+    this.network = network;
     this.plan = plan;
     this.node = node;
     this.wal = plan.log(node);
@@ -73,7 +77,8 @@ final class SimulatedSource implements PausableNode {
       process = scheduler.process();
       var listener = port.listen(process);
       var sessions = process.singleThread();
-      process.start(() -> SnapshotServer.serve(listener, this, sessions));
+      var direct = network.of("source-" + node.name(), process);
+      process.start(() -> SnapshotServer.serve(listener, this, direct, sessions));
     }
   }
 

@@ -12,6 +12,7 @@ import dev.dedalus.transfer.DeltaReceiver;
 import dev.dedalus.transfer.RestoreDirectory;
 import dev.dedalus.transfer.RestoreReceiver;
 import dev.dedalus.transfer.RowAssignment;
+import dev.dedalus.transfer.SimulatedDataNetwork;
 import dev.dedalus.transfer.SimulatedPort;
 import dev.dedalus.transfer.SimulatedScheduler;
 import dev.dedalus.transfer.SimulatedScheduler.SimulatedProcess;
@@ -43,18 +44,21 @@ final class SimulatedTarget implements RestoreDirectory, StorageEnvironment {
   private final SplittableRandom random;
   private final SimulatedDisk disk;
   private final SimulatedPort port;
+  private final SimulatedDataNetwork network;
   private SimulatedProcess process;
   private Optional<RecordedRows> loaded = Optional.empty();
   private boolean exited;
 
   SimulatedTarget(
       SimulatedScheduler scheduler,
+      SimulatedDataNetwork network,
       Placement placement,
       PhysicalNode node,
       BooleanSupplier committed,
       LongSupplier nowMillis,
       SplittableRandom random) {
     this.scheduler = scheduler;
+    this.network = network;
     this.placement = placement;
     this.node = node;
     this.committed = committed;
@@ -132,7 +136,13 @@ final class SimulatedTarget implements RestoreDirectory, StorageEnvironment {
     } else if (RestoreReceiver.isAwaited(this, false)) {
       RowAssignment assignment = new RowAssignment(placement, node, "");
       RestoreReceiver receiver =
-          new RestoreReceiver(port.listen(process), this, assignment, ID, process);
+          new RestoreReceiver(
+              port.listen(process),
+              this,
+              assignment,
+              ID,
+              network.of(node.name(), process),
+              process);
       Optional<DeltaReceiver> deltas = receiver.await();
       if (deltas.isPresent()) {
         deltas.get().closeWith(receiver);

@@ -7,11 +7,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
-import dev.dedalus.frame.WireInput;
-import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Conversion;
 import dev.dedalus.plan.Goals;
@@ -22,22 +19,11 @@ import dev.dedalus.plan.Workload;
 import dev.dedalus.plan.search.Planner;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.wal.ChangeBuffer;
-import dev.dedalus.wal.DirectoryDisk;
-import dev.dedalus.wal.WriteAheadLog;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,7 +34,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Live migrations, backups and restores of shards, over the state transfer protocol. */
 @Timeout(300)
 class ShardTransferIT {
-  private static final String ID = "a0b1c2d3e4f5";
   private static final int CHANGES = 400;
 
   /** So few that deltas delete many rows, and that several sources have the same row. */
@@ -60,19 +45,15 @@ class ShardTransferIT {
 
   @TempDir private Path scratch = Path.of("");
   @TempDir private Path directory = Path.of("");
-  private final ExecutorService threads =
-      Executors.newCachedThreadPool(Thread.ofPlatform().daemon().factory());
-  private final List<SnapshotServer> servers = new ArrayList<>();
-  private final List<Future<?>> targets = new ArrayList<>();
+  private final LoopbackNodes nodes = new LoopbackNodes();
 
   @AfterEach
-  void stop() {
-    servers.forEach(SnapshotServer::close);
-    threads.shutdown();
+  void stop() throws IOException {
+    nodes.close();
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 1, 8, 3", "1, 2, 4, 2", "8, 3, 16, 2", "4, 3, 4, 1"})
+  @CsvSource({"1, 1, 8, 3", "1, 2, 4, 2", "8, 3, 16, 2", "4, 3, 4, 1", "1, 3, 1, 1"})
   void everyShardFollowsItsAncestor(int shards, int partitions, int newShards, int newPartitions)
       throws Exception {
     Placement from = placement(shards == 1 ? UNDECLARED : TEXT, shards, partitions);
@@ -81,7 +62,7 @@ class ShardTransferIT {
 
     try (PreCopyTransfer transfer =
         new PreCopyTransfer(coordinator(to), Optional.empty(), List.of())) {
-      transfer.begin(sources.nodes(), serve(sources));
+      transfer.begin(sources.nodes(), nodes.serve(sources));
       for (int pass = 0; pass < 2; pass++) {
         var _ = sources.change(CHANGES, KEYS);
         transfer.follow();
@@ -89,7 +70,7 @@ class ShardTransferIT {
       transfer.release();
     }
 
-    awaitTargets();
+    nodes.awaitTargets();
     sources.assertTransferred(to, directory);
   }
 
@@ -105,7 +86,7 @@ class ShardTransferIT {
     try (PreCopyTransfer transfer =
         new PreCopyTransfer(
             coordinator(to, ShardedStore.conversion(from, to)), Optional.empty(), List.of())) {
-      transfer.begin(sources.nodes(), serve(sources));
+      transfer.begin(sources.nodes(), nodes.serve(sources));
       for (int pass = 0; pass < 4; pass++) {
         var _ = sources.change(CHANGES, keys);
         transfer.follow();
@@ -113,7 +94,7 @@ class ShardTransferIT {
       transfer.release();
     }
 
-    awaitTargets();
+    nodes.awaitTargets();
     sources.assertConverted(to, directory);
   }
 
@@ -123,10 +104,10 @@ class ShardTransferIT {
 
     try (BackupFile backup = BackupFile.open(STORED)) {
       Conversion conversion = backup.archive().program().conversionTo(to.program());
-      var _ = coordinator(to, conversion).run(backup, new Unrecorded());
+      var _ = coordinator(to, conversion).run(backup, new LoopbackNodes.Unrecorded());
     }
 
-    awaitTargets();
+    nodes.awaitTargets();
     new SourceNodes(placement(TEXT, 4, 3), scratch)
         .change(CHANGES, KEYS)
         .assertConverted(to, directory);
@@ -142,7 +123,7 @@ class ShardTransferIT {
             .plan();
     SourceNodes sources = new SourceNodes(plan.placement(), scratch).change(CHANGES, KEYS);
     Path file = scratch.resolve("store.backup");
-    var _ = Backup.take("store", plan, serve(sources), file);
+    var _ = Backup.take("store", plan, nodes.serve(sources), file);
     if (Boolean.getBoolean("accept") && !Files.exists(STORED)) {
       Files.copy(file, STORED);
     }
@@ -150,10 +131,10 @@ class ShardTransferIT {
 
     try (BackupFile backup = BackupFile.open(file)) {
       assertEquals(ShardScheme.of(plan.placement()), backup.contents().sharding());
-      assertEquals(to.nodes().size(), coordinator(to).run(backup, new Unrecorded()));
+      assertEquals(to.nodes().size(), coordinator(to).run(backup, new LoopbackNodes.Unrecorded()));
     }
 
-    awaitTargets();
+    nodes.awaitTargets();
     sources.assertTransferred(to, directory);
   }
 
@@ -172,76 +153,12 @@ class ShardTransferIT {
         .assertTransferred(to, directory);
   }
 
-  private static final class Unrecorded implements RestoreCoordinator.Completion {
-    @Override
-    public boolean isComplete() {
-      return false;
-    }
-
-    @Override
-    public void complete() {}
-  }
-
-  private Map<String, Endpoint> serve(SourceNodes sources) throws IOException {
-    Map<String, Endpoint> endpoints = new TreeMap<>();
-    for (String name : sources.nodes().keySet()) {
-      servers.add(SnapshotServer.start(0, Optional.of(sources.node(name))));
-      endpoints.put(name, endpoint(servers.getLast().port().orElseThrow()));
-    }
-    return endpoints;
-  }
-
   private RestoreCoordinator coordinator(Placement to) throws IOException {
     return coordinator(to, Conversion.NONE);
   }
 
   private RestoreCoordinator coordinator(Placement to, Conversion conversion) throws IOException {
-    Map<String, Endpoint> endpoints = new TreeMap<>();
-    for (PhysicalNode node : to.nodes()) {
-      Path wal = directory.resolve(node.name());
-      RowAssignment assignment = new RowAssignment(to, node, "after");
-      RestoreReceiver receiver = RestoreReceiver.open(0, wal, assignment, ID);
-      endpoints.put(node.name(), endpoint(receiver.port()));
-      targets.add(threads.submit(() -> receive(receiver, assignment, wal)));
-    }
-    return new RestoreCoordinator(ID, Backup.hosts(to), endpoints, conversion);
-  }
-
-  private static boolean receive(RestoreReceiver receiver, RowAssignment assignment, Path wal)
-      throws IOException {
-    try (receiver) {
-      Optional<DeltaReceiver> deltas = receiver.await();
-      if (deltas.isPresent()) {
-        try (DeltaReceiver rows = deltas.get();
-            WriteAheadLog log = SourceNodes.open(DirectoryDisk.take(wal), assignment.kept())) {
-          rows.await(log.lifeMillis() + 1, new WalSink(log, new ChangeBuffer()));
-        }
-      }
-      return deltas.isPresent();
-    }
-  }
-
-  private record WalSink(WriteAheadLog log, ChangeBuffer changes) implements DeltaReceiver.Sink {
-    /** Consumes the row, as an engine does. */
-    @Override
-    public void row(int relation, boolean comes, WireInput row) {
-      changes.add(relation, comes, row);
-      row.skip(row.left());
-    }
-
-    @Override
-    public void keep() throws IOException {
-      log.write(changes, log.lifeMillis());
-    }
-  }
-
-  private void awaitTargets() throws Exception {
-    for (Future<?> target : targets) {
-      var _ = target.get();
-    }
-  }
-
-  private static Endpoint endpoint(int port) {
-    return Endpoint.at(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+    return new RestoreCoordinator(
+        LoopbackNodes.ID, Backup.hosts(to), nodes.targets(to, directory), conversion);
   }
 }

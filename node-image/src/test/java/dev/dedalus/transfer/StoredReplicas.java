@@ -3,6 +3,7 @@ package dev.dedalus.transfer;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.engine.io.WalSchema;
+import dev.dedalus.node.NodeSettings;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.value.Row;
@@ -78,6 +79,10 @@ final class StoredReplicas implements AutoCloseable {
                   InetAddress.getLoopbackAddress(), servers.getLast().port().orElseThrow())));
       write(node, true, "at", Value.of(5));
     }
+  }
+
+  PausableNode node(String name) {
+    return Objects.requireNonNull(wals.get(NodeSettings.find(placement, name).orElseThrow()));
   }
 
   /** Inserts a row into shard 1 of a replica. */

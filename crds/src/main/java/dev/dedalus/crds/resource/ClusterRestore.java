@@ -5,6 +5,9 @@ import dev.dedalus.admin.backup.DurableNodes;
 import dev.dedalus.admin.backup.FaultTolerance;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
+import dev.dedalus.admin.transfer.Scheduler;
+import dev.dedalus.admin.transfer.SnapshotSource;
+import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.crds.Restore;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Conversion;
@@ -70,7 +73,15 @@ public record ClusterRestore(
    * @return the number of nodes that were told to start
    */
   public int send(BackupArchive backup, Conversion conversion) throws IOException {
-    return coordinator(conversion).run(backup, this);
+    return send(backup, conversion, TransferContext.ofCommand(Scheduler.SYSTEM));
+  }
+
+  /** Like {@link #send(BackupArchive, Conversion)}, for a Job whose files the nodes can fetch. */
+  public int send(SnapshotSource backup, Conversion conversion, TransferContext context)
+      throws IOException {
+    return new RestoreCoordinator(
+            awaitedId, DurableNodes.of(placement), endpoints, conversion, context)
+        .run(backup, this);
   }
 
   /**
@@ -79,11 +90,8 @@ public record ClusterRestore(
    * @return the number of nodes that were told to start
    */
   public int release() throws IOException {
-    return coordinator(Conversion.NONE).release();
-  }
-
-  private RestoreCoordinator coordinator(Conversion conversion) {
-    return new RestoreCoordinator(awaitedId, DurableNodes.of(placement), endpoints, conversion);
+    return new RestoreCoordinator(awaitedId, DurableNodes.of(placement), endpoints, Conversion.NONE)
+        .release();
   }
 
   @Override

@@ -10,6 +10,11 @@ import javax.net.ssl.TrustManager;
 public final class TlsContexts {
   private TlsContexts() {}
 
+  /** Returns a key manager that presents an identity, for a context with other rules of trust. */
+  public static KeyManager keyManager(TlsIdentity identity) {
+    return new IdentityKeyManager(identity);
+  }
+
   /**
    * Creates a context for clients and servers. It checks host names only if an engine or socket
    * asks for endpoint identification. It shares no resumable sessions with other contexts.

@@ -10,6 +10,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.tls.FileContent;
 import dev.dedalus.tls.Reloader;
 import dev.dedalus.tls.TlsFailures;
+import dev.dedalus.tls.TlsIdentity;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.Socket;
@@ -149,6 +150,11 @@ public final class PeerTls implements AutoCloseable {
         current.trust().authorities().stream().map(TlsStatus.Certificate::of).toList(),
         plaintextConnections.get(),
         reloader.error());
+  }
+
+  /** The present certificate and key. */
+  public TlsIdentity identity() {
+    return current().identity();
   }
 
   /** The status of a node, which has no client port. */

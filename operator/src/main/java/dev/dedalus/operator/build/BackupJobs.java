@@ -7,6 +7,7 @@ import dev.dedalus.crds.ScheduledBackup;
 import dev.dedalus.crds.Tls;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.operator.job.BackupMain;
+import dev.dedalus.operator.job.JobNetwork;
 import dev.dedalus.operator.job.JobSettings;
 import dev.dedalus.operator.job.JobTask;
 import io.fabric8.kubernetes.api.model.Affinity;
@@ -251,6 +252,12 @@ public record BackupJobs(Blueprint blueprint, String image) {
         .withName(JobSettings.VARIABLE)
         // Kubernetes would expand $(NAME).
         .withValue(settings.toJson().replace("$", "$$"))
+        .endEnv()
+        .addNewEnv()
+        .withName(JobNetwork.ADDRESS_VARIABLE)
+        .withNewValueFrom()
+        .withNewFieldRef("v1", "status.podIP")
+        .endValueFrom()
         .endEnv()
         .withResources(resources(Resources.ofJob(), resources))
         .withTerminationMessagePolicy("FallbackToLogsOnError")

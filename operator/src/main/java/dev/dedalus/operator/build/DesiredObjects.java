@@ -5,6 +5,7 @@ import dev.dedalus.crds.resource.PlanSpec.PlannedPart;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
+import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,8 @@ public final class DesiredObjects {
 
   /**
    * The objects of both plans during a migration. Objects that have the same name in both plans,
-   * such as disruption budgets, are those of the old plan.
+   * such as disruption budgets, are those of the old plan. A NetworkPolicy of that kind allows the
+   * connections of both plans, so that the new pods can connect before the cutover.
    *
    * @param revision see {@link #of(Blueprint, String)}
    */
@@ -31,6 +33,11 @@ public final class DesiredObjects {
     }
     Map<String, HasMetadata> objects = new LinkedHashMap<>();
     of(now, revision).forEach(object -> objects.put(key(object), object));
+    TransferPolicies.ofMigration(now, next).forEach(policy -> objects.put(key(policy), policy));
+    for (NetworkPolicy policy : policies(next)) {
+      objects.computeIfPresent(
+          key(policy), (_, old) -> NetworkPolicies.union((NetworkPolicy) old, policy));
+    }
     for (HasMetadata object : of(next)) {
       boolean waits =
           stage == MigrationStage.NODES && object.getMetadata().getName().equals(next.routerSet());
@@ -83,8 +90,8 @@ public final class DesiredObjects {
     objects.add(PodServiceAccount.of(blueprint));
     objects.add(PeerService.of(blueprint));
     objects.add(ClientService.of(blueprint, revision));
-    NetworkPolicies.of(blueprint)
-        .forEach(policy -> objects.add(MeshPolicy.extend(policy, blueprint.spec().mesh())));
+    objects.addAll(policies(blueprint));
+    objects.addAll(TransferPolicies.ofJobs(blueprint));
     objects.addAll(budgets(blueprint));
     for (PlannedPart part : blueprint.plan().components()) {
       Stream.iterate(0, instance -> instance < part.instances(), instance -> instance + 1)
@@ -92,6 +99,12 @@ public final class DesiredObjects {
     }
     objects.add(RouterStatefulSet.of(blueprint));
     return objects;
+  }
+
+  private static List<NetworkPolicy> policies(Blueprint blueprint) {
+    return NetworkPolicies.of(blueprint).stream()
+        .map(policy -> MeshPolicy.extend(policy, blueprint.spec().mesh()))
+        .toList();
   }
 
   /** The disruption budgets of the routers and of each component, in that order. */

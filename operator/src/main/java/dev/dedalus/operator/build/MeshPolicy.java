@@ -12,12 +12,18 @@ import org.jspecify.annotations.Nullable;
 final class MeshPolicy {
   private MeshPolicy() {}
 
+  /** Returns the ports on which a mesh's proxies carry the traffic between pods. */
+  static List<NetworkPolicyPort> tunnels(@Nullable Mesh mesh) {
+    return mesh == null
+        ? List.of()
+        : mesh.tunnelPorts().stream().map(port -> NetworkPolicies.port("TCP", port)).toList();
+  }
+
   static NetworkPolicy extend(NetworkPolicy policy, @Nullable Mesh mesh) {
     if (mesh == null) {
       return policy;
     }
-    List<NetworkPolicyPort> tunnels =
-        mesh.tunnelPorts().stream().map(port -> NetworkPolicies.port("TCP", port)).toList();
+    List<NetworkPolicyPort> tunnels = tunnels(mesh);
     NetworkPolicy extended = new NetworkPolicyBuilder(policy).build();
     extended.getSpec().getIngress().forEach(rule -> rule.getPorts().addAll(tunnels));
     // The rule for DNS names no destination, so a tunnel port in it would open the whole cluster.

@@ -21,8 +21,9 @@ import java.util.stream.Stream;
 
 /**
  * Builds a NetworkPolicy for each part and one for the routers. They allow the plan's channels,
- * routers to every part for the storage quota, clients to the routers' client port, the operator
- * and Prometheus to the health port, and DNS, and nothing else.
+ * routers to every part for the storage quota, routers to each other (also those of another plan),
+ * clients to the routers' client port, the operator and Prometheus to the health port, and DNS, and
+ * nothing else.
  */
 final class NetworkPolicies {
   private final Blueprint blueprint;
@@ -40,6 +41,20 @@ final class NetworkPolicies {
     List<NetworkPolicyIngressRule> clients = ClientIngress.of(blueprint.spec().access());
     all.add(policies.policy(blueprint.names().routers(), PlannedChannel.ROUTER, clients));
     return all;
+  }
+
+  /** Returns a policy with the rules of two policies that select the same pods. */
+  static NetworkPolicy union(NetworkPolicy first, NetworkPolicy second) {
+    return new NetworkPolicyBuilder(first)
+        .editSpec()
+        .withIngress(union(first.getSpec().getIngress(), second.getSpec().getIngress()))
+        .withEgress(union(first.getSpec().getEgress(), second.getSpec().getEgress()))
+        .endSpec()
+        .build();
+  }
+
+  private static <T> List<T> union(List<T> first, List<T> second) {
+    return Stream.concat(first.stream(), second.stream()).distinct().toList();
   }
 
   private NetworkPolicy policy(String name, String end, List<NetworkPolicyIngressRule> more) {
@@ -111,7 +126,9 @@ final class NetworkPolicies {
     Stream<PlannedChannel> quotaQueries =
         blueprint.plan().components().stream()
             .map(part -> new PlannedChannel(PlannedChannel.ROUTER, part.name()));
-    return Stream.concat(blueprint.plan().channels().stream(), quotaQueries)
+    PlannedChannel forwarding = new PlannedChannel(PlannedChannel.ROUTER, PlannedChannel.ROUTER);
+    return Stream.of(blueprint.plan().channels().stream(), quotaQueries, Stream.of(forwarding))
+        .flatMap(Function.identity())
         .map(other)
         .filter(end -> !end.isEmpty())
         .sorted()

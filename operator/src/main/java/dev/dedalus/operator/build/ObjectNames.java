@@ -67,6 +67,11 @@ public record ObjectNames(String protocol, String move, boolean keepsPartNames) 
     return fit(part, "part");
   }
 
+  /** Returns the name of a {@link TransferPolicies policy for state transfers}. */
+  String transfer(String kind, String end) {
+    return fit(kind, end);
+  }
+
   /** Of the account that pods run under. */
   public String account() {
     return fit("node", "");

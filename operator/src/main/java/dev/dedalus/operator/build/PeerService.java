@@ -12,19 +12,33 @@ final class PeerService {
   private PeerService() {}
 
   static Service of(Blueprint blueprint) {
-    return new ServiceBuilder()
-        .withMetadata(CommonMetadata.of(blueprint, blueprint.names().peers()))
-        .withNewSpec()
-        .withClusterIP("None")
-        .withPublishNotReadyAddresses(true)
-        .withSelector(blueprint.labels().ofProtocol())
-        .addNewPort()
-        .withName("peers")
-        .withProtocol("TCP")
-        .withPort(Ports.PEERS)
-        .withTargetPort(new IntOrString("peers"))
-        .endPort()
-        .endSpec()
-        .build();
+    ServiceBuilder service =
+        new ServiceBuilder()
+            .withMetadata(CommonMetadata.of(blueprint, blueprint.names().peers()))
+            .withNewSpec()
+            .withClusterIP("None")
+            .withPublishNotReadyAddresses(true)
+            .withSelector(blueprint.labels().ofProtocol())
+            .addNewPort()
+            .withName("peers")
+            .withProtocol("TCP")
+            .withPort(Ports.PEERS)
+            .withTargetPort(new IntOrString("peers"))
+            .endPort()
+            .endSpec();
+    // A mesh carries only the ports that a Service declares.
+    if (blueprint.spec().mesh() != null) {
+      service
+          .editSpec()
+          .addNewPort()
+          .withName("data")
+          .withProtocol("TCP")
+          .withAppProtocol("tcp")
+          .withPort(Ports.DATA)
+          .withTargetPort(new IntOrString(Ports.DATA))
+          .endPort()
+          .endSpec();
+    }
+    return service.build();
   }
 }

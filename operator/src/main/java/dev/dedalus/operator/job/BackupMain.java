@@ -2,13 +2,19 @@ package dev.dedalus.operator.job;
 
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.s3.BackupStore;
+import dev.dedalus.admin.transfer.DataNetwork;
 import dev.dedalus.admin.transfer.Scheduler;
+import dev.dedalus.admin.transfer.Spool;
+import dev.dedalus.admin.transfer.TransferContext;
+import dev.dedalus.admin.transfer.TransferProtocol;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The main class of a Job's container. Its only argument is a {@link JobTask}. */
 public final class BackupMain {
@@ -48,6 +54,18 @@ public final class BackupMain {
     System.exit(status);
   }
 
+  private static TransferContext context() throws IOException {
+    DataNetwork network =
+        JobNetwork.create(
+            new InetSocketAddress(TransferProtocol.DATA_PORT),
+            Optional.ofNullable(System.getenv(JobNetwork.ADDRESS_VARIABLE)));
+    return new TransferContext(
+        Scheduler.SYSTEM,
+        new Spool(Spool.POD_BYTES_MAX),
+        Optional.of(network),
+        warning -> System.err.println("warning: " + warning));
+  }
+
   /**
    * Runs a task.
    *
@@ -58,14 +76,15 @@ public final class BackupMain {
     JobCluster cluster = new JobCluster(api, settings);
     if (task == JobTask.BACKUP) {
       try (BackupStore store = settings.store(secret)) {
-        return new BackupRun(cluster, store, Scheduler.SYSTEM).run();
+        return new BackupRun(cluster, store, context()).run();
       }
     }
     Path download = Files.createTempFile("dedalus-", ".backup");
     try {
       RestoreRun run =
           new RestoreRun(cluster, Objects.requireNonNull(settings.restore()), secret, download);
-      JobResult result = task == JobTask.RESTORE ? run.restore(Path.of(ALIGNED)) : run.resolve();
+      JobResult result =
+          task == JobTask.RESTORE ? run.restore(Path.of(ALIGNED), context()) : run.resolve();
       if (task == JobTask.DOWNLOAD) {
         Files.move(download, Path.of(DOWNLOADED));
       }

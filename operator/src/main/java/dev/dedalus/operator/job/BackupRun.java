@@ -8,6 +8,7 @@ import dev.dedalus.admin.s3.BackupStore;
 import dev.dedalus.admin.s3.Retention;
 import dev.dedalus.admin.s3.S3Url;
 import dev.dedalus.admin.transfer.Scheduler;
+import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.crds.ScheduledBackup;
 import dev.dedalus.crds.Tls;
 import dev.dedalus.crds.status.ProtocolStatus;
@@ -19,7 +20,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** One attempt at a scheduled backup. */
-record BackupRun(JobCluster cluster, BackupStore store, Scheduler scheduler) {
+record BackupRun(JobCluster cluster, BackupStore store, TransferContext context) {
   /** A backup interrupts a migration's copy, but a stalled migration must not prevent backups. */
   static final Duration MIGRATION_WAIT_MAX = Duration.ofMinutes(10);
 
@@ -32,7 +33,7 @@ record BackupRun(JobCluster cluster, BackupStore store, Scheduler scheduler) {
     JobCluster.Nodes nodes = cluster.nodes(plan);
     Optional<String> owner = Optional.of(Sha256.hex(settings.uid(), OWNER_BYTES));
     BackupWriter.Taken taken =
-        new BackupWriter(settings.protocol(), nodes.plan(), nodes.endpoints())
+        new BackupWriter(settings.protocol(), nodes.plan(), nodes.endpoints(), context)
             .take(
                 BackupWriter.Coverage.AVAILABLE_NODES,
                 manifest -> {
@@ -52,6 +53,7 @@ record BackupRun(JobCluster cluster, BackupStore store, Scheduler scheduler) {
   }
 
   private String awaitActivePlan() throws IOException {
+    Scheduler scheduler = context.scheduler();
     long start = scheduler.nanos();
     ProtocolStatus status = cluster.protocol().getStatus();
     while (status.migration() != null

@@ -1,9 +1,11 @@
 package dev.dedalus.operator.job;
 
 import dev.dedalus.admin.backup.BackupArchive;
+import dev.dedalus.admin.backup.ServedBackup;
 import dev.dedalus.admin.s3.BackupStore;
 import dev.dedalus.admin.s3.S3Url;
 import dev.dedalus.admin.transfer.ReplicaPositions;
+import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.ClusterRestore;
 import dev.dedalus.placement.Placement;
@@ -39,7 +41,7 @@ record RestoreRun(JobCluster cluster, JobSettings.Wanted wanted, Path secret, Pa
    *
    * @param aligned the file that replaces the backup, if an earlier container has written it
    */
-  JobResult restore(Path aligned) throws IOException {
+  JobResult restore(Path aligned, TransferContext context) throws IOException {
     String planName = Objects.requireNonNull(wanted.plan());
     JobCluster.Nodes nodes = cluster.nodes(planName);
     Placement placement = nodes.plan().placement();
@@ -61,7 +63,9 @@ record RestoreRun(JobCluster cluster, JobSettings.Wanted wanted, Path secret, Pa
       if (obstacle.isPresent()) {
         return new JobResult(null, null, obstacle.get());
       }
-      var _ = restore.send(backup, conversion);
+      try (ServedBackup served = new ServedBackup(backup, context.network().orElseThrow())) {
+        var _ = restore.send(served, conversion, context);
+      }
       return object.isPresent() ? describe(backup, object.get()) : new JobResult(null, null);
     }
   }

@@ -5,7 +5,10 @@ import dev.dedalus.admin.plan.RecordedProgram;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
+import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.admin.transfer.ShardHost;
+import dev.dedalus.admin.transfer.Spool;
+import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.admin.transfer.TransferProtocol;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.PodEndpoint;
@@ -29,15 +32,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jboss.logging.Logger;
 
 /** Creates the state transfers between the pods of two plans. */
 record PodTransfers(KubernetesClient client) {
-  /** Prepares a transfer, without connecting to any pod. */
-  PreCopyTransfer create(Blueprint from, Blueprint to) throws IOException {
+  private static final Logger LOG = Logger.getLogger(PodTransfers.class);
+
+  /**
+   * Prepares a transfer, without connecting to any pod.
+   *
+   * @param spool the operator's temporary space, which all its transfers share
+   */
+  PreCopyTransfer create(Blueprint from, Blueprint to, Spool spool) throws IOException {
     Optional<SchemaChange> change = RecordedState.change(from.plan(), to.plan());
     Conversion conversion = change.map(SchemaChange::conversion).orElse(Conversion.NONE);
+    TransferContext context =
+        new TransferContext(
+            Scheduler.SYSTEM,
+            spool,
+            Optional.empty(),
+            warning -> LOG.warnf("%s/%s: %s", to.namespace(), to.protocol(), warning));
     return new PreCopyTransfer(
-        coordinator(to, conversion), change.flatMap(SchemaChange::resize), logs(from, to));
+        new RestoreCoordinator(id(to), nodes(to), ports(to), conversion, context),
+        change.flatMap(SchemaChange::resize),
+        logs(from, to));
   }
 
   /** Performs the bulk copy of a transfer from the pods of a plan. */
@@ -47,7 +65,7 @@ record PodTransfers(KubernetesClient client) {
 
   /** Starts the nodes of a committed plan over new connections. */
   void release(Blueprint to) throws IOException {
-    var _ = coordinator(to, Conversion.NONE).release();
+    var _ = new RestoreCoordinator(id(to), nodes(to), ports(to), Conversion.NONE).release();
   }
 
   /** Returns the logs whose replicas must be at one position, because the program changes. */
@@ -74,8 +92,8 @@ record PodTransfers(KubernetesClient client) {
         new ByteArrayInputStream(Base64.getDecoder().decode(packed)), "in ConfigMap " + name);
   }
 
-  private RestoreCoordinator coordinator(Blueprint to, Conversion conversion) {
-    return new RestoreCoordinator(String.valueOf(to.move()), nodes(to), ports(to), conversion);
+  private static String id(Blueprint to) {
+    return String.valueOf(to.move());
   }
 
   private static SortedMap<String, ShardHost> nodes(Blueprint blueprint) {

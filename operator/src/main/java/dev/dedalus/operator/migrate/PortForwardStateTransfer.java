@@ -3,6 +3,7 @@ package dev.dedalus.operator.migrate;
 import dev.dedalus.admin.cutover.CutoverAttempt;
 import dev.dedalus.admin.cutover.Timeline;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
+import dev.dedalus.admin.transfer.Spool;
 import dev.dedalus.operator.build.Blueprint;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -32,6 +33,7 @@ public final class PortForwardStateTransfer implements StateTransfer, Fencing {
   private static final int UNFENCED_MAX = 256;
 
   private final InstantSource clock;
+  private final Spool spool = new Spool(Spool.POD_BYTES_MAX);
   private final Map<ResourceID, Copy> copies = new ConcurrentHashMap<>();
 
   /** The latest migrations in which a node image had no control port. */
@@ -93,7 +95,7 @@ public final class PortForwardStateTransfer implements StateTransfer, Fencing {
     forget(copy -> copy.hasExpired(clock.instant()));
     abandon(protocol(to));
     PodTransfers pods = new PodTransfers(client);
-    Copy copy = new Copy(move(to), processes, pods.create(from, to));
+    Copy copy = new Copy(move(to), processes, pods.create(from, to, spool));
     Optional.ofNullable(copies.put(protocol(to), copy))
         .filter(Copy::isLoaded)
         .ifPresent(Copy::close);

@@ -7,6 +7,7 @@ import dev.dedalus.admin.transfer.NodeUnavailableException;
 import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.SnapshotClient;
+import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.value.Value.NodeValue;
 import java.io.IOException;
@@ -32,11 +33,13 @@ import java.util.concurrent.Future;
 final class BackupCut {
   private final Placement placement;
   private final Map<String, Endpoint> endpoints;
+  private final TransferContext context;
   private final FaultTolerance tolerance;
   private final SortedMap<String, ShardHost> included;
   private final SortedMap<String, Omission> omitted = new TreeMap<>();
 
-  BackupCut(Placement placement, Map<String, Endpoint> endpoints) {
+  BackupCut(Placement placement, Map<String, Endpoint> endpoints, TransferContext context) {
+    this.context = context;
     this.placement = placement;
     this.endpoints = Map.copyOf(endpoints);
     this.tolerance = new FaultTolerance(placement);
@@ -50,7 +53,7 @@ final class BackupCut {
 
   /** Copies all nodes, or fails. */
   ConsistentSnapshot ofAllNodes() throws IOException {
-    return ConsistentSnapshot.copy(included, endpoints);
+    return ConsistentSnapshot.copy(included, endpoints, Optional.empty(), context);
   }
 
   /**
@@ -120,8 +123,11 @@ final class BackupCut {
   private ConsistentSnapshot ofRemainingNodes() throws IOException {
     Optional<LogCoverage> coverage = LogCoverage.of(placement);
     ConsistentSnapshot copies =
-        ConsistentSnapshot.copyAndReport(
-            included, endpoints, coverage.map(LogCoverage::relations).orElse(List.of()));
+        ConsistentSnapshot.copy(
+            included,
+            endpoints,
+            Optional.of(coverage.map(LogCoverage::relations).orElse(List.of())),
+            context);
     try {
       SortedMap<String, CopyReport> reports = copies.reports();
       Map<NodeValue, String> unready = tolerance.unready(reports);

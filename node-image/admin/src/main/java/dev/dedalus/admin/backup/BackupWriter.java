@@ -2,7 +2,8 @@ package dev.dedalus.admin.backup;
 
 import dev.dedalus.admin.transfer.ConsistentSnapshot;
 import dev.dedalus.admin.transfer.Endpoint;
-import dev.dedalus.admin.transfer.SnapshotSource;
+import dev.dedalus.admin.transfer.Scheduler;
+import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.ShardScheme;
@@ -24,7 +25,8 @@ import java.util.zip.ZipOutputStream;
  * @param protocol the protocol's name
  * @param endpoints the state transfer port of each of the {@link DurableNodes}, by name
  */
-public record BackupWriter(String protocol, Plan plan, Map<String, Endpoint> endpoints) {
+public record BackupWriter(
+    String protocol, Plan plan, Map<String, Endpoint> endpoints, TransferContext context) {
   /** The nodes that a backup must contain. */
   public enum Coverage {
     /** Every node with a WAL. */
@@ -44,13 +46,18 @@ public record BackupWriter(String protocol, Plan plan, Map<String, Endpoint> end
     endpoints = Map.copyOf(endpoints);
   }
 
+  /** Creates the writer of a command. */
+  public BackupWriter(String protocol, Plan plan, Map<String, Endpoint> endpoints) {
+    this(protocol, plan, endpoints, TransferContext.ofCommand(Scheduler.SYSTEM));
+  }
+
   /**
    * Takes a backup.
    *
    * @throws IOException if a necessary node cannot be copied, or the destination fails
    */
   public Taken take(Coverage coverage, BackupDestination destination) throws IOException {
-    BackupCut cut = new BackupCut(plan.placement(), endpoints);
+    BackupCut cut = new BackupCut(plan.placement(), endpoints, context);
     try (ConsistentSnapshot copies =
         switch (coverage) {
           case ALL_NODES -> cut.ofAllNodes();
@@ -79,14 +86,13 @@ public record BackupWriter(String protocol, Plan plan, Map<String, Endpoint> end
     return HexFormat.of().formatHex(id);
   }
 
-  private void write(BackupManifest manifest, SnapshotSource copies, OutputStream out)
+  private void write(BackupManifest manifest, ConsistentSnapshot copies, OutputStream out)
       throws IOException {
-    try (ArchiveStream zip = new ArchiveStream(out)) {
+    try (ArchiveStream zip = new ArchiveStream(out, copies::keepAlive)) {
       zip.add(BackupArchive.MANIFEST, manifest.write());
       zip.add(BackupArchive.PLAN, PlanJson.write(plan).getBytes(StandardCharsets.UTF_8));
       for (String node : copies.nodes().keySet()) {
         zip.putNextEntry(new ZipEntry(BackupArchive.snapshot(node)));
-        var _ = copies.size(node);
         copies.write(node, zip);
         zip.closeEntry();
       }
@@ -97,9 +103,18 @@ public record BackupWriter(String protocol, Plan plan, Map<String, Endpoint> end
 
   /** A ZIP stream whose {@code close} writes nothing, so that a failed upload is not continued. */
   private static final class ArchiveStream extends ZipOutputStream {
-    ArchiveStream(OutputStream out) {
+    private final Runnable beforeWrite;
+
+    ArchiveStream(OutputStream out, Runnable beforeWrite) {
       super(new BufferedOutputStream(out));
+      this.beforeWrite = beforeWrite;
       setLevel(Deflater.BEST_SPEED);
+    }
+
+    @Override
+    public synchronized void write(byte[] bytes, int from, int length) throws IOException {
+      beforeWrite.run();
+      super.write(bytes, from, length);
     }
 
     void add(String name, byte[] bytes) throws IOException {

@@ -3,7 +3,9 @@ package dev.dedalus.admin.backup;
 import dev.dedalus.admin.transfer.ConsistentSnapshot;
 import dev.dedalus.admin.transfer.CopyReport;
 import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.admin.transfer.ShardHost;
+import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.ShardRange;
@@ -69,7 +71,11 @@ public record LogCoverage(Placement placement, List<ReplicatedLog> logs) {
         .values()
         .removeIf(node -> node.logical().equals(lost.logical()) || !node.shards().overlaps(shards));
     try (ConsistentSnapshot copies =
-        ConsistentSnapshot.copyAndReport(others, running, relations())) {
+        ConsistentSnapshot.copy(
+            others,
+            running,
+            Optional.of(relations()),
+            TransferContext.ofCommand(Scheduler.SYSTEM))) {
       SortedMap<String, CopyReport> reports = copies.reports();
       Set<NodeValue> unready =
           placement.nodes().stream()

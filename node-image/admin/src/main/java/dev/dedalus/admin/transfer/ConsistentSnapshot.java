@@ -1,5 +1,6 @@
 package dev.dedalus.admin.transfer;
 
+import dev.dedalus.value.Value.NodeValue;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -7,9 +8,10 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SequencedMap;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -19,67 +21,92 @@ import java.util.function.Predicate;
  * sent. The result equals the state after a power failure at that time, and includes every request
  * that was answered before it.
  *
- * <p>After writing all copies, the caller can ask for the changes since the cut.
+ * <p>After writing all copies, the caller can ask for the changes since the cut. Different threads
+ * may write the copies of different nodes.
  */
 public final class ConsistentSnapshot implements SnapshotSource, Closeable {
-  private final SortedMap<String, ShardHost> nodes;
-  private final SequencedMap<String, SnapshotClient> copies = new TreeMap<>();
-  private long pauseMillis;
+  /** Well below the idle timeouts of load balancers in front of API servers. */
+  private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-  private ConsistentSnapshot(SortedMap<String, ShardHost> nodes) {
+  private final SortedMap<String, ShardHost> nodes;
+  private final TransferContext context;
+  private final SortedMap<String, SnapshotClient> copies = new ConcurrentSkipListMap<>();
+  private long pauseMillis;
+  private long keptAliveNanos;
+
+  private ConsistentSnapshot(SortedMap<String, ShardHost> nodes, TransferContext context) {
     this.nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
+    this.context = context;
+    this.keptAliveNanos = context.scheduler().nanos();
   }
 
   /**
-   * Takes a consistent cut. The nodes have resumed when this method returns.
+   * Takes a consistent cut. The nodes have resumed and written their copies when this returns.
    *
    * @param endpoints the state transfer port of each node, by name
    * @throws NodeUnavailableException if a node is unreachable or did not pause in time
    */
   public static ConsistentSnapshot copy(
       SortedMap<String, ShardHost> nodes, Map<String, Endpoint> endpoints) throws IOException {
-    return take(nodes, endpoints, TransferProtocol.COPY);
+    return copy(nodes, endpoints, Optional.empty(), TransferContext.ofCommand(Scheduler.SYSTEM));
   }
 
   /**
-   * Like {@link #copy}, and also requests the {@link #reports}.
+   * Like {@link #copy(SortedMap, Map)}, and can request the {@link #reports}.
    *
-   * @param relations the relations whose maxima the nodes report
+   * @param reported the relations whose maxima the nodes report, or empty for no reports
    */
-  public static ConsistentSnapshot copyAndReport(
-      SortedMap<String, ShardHost> nodes, Map<String, Endpoint> endpoints, List<String> relations)
+  public static ConsistentSnapshot copy(
+      SortedMap<String, ShardHost> nodes,
+      Map<String, Endpoint> endpoints,
+      Optional<List<String>> reported,
+      TransferContext context)
       throws IOException {
-    String request = TransferProtocol.COPY_AND_REPORT + " " + String.join(" ", relations);
-    return take(nodes, endpoints, request.strip());
+    return copy(nodes, endpoints, reported, context, new ReplicaPositions(List.of(), List.of()));
   }
 
-  /**
-   * Blocks until all nodes have written their copies. Call this once for each cut, before reading a
-   * copy.
-   */
-  public SortedMap<String, CopyReport> reports() throws IOException {
-    SortedMap<String, CopyReport> reports = new TreeMap<>();
-    for (SnapshotClient node : copies.values()) {
-      reports.put(node.name(), node.report());
-    }
-    return reports;
-  }
-
-  private static ConsistentSnapshot take(
-      SortedMap<String, ShardHost> nodes, Map<String, Endpoint> endpoints, String request)
+  /** Also passes the rows of each cut to the positions. They are complete after {@link #endCut}. */
+  static ConsistentSnapshot copy(
+      SortedMap<String, ShardHost> nodes,
+      Map<String, Endpoint> endpoints,
+      Optional<List<String>> reported,
+      TransferContext context,
+      ReplicaPositions positions)
       throws IOException {
-    ConsistentSnapshot snapshot = new ConsistentSnapshot(nodes);
+    ConsistentSnapshot snapshot = new ConsistentSnapshot(nodes, context);
     try {
-      for (String name : nodes.keySet()) {
-        snapshot.copies.put(
-            name, SnapshotClient.connect(name, Objects.requireNonNull(endpoints.get(name), name)));
-      }
-      snapshot.pauseAll(request);
+      context
+          .scheduler()
+          .forEach(
+              nodes.keySet(),
+              name ->
+                  snapshot.connect(
+                      name, Objects.requireNonNull(endpoints.get(name), name), positions));
+      snapshot.pauseAll(
+          reported
+              .map(names -> TransferProtocol.COPY_AND_REPORT + " " + String.join(" ", names))
+              .orElse(TransferProtocol.COPY)
+              .strip());
       return snapshot;
     } catch (IOException failed) {
       snapshot.close();
       throw failed;
     }
+  }
+
+  private void connect(String name, Endpoint endpoint, ReplicaPositions positions)
+      throws IOException {
+    SnapshotClient node = SnapshotClient.connect(name, endpoint);
+    copies.put(name, node);
+    NodeValue logical = Objects.requireNonNull(nodes.get(name), name).logical();
+    node.watch(positions.watch(logical), row -> positions.add(name, logical, row));
+  }
+
+  /** Returns the reports of the latest cut. */
+  public SortedMap<String, CopyReport> reports() {
+    SortedMap<String, CopyReport> reports = new TreeMap<>();
+    copies.forEach((name, node) -> reports.put(name, node.report()));
+    return reports;
   }
 
   /**
@@ -138,6 +165,26 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
       node.requireStayedPaused();
     }
     pauseMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - pausedNanos);
+    context.scheduler().forEach(copies.values(), node -> node.awaitCopy(context));
+  }
+
+  /** Discards the copies that have not been written. Call this before the next cut. */
+  void endCut() throws IOException {
+    for (SnapshotClient node : copies.values()) {
+      node.skip(context);
+    }
+  }
+
+  /**
+   * Keeps the nodes waiting while a slow destination takes one copy after the other. Call this
+   * often, on the only thread that uses this object.
+   */
+  public void keepAlive() {
+    long now = context.scheduler().nanos();
+    if (now - keptAliveNanos >= KEEP_ALIVE_NANOS) {
+      keptAliveNanos = now;
+      copies.values().forEach(SnapshotClient::keepAlive);
+    }
   }
 
   /** Returns how long the nodes were paused for the latest cut. */
@@ -145,11 +192,19 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
     return pauseMillis;
   }
 
-  /** Returns the progress of all cuts. Any thread may call this method. */
-  PreCopyTransfer.Progress progress() {
-    long received = copies.values().stream().mapToLong(SnapshotClient::receivedBytes).sum();
-    long announced = copies.values().stream().mapToLong(SnapshotClient::announcedBytes).sum();
-    return new PreCopyTransfer.Progress(received, announced, received);
+  /** Returns the bytes received through the endpoints. Any thread may call this method. */
+  long relayedBytes() {
+    return copies.values().stream().mapToLong(SnapshotClient::relayedBytes).sum();
+  }
+
+  @Override
+  public boolean offersLinks(String node) {
+    return copy(node).offersLinks();
+  }
+
+  @Override
+  public DataLink link(String node, String fingerprint) throws IOException {
+    return copy(node).link(fingerprint);
   }
 
   @Override
@@ -158,13 +213,13 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
   }
 
   @Override
-  public long size(String node) throws IOException {
+  public long size(String node) {
     return copy(node).size();
   }
 
   @Override
   public void write(String node, OutputStream to) throws IOException {
-    copy(node).receive(to);
+    copy(node).receive(to, context);
   }
 
   private SnapshotClient copy(String node) {

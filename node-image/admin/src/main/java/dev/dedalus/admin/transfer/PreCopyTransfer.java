@@ -5,13 +5,12 @@ import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.value.Value.NodeValue;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
@@ -34,18 +33,17 @@ public final class PreCopyTransfer implements Closeable {
   private final RestoreCoordinator coordinator;
   private final Optional<PaxosResize> resize;
   private final List<ReplicatedLog> logs;
-  private final List<RestoreTargets> parts = new ArrayList<>();
-  private final List<String> onlyScanned = new ArrayList<>();
+  private final List<RestoreTargets> parts = new CopyOnWriteArrayList<>();
   private volatile Optional<ConsistentSnapshot> copies = Optional.empty();
   private Optional<ResizeGuard> guard = Optional.empty();
   private ReplicaPositions positions = new ReplicaPositions(List.of(), List.of());
 
   /**
-   * How far a transfer has come. Each file of a source node counts once, in the bulk copy and in
-   * every delta.
+   * How far a transfer has come. A file counts once for each target node that receives it, in the
+   * bulk copy and in every delta.
    *
-   * @param totalBytes the size of the files that the source nodes have announced so far
-   * @param relayedBytes the bytes of files that the coordinator has read from the source nodes
+   * @param totalBytes the size of the files that the source nodes have written so far
+   * @param relayedBytes all bytes that the coordinator itself has read from the source nodes
    */
   public record Progress(long copiedBytes, long totalBytes, long relayedBytes) {}
 
@@ -82,61 +80,44 @@ public final class PreCopyTransfer implements Closeable {
     }
     coordinator.awaitAll();
     guard = resize.map(change -> new ResizeGuard(change, nodes, coordinator.logicalNodes()));
-    ConsistentSnapshot snapshot =
-        guard.isEmpty()
-            ? ConsistentSnapshot.copy(nodes, endpoints)
-            : ConsistentSnapshot.copyAndReport(
-                guard.get().sources(), endpoints, guard.get().relations());
-    copies = Optional.of(snapshot);
-    readReports(snapshot);
-    List<TransferRoute> routes =
-        guard.isEmpty()
-            ? coordinator.routes(snapshot)
-            : coordinator.resizedRoutes(guard.get().remainingSources());
+    SortedMap<String, ShardHost> sources = guard.map(ResizeGuard::sources).orElse(nodes);
     List<NodeValue> remaining = coordinator.logicalNodes();
     positions =
         new ReplicaPositions(
             logs,
-            snapshot.nodes().values().stream()
+            sources.values().stream()
                 .filter(node -> cloned.isPresent() || remaining.contains(node.logical()))
                 .toList());
-    if (cloned.isPresent()) {
-      onlyScanned.addAll(nodes.keySet());
-      routes.forEach(route -> onlyScanned.removeAll(route.sources().keySet()));
-    }
-    SnapshotSource scanned = scan(snapshot);
-    for (TransferRoute route : routes) {
-      RestoreTargets targets = coordinator.targets(route, resize.isPresent());
-      parts.add(targets);
-      targets.begin(scanned, coordinator.conversion(), RestoreClient::load);
-    }
+    positions.beginCut();
+    ConsistentSnapshot snapshot =
+        ConsistentSnapshot.copy(
+            sources,
+            endpoints,
+            guard.map(ResizeGuard::relations),
+            coordinator.context(),
+            positions);
+    copies = Optional.of(snapshot);
+    List<TransferRoute> routes =
+        guard.isEmpty()
+            ? coordinator.routes(snapshot)
+            : coordinator.resizedRoutes(guard.get().remainingSources());
+    routes.forEach(route -> parts.add(coordinator.targets(route, resize.isPresent())));
+    send(
+        snapshot,
+        targets -> targets.begin(snapshot, coordinator.conversion(), RestoreClient::load));
     for (RestoreTargets targets : parts) {
-      targets.each(RestoreClient::awaitKept);
       targets.each(RestoreClient::awaitLoaded);
     }
   }
 
-  /** Begins to read the positions of a cut, with the copies that no target node receives. */
-  private SnapshotSource scan(ConsistentSnapshot snapshot) throws IOException {
-    SnapshotSource scanned = positions.scanning(snapshot);
-    for (String node : onlyScanned) {
-      var _ = scanned.size(node);
-      scanned.write(node, OutputStream.nullOutputStream());
-    }
-    return scanned;
-  }
-
-  /** Passes the reports of a resize to its guard, and discards the copies of removed nodes. */
-  private void readReports(ConsistentSnapshot snapshot) throws IOException {
-    if (guard.isEmpty()) {
-      return;
-    }
-    guard.get().add(snapshot.reports());
-    SortedMap<String, ShardHost> remaining = guard.get().remainingSources();
-    for (String node : snapshot.nodes().keySet()) {
-      if (!remaining.containsKey(node)) {
-        snapshot.write(node, OutputStream.nullOutputStream());
-      }
+  /** Sends the files of a cut on all routes concurrently, and waits until the rows are durable. */
+  private void send(ConsistentSnapshot snapshot, Scheduler.Action<RestoreTargets> files)
+      throws IOException {
+    guard.ifPresent(resizing -> resizing.add(snapshot.reports()));
+    coordinator.scheduler().forEach(parts, files);
+    snapshot.endCut();
+    for (RestoreTargets targets : parts) {
+      targets.each(RestoreClient::awaitKept);
     }
   }
 
@@ -174,7 +155,10 @@ public final class PreCopyTransfer implements Closeable {
 
   /** Returns the progress. Any thread may call this method. */
   public Progress progress() {
-    return copies.map(ConsistentSnapshot::progress).orElse(new Progress(0, 0, 0));
+    return new Progress(
+        parts.stream().mapToLong(RestoreTargets::copiedBytes).sum(),
+        parts.stream().mapToLong(RestoreTargets::totalBytes).sum(),
+        copies.map(ConsistentSnapshot::relayedBytes).orElse(0L));
   }
 
   private void repeatWhile(Supplier<Optional<String>> check, Patience patience) throws IOException {
@@ -205,15 +189,9 @@ public final class PreCopyTransfer implements Closeable {
    */
   public void transferDelta() throws IOException {
     ConsistentSnapshot snapshot = copies.orElseThrow();
+    positions.beginCut();
     snapshot.copyChanges();
-    readReports(snapshot);
-    SnapshotSource scanned = scan(snapshot);
-    for (RestoreTargets targets : parts) {
-      targets.follow(scanned);
-    }
-    for (RestoreTargets targets : parts) {
-      targets.each(RestoreClient::awaitKept);
-    }
+    send(snapshot, targets -> targets.follow(snapshot));
   }
 
   /**

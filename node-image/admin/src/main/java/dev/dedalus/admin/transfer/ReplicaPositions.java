@@ -4,7 +4,6 @@ import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.value.Value.NodeValue;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteOrder;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,7 +41,7 @@ public final class ReplicaPositions {
   private record Source(Group group, NodeValue node, String table) {}
 
   /** A row of one physical node, identified by its first column and a hash of its bytes. */
-  private record Entry(String process, long value, int hash) {}
+  private record Entry(String process, long value, long hash) {}
 
   /** Starts without rows, for the copies of these nodes. */
   public ReplicaPositions(List<ReplicatedLog> logs, Collection<ShardHost> copied) {
@@ -74,8 +73,13 @@ public final class ReplicaPositions {
    * Begins the next cut. Returns its snapshots or deltas, which are read while they are written.
    */
   public SnapshotSource scanning(SnapshotSource copies) {
-    groups().forEach(group -> farthestBefore.put(group, farthest(group)));
+    beginCut();
     return logs.isEmpty() ? copies : new Scanned(copies, this);
+  }
+
+  /** Begins the next cut, whose rows the caller passes to {@link #add}. */
+  void beginCut() {
+    groups().forEach(group -> farthestBefore.put(group, farthest(group)));
   }
 
   private record Scanned(SnapshotSource copies, ReplicaPositions positions)
@@ -93,25 +97,39 @@ public final class ReplicaPositions {
     @Override
     public void write(String node, OutputStream to) throws IOException {
       NodeValue logical = Objects.requireNonNull(nodes().get(node), node).logical();
-      SnapshotScanner scanner = new SnapshotScanner(node, positions.rowsOf(node, logical), to);
+      SnapshotScanner scanner =
+          positions.watch(logical).scanner(node, row -> positions.add(node, logical, row), to);
       copies.write(node, scanner);
       scanner.requireEnd();
     }
   }
 
-  private SnapshotScanner.Rows rowsOf(String process, NodeValue node) {
-    return (shard, table, isPresent, row) -> {
-      long value = row.remaining() < Long.BYTES ? 0 : row.order(ByteOrder.LITTLE_ENDIAN).getLong(0);
-      for (ReplicatedLog log : logs) {
-        if (matters(log, node.component(), table, value)) {
-          Set<Entry> present =
-              rows.computeIfAbsent(
-                  new Source(new Group(log, shard), node, table), _ -> new HashSet<>());
-          Entry entry = new Entry(process, value, row.hashCode());
-          var _ = isPresent ? present.add(entry) : present.remove(entry);
-        }
+  /** Returns the rows of a logical node that matter. */
+  RowWatch watch(NodeValue node) {
+    RowWatch watch = new RowWatch();
+    for (ReplicatedLog log : logs) {
+      if (node.component().equals(log.component())) {
+        watch.add(log.position(), Long.MAX_VALUE);
+        log.transfers().forEach(table -> watch.add(table, Long.MAX_VALUE));
       }
-    };
+      log.starts().stream()
+          .filter(start -> start.component().equals(node.component()))
+          .forEach(start -> watch.add(start.table(), log.initial()));
+    }
+    return watch;
+  }
+
+  /** Takes a row of a physical node. Several threads may call this method at once. */
+  synchronized void add(String process, NodeValue node, WatchedRow row) {
+    for (ReplicatedLog log : logs) {
+      if (matters(log, node.component(), row.table(), row.value())) {
+        Set<Entry> present =
+            rows.computeIfAbsent(
+                new Source(new Group(log, row.shard()), node, row.table()), _ -> new HashSet<>());
+        Entry entry = new Entry(process, row.value(), row.hash());
+        var _ = row.isPresent() ? present.add(entry) : present.remove(entry);
+      }
+    }
   }
 
   private static boolean matters(ReplicatedLog log, String component, String table, long value) {

@@ -6,6 +6,8 @@ import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.SocketException;
+import java.util.Optional;
+import java.util.function.LongConsumer;
 
 /** The coordinator's connection to a node into which it restores rows. */
 final class RestoreClient implements Closeable {
@@ -15,12 +17,20 @@ final class RestoreClient implements Closeable {
   private static final int WRITING_MILLIS_MAX = 10 * 60_000;
 
   private final String name;
+  private final Greeting greeting;
   private final TransferConnection connection;
   private final String state;
 
-  private RestoreClient(String name, TransferConnection connection, String state) {
+  /** The size of the current file, the bytes sent, and the end of the last requested window. */
+  private long size;
+
+  private long sent;
+  private long requested;
+
+  private RestoreClient(String name, Greeting greeting, String state) {
     this.name = name;
-    this.connection = connection;
+    this.greeting = greeting;
+    this.connection = greeting.connection();
     this.state = state;
   }
 
@@ -30,15 +40,28 @@ final class RestoreClient implements Closeable {
    * @throws IOException if the node is not reachable yet
    */
   static RestoreClient ask(String name, Endpoint endpoint, String backup) throws IOException {
-    ByteStream stream = endpoint.connect(MILLIS_MAX);
+    return ask(name, Greeting.version1(endpoint, MILLIS_MAX, MILLIS_MAX), backup);
+  }
+
+  /** Like {@link #ask}, with the latest version that the node speaks, in order to send files. */
+  static RestoreClient open(String name, Endpoint endpoint, String backup) throws IOException {
+    return ask(name, Greeting.latest(endpoint, MILLIS_MAX, MILLIS_MAX), backup);
+  }
+
+  private static RestoreClient ask(String name, Greeting greeting, String backup)
+      throws IOException {
     try {
-      TransferConnection connection = new TransferConnection(stream, MILLIS_MAX);
-      connection.writeLine(TransferProtocol.RESTORE + backup);
-      return new RestoreClient(name, connection, connection.readLine());
+      greeting.connection().writeLine(TransferProtocol.RESTORE + backup);
+      return new RestoreClient(name, greeting, greeting.connection().readLine());
     } catch (IOException away) {
-      stream.close();
+      greeting.connection().close();
       throw away;
     }
+  }
+
+  /** Returns the fingerprint of the node's certificate, or empty if it cannot {@link #fetch}. */
+  Optional<String> fingerprint() {
+    return greeting.fingerprint();
   }
 
   /**
@@ -68,6 +91,7 @@ final class RestoreClient implements Closeable {
       connection.writeLine(line);
     }
     connection.writeLine(TransferProtocol.COPIES + copies);
+    connection.setReadTimeout(WRITING_MILLIS_MAX);
   }
 
   /** Blocks until the node has durably recorded that it starts as after the loss of its disk. */
@@ -84,13 +108,55 @@ final class RestoreClient implements Closeable {
     }
   }
 
-  /** Announces the size in bytes of the next file. */
-  void next(long size) throws IOException {
-    connection.writeLine(TransferProtocol.BYTES + size);
+  /**
+   * Lets the node read its next file directly, and blocks until it has the file.
+   *
+   * @param progress receives the number of bytes that the node has so far
+   * @return why the direct connection has failed; the node then waits for the same file again
+   */
+  Optional<String> fetch(long bytes, DataLink link, LongConsumer progress) throws IOException {
+    connection.writeLine(TransferProtocol.FETCH + bytes + " " + link.words());
+    long fetched;
+    do {
+      String line = hear();
+      if (line.startsWith(TransferProtocol.UNREACHABLE)) {
+        return Optional.of(line.substring(TransferProtocol.UNREACHABLE.length()));
+      }
+      if (!line.startsWith(TransferProtocol.FETCHED)) {
+        throw TransferConnection.unexpected(name, line);
+      }
+      fetched = TransferConnection.number(line, TransferProtocol.FETCHED);
+      progress.accept(fetched);
+    } while (fetched < bytes);
+    return Optional.empty();
   }
 
-  /** Sends a chunk of the current file. */
+  /** Announces the size in bytes of the next file, which {@link #write} then sends. */
+  void next(long bytes) throws IOException {
+    connection.writeLine(TransferProtocol.BYTES + bytes);
+    size = bytes;
+    sent = 0;
+    requested = greeting.hasWindows() ? 0 : bytes;
+  }
+
+  /** Sends a chunk of the current file, but no byte before the node has asked for it. */
   void write(byte[] bytes, int from, int length) throws IOException {
+    if (length > size - sent) {
+      throw new IOException("a snapshot for " + name + " is longer than its stated size");
+    }
+    for (int done = 0; done < length; ) {
+      if (sent == requested) {
+        require(TransferProtocol.READ + sent);
+        requested += TransferConnection.windowLength(size, sent);
+      }
+      int count = (int) Math.min(length - done, requested - sent);
+      send(bytes, from + done, count);
+      done += count;
+      sent += count;
+    }
+  }
+
+  private void send(byte[] bytes, int from, int length) throws IOException {
     try {
       connection.out().write(bytes, from, length);
     } catch (IOException gone) {
@@ -101,7 +167,6 @@ final class RestoreClient implements Closeable {
 
   /** Blocks until the node has made its rows durable. All files must have been sent. */
   void awaitKept() throws IOException {
-    connection.setReadTimeout(WRITING_MILLIS_MAX);
     require(TransferProtocol.KEPT);
   }
 
@@ -112,7 +177,6 @@ final class RestoreClient implements Closeable {
 
   /** Blocks until the node has loaded its rows. */
   void awaitLoaded() throws IOException {
-    connection.setReadTimeout(WRITING_MILLIS_MAX);
     require(TransferProtocol.LOADED);
   }
 
@@ -131,13 +195,16 @@ final class RestoreClient implements Closeable {
     require(TransferProtocol.RUNS);
   }
 
-  private void require(String line) throws IOException {
-    String heard;
+  private String hear() throws IOException {
     try {
-      heard = connection.readLine();
+      return connection.readLine();
     } catch (EOFException exited) {
       throw new IOException(name + " closed the state transfer connection; see its log", exited);
     }
+  }
+
+  private void require(String line) throws IOException {
+    String heard = hear();
     if (!heard.equals(line)) {
       throw TransferConnection.unexpected(name, heard);
     }

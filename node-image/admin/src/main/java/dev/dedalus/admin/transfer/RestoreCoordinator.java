@@ -5,7 +5,6 @@ import dev.dedalus.plan.Conversion;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.value.Value.NodeValue;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -14,10 +13,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Sends their initial rows to the nodes that are waiting for a restore. No node starts before all
@@ -40,6 +37,7 @@ public final class RestoreCoordinator {
   private final SortedMap<String, ShardHost> nodes;
   private final Map<String, Endpoint> endpoints;
   private final Conversion conversion;
+  private final TransferContext context;
   private final Scheduler scheduler;
 
   /**
@@ -66,7 +64,18 @@ public final class RestoreCoordinator {
       Map<String, Endpoint> endpoints,
       Conversion conversion,
       Scheduler scheduler) {
-    this.scheduler = scheduler;
+    this(id, nodes, endpoints, conversion, TransferContext.ofCommand(scheduler));
+  }
+
+  /** Creates a coordinator with the spool and the log of its process. */
+  public RestoreCoordinator(
+      String id,
+      SortedMap<String, ShardHost> nodes,
+      Map<String, Endpoint> endpoints,
+      Conversion conversion,
+      TransferContext context) {
+    this.context = context;
+    this.scheduler = context.scheduler();
     this.id = id;
     this.conversion = conversion;
     this.nodes = Collections.unmodifiableSortedMap(new TreeMap<>(nodes));
@@ -167,9 +176,14 @@ public final class RestoreCoordinator {
     return scheduler;
   }
 
+  TransferContext context() {
+    return context;
+  }
+
   /** Returns the target nodes of a route, which are not connected yet. */
   RestoreTargets targets(TransferRoute route, boolean resizes) {
-    return new RestoreTargets(route, name -> resizes ? ask(name).allowResize() : ask(name));
+    return new RestoreTargets(
+        route, name -> resizes ? open(name).allowResize() : open(name), context);
   }
 
   /** Blocks until all nodes are reachable, and fails if one is already running. */
@@ -193,22 +207,9 @@ public final class RestoreCoordinator {
    */
   public int release() throws IOException {
     long until = scheduler.nanos() + REACHED_NANOS_MAX;
-    List<Callable<Boolean>> releases = new ArrayList<>();
-    nodes.keySet().forEach(name -> releases.add(() -> release(name, until)));
-    int told = 0;
-    try {
-      for (Future<Boolean> release : scheduler.invokeAll(releases)) {
-        told += release.get() ? 1 : 0;
-      }
-    } catch (ExecutionException failed) {
-      throw failed.getCause() instanceof IOException cause
-          ? cause
-          : new IOException(failed.getCause());
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while starting the nodes");
-    }
-    return told;
+    AtomicInteger told = new AtomicInteger();
+    scheduler.forEach(nodes.keySet(), name -> told.addAndGet(release(name, until) ? 1 : 0));
+    return told.get();
   }
 
   /** Starts one node, and returns false if it was already running. */
@@ -227,6 +228,10 @@ public final class RestoreCoordinator {
       waiting.awaitReleased();
       return true;
     }
+  }
+
+  private RestoreClient open(String node) throws IOException {
+    return RestoreClient.open(node, Objects.requireNonNull(endpoints.get(node), node), id);
   }
 
   private RestoreClient ask(String node) throws IOException {

@@ -1,7 +1,12 @@
 package dev.dedalus.admin.transfer;
 
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -38,4 +43,40 @@ public interface Scheduler {
 
   /** Runs tasks concurrently, and returns when all of them have finished. */
   <T> List<Future<T>> invokeAll(List<Callable<T>> tasks) throws InterruptedException;
+
+  /** An action on one item. */
+  interface Action<T> {
+    /** Performs the action. */
+    void apply(T item) throws IOException;
+  }
+
+  /**
+   * Applies an action to all items concurrently, and returns when it has finished for all of them.
+   *
+   * @throws IOException the failure of the first item that has failed, in the order of the items
+   */
+  default <T> void forEach(Collection<T> items, Action<T> action) throws IOException {
+    List<Callable<Boolean>> tasks = new ArrayList<>();
+    for (T item : items) {
+      tasks.add(() -> {
+        action.apply(item);
+        return true;
+      });
+    }
+    try {
+      for (Future<Boolean> task : invokeAll(tasks)) {
+        var _ = task.get();
+      }
+    } catch (ExecutionException failed) {
+      switch (failed.getCause()) {
+        case IOException cause -> throw cause;
+        case RuntimeException cause -> throw cause;
+        case Error cause -> throw cause;
+        case null, default -> throw new IllegalStateException(failed);
+      }
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("the state transfer was interrupted");
+    }
+  }
 }

@@ -4,13 +4,12 @@ import dev.dedalus.admin.failure.Causes;
 import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,7 +17,6 @@ import java.util.regex.Pattern;
 public final class SnapshotClient implements Closeable {
   private static final int SILENCE_MILLIS_MAX = 30_000;
   private static final int CONNECT_MILLIS_MAX = 10_000;
-  private static final int PIECE_BYTES = 256 * 1024;
 
   private static final int PING_MILLIS_MAX = 10_000;
 
@@ -29,28 +27,46 @@ public final class SnapshotClient implements Closeable {
       Pattern.compile(TransferProtocol.MAX + "([0-9]{1,4}) (\\S+) (-?[0-9]{1,18})");
 
   private final String name;
+  private final Greeting greeting;
   private final TransferConnection connection;
   private final List<CopyReport.Maximum> maxima = new ArrayList<>();
-  private final AtomicLong announcedBytes = new AtomicLong();
-  private final AtomicLong receivedBytes = new AtomicLong();
+  private RowWatch watch = new RowWatch();
+  private Consumer<WatchedRow> watched = _ -> {};
   private boolean wantsReport;
-  private long size = -1;
-  private long left;
+  private Optional<String> unready = Optional.empty();
+  private long size;
 
-  private SnapshotClient(String name, TransferConnection connection) {
+  /** Whether a node of version 1 has sent a file that {@link #receive} has not delivered. */
+  private boolean isUndelivered;
+
+  private volatile Optional<Spool.Entry> spooled = Optional.empty();
+  private volatile Optional<TransferConnection> direct = Optional.empty();
+
+  private SnapshotClient(String name, Greeting greeting) {
     this.name = name;
-    this.connection = connection;
+    this.greeting = greeting;
+    this.connection = greeting.connection();
+  }
+
+  private interface Greeter {
+    Greeting greet(Endpoint endpoint, int connectMillisMax, int silenceMillisMax)
+        throws IOException;
   }
 
   /**
-   * Connects to a node without pausing it.
+   * Connects to a node without pausing it, with the latest version that the node speaks.
    *
    * @throws IOException if the node is unreachable; the message names it
    */
   public static SnapshotClient connect(String name, Endpoint endpoint) throws IOException {
+    return connect(name, endpoint, Greeting::latest);
+  }
+
+  private static SnapshotClient connect(String name, Endpoint endpoint, Greeter greeter)
+      throws IOException {
     try {
-      ByteStream stream = endpoint.connect(CONNECT_MILLIS_MAX);
-      return new SnapshotClient(name, new TransferConnection(stream, SILENCE_MILLIS_MAX));
+      return new SnapshotClient(
+          name, greeter.greet(endpoint, CONNECT_MILLIS_MAX, SILENCE_MILLIS_MAX));
     } catch (Endpoint.ForbiddenException forbidden) {
       throw new IOException(name + " cannot be reached: " + forbidden.getMessage(), forbidden);
     } catch (IOException away) {
@@ -66,7 +82,7 @@ public final class SnapshotClient implements Closeable {
    * @throws NodeUnavailableException if the node is unreachable or silent
    */
   public static void ping(String name, Endpoint endpoint) throws IOException {
-    try (SnapshotClient node = connect(name, endpoint)) {
+    try (SnapshotClient node = connect(name, endpoint, Greeting::version1)) {
       node.awaitAnyResponse();
     }
   }
@@ -91,6 +107,15 @@ public final class SnapshotClient implements Closeable {
     return name;
   }
 
+  /** Passes the selected rows of all copies to a consumer. Call this before {@link #ask}. */
+  void watch(RowWatch rows, Consumer<WatchedRow> consumer) throws IOException {
+    watch = rows;
+    watched = consumer;
+    for (String line : greeting.hasWindows() ? rows.lines() : List.<String>of()) {
+      say(line);
+    }
+  }
+
   /**
    * Asks the node to pause, with {@link TransferProtocol#COPY}, {@link
    * TransferProtocol#COPY_AND_REPORT} or {@link TransferProtocol#COPY_CHANGES}.
@@ -98,7 +123,6 @@ public final class SnapshotClient implements Closeable {
   public void ask(String what) throws IOException {
     wantsReport |= what.startsWith(TransferProtocol.COPY_AND_REPORT);
     maxima.clear();
-    size = -1;
     say(what);
   }
 
@@ -141,11 +165,15 @@ public final class SnapshotClient implements Closeable {
       }
       return line;
     } catch (SocketTimeoutException silent) {
-      throw new IOException(
-          name + " did not respond within " + SILENCE_MILLIS_MAX / 1_000 + " s", silent);
+      throw silent(silent);
     } catch (EOFException gone) {
       throw failed(gone);
     }
+  }
+
+  private IOException silent(SocketTimeoutException timeout) {
+    return new IOException(
+        name + " did not respond within " + SILENCE_MILLIS_MAX / 1_000 + " s", timeout);
   }
 
   private IOException failed(IOException gone) {
@@ -159,18 +187,42 @@ public final class SnapshotClient implements Closeable {
   }
 
   /**
-   * Blocks until the node has written the copy. Call this once for each copy, before {@link #size}.
+   * Blocks until the node has written the copy, and reads all that the node sends without being
+   * asked. Only a file that does not fit into the spool stays unread.
    */
-  CopyReport report() throws IOException {
+  void awaitCopy(TransferContext context) throws IOException {
+    if (wantsReport) {
+      readReadiness();
+    }
     String line = hear();
-    Optional<String> unready = Optional.empty();
-    if (line.startsWith(TransferProtocol.UNREADY)) {
-      unready = Optional.of(line.substring(TransferProtocol.UNREADY.length()));
-    } else if (!line.equals(TransferProtocol.READY)) {
+    while (line.equals(TransferProtocol.WAIT) || takeMaximum(line) || takeRow(line)) {
+      line = hear();
+    }
+    if (!line.startsWith(TransferProtocol.BYTES)) {
       throw TransferConnection.unexpected(name, line);
     }
-    var _ = size();
-    return new CopyReport(unready, maxima);
+    size = TransferConnection.number(line, TransferProtocol.BYTES);
+    if (!greeting.hasWindows()) {
+      isUndelivered = true;
+      spool(context);
+    }
+  }
+
+  private void readReadiness() throws IOException {
+    String line = hear();
+    if (line.startsWith(TransferProtocol.UNREADY)) {
+      unready = Optional.of(line.substring(TransferProtocol.UNREADY.length()));
+    } else if (line.equals(TransferProtocol.READY)) {
+      unready = Optional.empty();
+    } else {
+      throw TransferConnection.unexpected(name, line);
+    }
+  }
+
+  private boolean takeRow(String line) {
+    Optional<WatchedRow> row = WatchedRow.parse(line);
+    row.ifPresent(watched);
+    return row.isPresent();
   }
 
   private boolean takeMaximum(String line) {
@@ -185,49 +237,143 @@ public final class SnapshotClient implements Closeable {
                 Long.parseLong(maximum.group(3))));
   }
 
-  /** Blocks until the node has written the copy, and returns its size in bytes. */
-  long size() throws IOException {
-    if (size >= 0) {
-      return size;
+  private void spool(TransferContext context) throws IOException {
+    spooled = context.spool().reserve(size);
+    if (spooled.isPresent()) {
+      receiveSent(spooled.get().out());
+    } else {
+      context
+          .warnings()
+          .accept(
+              ("the %d bytes of %s do not fit into %s, so its stream may wait unread and a tunnel"
+                      + " may close it; a newer node image needs no temporary space")
+                  .formatted(size, name, context.spool()));
     }
-    String line = hear();
-    while (line.equals(TransferProtocol.WAIT) || takeMaximum(line)) {
-      line = hear();
+  }
+
+  /** Reads the file that a node of version 1 has sent. */
+  private void receiveSent(OutputStream to) throws IOException {
+    try {
+      connection.receive(size, to);
+    } catch (EOFException gone) {
+      throw failed(gone);
     }
-    if (!line.startsWith(TransferProtocol.BYTES)) {
-      throw TransferConnection.unexpected(name, line);
-    }
-    size = TransferConnection.number(line, TransferProtocol.BYTES);
-    left = size;
-    announcedBytes.addAndGet(size);
+  }
+
+  /** Returns the report of the latest copy. */
+  CopyReport report() {
+    return new CopyReport(unready, maxima);
+  }
+
+  /** Returns the size of the latest copy in bytes. */
+  long size() {
     return size;
   }
 
-  /** Writes the copy to a stream. */
-  void receive(OutputStream to) throws IOException {
-    InputStream in = connection.in();
-    byte[] piece = new byte[(int) Math.min(PIECE_BYTES, left)];
-    while (left > 0) {
-      int read = in.read(piece, 0, (int) Math.min(piece.length, left));
-      if (read < 0) {
-        throw failed(new EOFException());
-      }
-      to.write(piece, 0, read);
-      left -= read;
-      receivedBytes.addAndGet(read);
+  boolean offersLinks() {
+    return greeting.fingerprint().isPresent();
+  }
+
+  /** Lets the owner of a certificate read this node's copies directly. */
+  DataLink link(String fingerprint) throws IOException {
+    say(TransferProtocol.GRANT + fingerprint);
+    String line = hear();
+    if (line.startsWith(TransferProtocol.UNREACHABLE)) {
+      throw new IOException(line.substring(TransferProtocol.UNREACHABLE.length()));
+    }
+    if (!line.startsWith(TransferProtocol.LINK)) {
+      throw TransferConnection.unexpected(name, line);
+    }
+    return DataLink.parse(line.substring(TransferProtocol.LINK.length()));
+  }
+
+  /** Writes the latest copy to a stream, which may block for minutes. */
+  void receive(OutputStream to, TransferContext context) throws IOException {
+    if (greeting.hasWindows()) {
+      receiveWindows(to, context);
+    } else if (watch.isEmpty()) {
+      deliver(to);
+    } else {
+      SnapshotScanner scanner = watch.scanner(name, watched, to);
+      deliver(scanner);
+      scanner.requireEnd();
     }
   }
 
-  long announcedBytes() {
-    return announcedBytes.get();
+  private void deliver(OutputStream to) throws IOException {
+    isUndelivered = false;
+    if (spooled.isEmpty()) {
+      receiveSent(to);
+      return;
+    }
+    try (Spool.Entry file = spooled.get()) {
+      file.copyTo(to);
+    }
   }
 
-  long receivedBytes() {
-    return receivedBytes.get();
+  private void receiveWindows(OutputStream to, TransferContext context) throws IOException {
+    if (context.network().isPresent() && offersLinks() && direct.isEmpty()) {
+      DataNetwork network = context.network().get();
+      try {
+        direct = Optional.of(link(network.fingerprint()).open(network));
+      } catch (IOException unreachable) {
+        context.warnOfRelay(name, "this process", Causes.describe(unreachable));
+      }
+    }
+    byte[] window = TransferConnection.windowFor(size);
+    for (long at = 0; at < size; at += window.length) {
+      to.write(window, 0, readWindow(at, window, context));
+    }
+  }
+
+  private int readWindow(long offset, byte[] window, TransferContext context) throws IOException {
+    if (direct.isPresent()) {
+      try {
+        return direct.get().readWindow(size, offset, window);
+      } catch (IOException broken) {
+        context.warnOfRelay(name, "this process", Causes.describe(broken));
+        direct.get().close();
+        direct = Optional.empty();
+      }
+    }
+    try {
+      return connection.readWindow(size, offset, window);
+    } catch (SocketTimeoutException silent) {
+      throw silent(silent);
+    } catch (IOException gone) {
+      throw failed(gone);
+    }
+  }
+
+  /** Reads a file of version 1 that no one has asked for, because of its watched rows. */
+  void skip(TransferContext context) throws IOException {
+    if (isUndelivered) {
+      receive(OutputStream.nullOutputStream(), context);
+    }
+  }
+
+  /** Keeps the node, and the proxies before it, from closing an idle connection. */
+  void keepAlive() {
+    try {
+      if (greeting.hasWindows()) {
+        connection.writeLine(TransferProtocol.WAIT);
+      }
+    } catch (IOException gone) {
+      // This matters only if the node's copy is still needed, and reading it will then fail.
+    }
+  }
+
+  /** Returns the bytes received through the endpoint. Any thread may call this method. */
+  long relayedBytes() {
+    return connection.receivedBytes();
   }
 
   @Override
   public void close() throws IOException {
-    connection.close();
+    try (connection;
+        Closeable _ = direct.orElse(null);
+        Closeable _ = spooled.orElse(null)) {
+      // Only closes the resources.
+    }
   }
 }

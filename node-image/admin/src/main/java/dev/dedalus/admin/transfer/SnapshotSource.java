@@ -19,9 +19,23 @@ public interface SnapshotSource {
     return Set.of();
   }
 
-  /** Returns the size of a node's snapshot in bytes. Call this once, before {@link #write}. */
+  /** Returns whether other processes can read a node's files without the coordinator. */
+  default boolean offersLinks(String node) {
+    return false;
+  }
+
+  /**
+   * Lets the owner of a certificate read a node's present and later files directly.
+   *
+   * @throws IOException if that is impossible
+   */
+  default DataLink link(String node, String fingerprint) throws IOException {
+    throw new IOException(node + " cannot be read directly");
+  }
+
+  /** Returns the size of a node's snapshot in bytes. Call this before {@link #write}. */
   long size(String node) throws IOException;
 
-  /** Writes a node's snapshot to a stream. Call this once for each node. */
+  /** Writes a node's snapshot to a stream. Call this at most once for each node. */
   void write(String node, OutputStream to) throws IOException;
 }

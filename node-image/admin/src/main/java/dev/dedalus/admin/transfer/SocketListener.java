@@ -5,24 +5,35 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 
 /** A listening TCP socket. */
-record SocketListener(ServerSocket socket) implements Listener {
+record SocketListener(ServerSocket socket, Wrapper wrapper) implements Listener {
+  /** Makes a stream of an accepted socket, without blocking. */
+  interface Wrapper {
+    ByteStream wrap(Socket accepted) throws IOException;
+  }
+
   static SocketListener bind(int port) throws IOException {
+    return bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), SocketStream::of);
+  }
+
+  static SocketListener bind(InetSocketAddress address, Wrapper wrapper) throws IOException {
     ServerSocket socket = new ServerSocket();
     try {
       socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+      socket.bind(address);
     } catch (IOException inUse) {
       socket.close();
-      throw new IOException("cannot listen on port " + port + ": " + Causes.describe(inUse), inUse);
+      throw new IOException(
+          "cannot listen on port " + address.getPort() + ": " + Causes.describe(inUse), inUse);
     }
-    return new SocketListener(socket);
+    return new SocketListener(socket, wrapper);
   }
 
   @Override
   public ByteStream accept() throws IOException {
-    return SocketStream.of(socket.accept());
+    return wrapper.wrap(socket.accept());
   }
 
   @Override

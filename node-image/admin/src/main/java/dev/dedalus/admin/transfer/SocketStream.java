@@ -5,12 +5,16 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 
-/** A TCP connection. */
-record SocketStream(Socket socket) implements ByteStream {
+/**
+ * A TCP connection.
+ *
+ * @param transport the socket to close: the same one, or the one beneath TLS
+ */
+record SocketStream(Socket socket, Socket transport) implements ByteStream {
   /** Wraps a socket, and turns off Nagle's algorithm because the protocol's lines are short. */
   static SocketStream of(Socket socket) throws IOException {
     socket.setTcpNoDelay(true);
-    return new SocketStream(socket);
+    return new SocketStream(socket, socket);
   }
 
   @Override
@@ -30,6 +34,6 @@ record SocketStream(Socket socket) implements ByteStream {
 
   @Override
   public void close() throws IOException {
-    socket.close();
+    transport.close();
   }
 }

@@ -1,23 +1,30 @@
 package dev.dedalus.admin.transfer;
 
+import java.io.BufferedInputStream;
 import java.io.Closeable;
-import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * One end of a state transfer connection, which carries short text lines followed by the bytes of
  * files (docs/operate/backups.md).
  */
 public final class TransferConnection implements Closeable {
+  /** The most bytes of a file that are in flight on a connection in version 2. */
+  public static final int WINDOW_BYTES = 1 << 20;
+
   private static final int LINE_BYTES_MAX = 1024;
-  private static final int PIECE_BYTES = 256 * 1024;
+  private static final int PIECE_BYTES = 64 * 1024;
+  private static final int REASON_CHARS_MAX = 330;
 
   private final ByteStream stream;
-  private final DataInputStream in;
+  private final InputStream in;
   private final OutputStream out;
+  private final AtomicLong receivedBytes = new AtomicLong();
 
   /**
    * Wraps a connection.
@@ -27,7 +34,7 @@ public final class TransferConnection implements Closeable {
   public TransferConnection(ByteStream stream, int silenceMillisMax) throws IOException {
     this.stream = stream;
     stream.setReadTimeout(silenceMillisMax);
-    in = new DataInputStream(stream.in());
+    in = new BufferedInputStream(stream.in());
     out = stream.out();
   }
 
@@ -42,6 +49,11 @@ public final class TransferConnection implements Closeable {
       throw new IOException("expected a number in the line \"" + line + "\"");
     }
     return Long.parseLong(digits);
+  }
+
+  /** Fits a text into a line of the protocol. A character takes at most three bytes. */
+  public static String oneLine(String text) {
+    return text.substring(0, Math.min(text.length(), REASON_CHARS_MAX)).replace('\n', ' ');
   }
 
   /** Returns the error for a node's reply that reports a failure or does not fit the protocol. */
@@ -62,20 +74,58 @@ public final class TransferConnection implements Closeable {
     out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Reads a size line and that many bytes, and writes the bytes to a stream. */
-  public void receive(OutputStream to) throws IOException {
-    String line = readLine();
-    if (!line.startsWith(TransferProtocol.BYTES)) {
-      throw new IOException("expected the size of a snapshot, but received \"" + line + "\"");
+  /** Reads the bytes that follow a size line in version 1, and writes them to a stream. */
+  public void receive(long size, OutputStream to) throws IOException {
+    byte[] piece = new byte[(int) Math.min(PIECE_BYTES, size)];
+    for (long at = 0; at < size; at += piece.length) {
+      int length = (int) Math.min(piece.length, size - at);
+      readFully(piece, length);
+      to.write(piece, 0, length);
     }
-    long left = number(line, TransferProtocol.BYTES);
-    byte[] piece = new byte[(int) Math.min(PIECE_BYTES, left)];
-    while (left > 0) {
-      int read = (int) Math.min(piece.length, left);
-      in.readFully(piece, 0, read);
-      to.write(piece, 0, read);
-      left -= read;
+  }
+
+  /** Returns a buffer for the windows of a file. */
+  public static byte[] windowFor(long size) {
+    return new byte[windowLength(size, 0)];
+  }
+
+  /** Returns the length of the window at an offset of a file. */
+  static int windowLength(long size, long offset) {
+    return (int) Math.min(WINDOW_BYTES, size - offset);
+  }
+
+  /**
+   * Requests one window of a file and reads all of it, so that nothing stays unread however long
+   * the caller then takes.
+   *
+   * @return the window's length
+   */
+  public int readWindow(long size, long offset, byte[] window) throws IOException {
+    int length = windowLength(size, offset);
+    writeLine(TransferProtocol.READ + offset);
+    readFully(window, length);
+    return length;
+  }
+
+  /** Sends the window that a line requests, and returns false if it is another line. */
+  public boolean answerRead(String line, OfferedFile file) throws IOException {
+    if (!line.startsWith(TransferProtocol.READ)) {
+      return false;
     }
+    long offset = number(line, TransferProtocol.READ);
+    long size = file.size();
+    if (offset >= size) {
+      throw new IOException("cannot read byte %d of a file of %d bytes".formatted(offset, size));
+    }
+    file.copy(offset, windowLength(size, offset), out);
+    return true;
+  }
+
+  private void readFully(byte[] to, int length) throws IOException {
+    if (in.readNBytes(to, 0, length) < length) {
+      throw new EOFException("the peer closed the state transfer connection");
+    }
+    receivedBytes.addAndGet(length);
   }
 
   /** Reads the next line. A line that exceeds the length limit is truncated. */
@@ -88,11 +138,13 @@ public final class TransferConnection implements Closeable {
       }
       line[length++] = (byte) next;
     }
+    receivedBytes.addAndGet(length + 1);
     return new String(line, 0, length, StandardCharsets.UTF_8);
   }
 
-  DataInputStream in() {
-    return in;
+  /** Returns how many bytes have been read. Any thread may call this method. */
+  long receivedBytes() {
+    return receivedBytes.get();
   }
 
   public OutputStream out() {

@@ -9,6 +9,9 @@ public final class TransferProtocol {
   /** The port that a node serves in a pod. The image sets it with {@code -Ddedalus.copy.port}. */
   public static final int POD_PORT = 9401;
 
+  /** The port on which a pod serves files to other pods. See {@link FileServer}. */
+  public static final int DATA_PORT = 7401;
+
   /** Coordinator: the first line, if the node has a {@link TransferSecret}. The secret follows. */
   static final String SECRET = "secret ";
 
@@ -45,10 +48,10 @@ public final class TransferProtocol {
   /** Node: it stayed paused until it was told to resume. */
   public static final String STOOD = "stood";
 
-  /** Node: the copy is not complete yet. */
+  /** Node: the copy is not complete yet. Coordinator, in version 2: it still needs the copy. */
   public static final String WAIT = "wait";
 
-  /** Either side: a file follows. The rest of the line is its size in bytes. */
+  /** Either side: a file is ready. The rest of the line is its size in bytes. */
   public static final String BYTES = "bytes ";
 
   /** Node: the request failed. The rest of the line is the reason. */
@@ -108,6 +111,44 @@ public final class TransferProtocol {
 
   /** Coordinator: there are no more requests. */
   public static final String BYE = "bye";
+
+  /**
+   * Coordinator: asks for version 2, in which a file's bytes are sent only on {@link #READ}. The
+   * node repeats the words, and adds its certificate's fingerprint if it has a {@link DataNetwork}.
+   */
+  static final String VERSION_2 = "version 2";
+
+  /** Receiver of a file: send the window that starts at the offset which follows. */
+  static final String READ = "read ";
+
+  /**
+   * Coordinator: report the rows of a table up to a value, with each copy. See {@link RowWatch}.
+   */
+  static final String WATCH = "watch ";
+
+  /** Node: a {@link WatchedRow} follows. */
+  static final String ROW = "row ";
+
+  /** Coordinator: let the process whose fingerprint follows read the copies over one connection. */
+  public static final String GRANT = "grant ";
+
+  /** Node: the granted {@link DataLink} follows. */
+  public static final String LINK = "link ";
+
+  /** Receiver: the first line of a direct connection. The ticket of its link follows. */
+  static final String TICKET = "ticket ";
+
+  /** Sender: the ticket is valid. */
+  static final String GRANTED = "granted";
+
+  /** Coordinator: instead of {@link #BYTES}, the size of a file and the link to it follow. */
+  public static final String FETCH = "fetch ";
+
+  /** Node: the number of bytes that it has fetched of the file follows. */
+  public static final String FETCHED = "fetched ";
+
+  /** Node: a direct connection is impossible or has failed. The rest of the line is the reason. */
+  public static final String UNREACHABLE = "unreachable: ";
 
   private TransferProtocol() {}
 }

@@ -1,0 +1,27 @@
+package dev.dedalus.admin.transfer;
+
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * What a coordinator gets from the process in which it runs.
+ *
+ * @param network lets the coordinator itself read files from nodes directly
+ * @param warnings receives the reasons for which files take a slower or less reliable path
+ */
+public record TransferContext(
+    Scheduler scheduler, Spool spool, Optional<DataNetwork> network, Consumer<String> warnings) {
+
+  /** Returns the context of a command, which reaches nodes only through their endpoints. */
+  public static TransferContext ofCommand(Scheduler scheduler) {
+    return new TransferContext(scheduler, new Spool(Long.MAX_VALUE), Optional.empty(), _ -> {});
+  }
+
+  /** Reports that the files between two processes pass through the coordinator's endpoints. */
+  void warnOfRelay(String sender, String receiver, String reason) {
+    warnings.accept(
+        ("the data from %s to %s goes through the API server, because the direct connection"
+                + " failed: %s; allow TCP port %d between these pods")
+            .formatted(sender, receiver, reason, TransferProtocol.DATA_PORT));
+  }
+}

@@ -1,0 +1,36 @@
+package dev.dedalus.node;
+
+import dev.dedalus.admin.transfer.DataNetwork;
+import dev.dedalus.admin.transfer.TlsNetwork;
+import dev.dedalus.process.ListenAddress;
+import dev.dedalus.tls.TlsContexts;
+import dev.dedalus.transport.AddressBook;
+import dev.dedalus.transport.AddressFile;
+import dev.dedalus.transport.tls.PeerTls;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * A node's access to direct transfers, which needs peer TLS. Each transfer keeps the certificate
+ * that the node had at its start, so a renewal does not disturb it.
+ */
+record DataPort(NodeOptions options, Optional<PeerTls> tls)
+    implements Supplier<Optional<DataNetwork>> {
+  /** The system property for the port. Images set it to a known port, and the default is any. */
+  private static final String PROPERTY = "dedalus.data.port";
+
+  @Override
+  public Optional<DataNetwork> get() {
+    return tls.map(PeerTls::identity)
+        .map(identity ->
+            new TlsNetwork(
+                TlsContexts.keyManager(identity),
+                identity.certificate(),
+                ListenAddress.INTERNAL.withPort(Integer.getInteger(PROPERTY, 0)),
+                this::host));
+  }
+
+  private Optional<String> host() {
+    return new AddressFile(options.addresses()).find(options.node()).map(AddressBook.Address::host);
+  }
+}
