@@ -1,6 +1,7 @@
 package dev.dedalus.admin.s3;
 
 import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.admin.transfer.Scheduler;
 import java.io.Closeable;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -8,8 +9,11 @@ import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.awscore.exception.AwsErrorDetails;
@@ -21,10 +25,15 @@ import software.amazon.awssdk.services.s3.S3Client;
 final class S3Connection implements Closeable {
   private static final int MESSAGE_CHARS_MAX = 300;
 
+  /** The pauses between bursts of the SDK's own retries. They outlast an outage of a minute. */
+  static final List<Duration> PAUSES = Stream.of(2, 4, 8, 16, 30).map(Duration::ofSeconds).toList();
+
   private final S3Settings settings;
+  private final Scheduler scheduler;
   private final SdkClients sdk;
   private final AwsCredentialsProvider credentials;
   private final S3Client client;
+  private boolean hasSucceeded;
 
   /**
    * Creates a client, without connecting yet.
@@ -32,6 +41,12 @@ final class S3Connection implements Closeable {
    * @throws IOException if the CA file is unreadable, or the SDK's own configuration is malformed
    */
   S3Connection(S3Settings settings) throws IOException {
+    this(settings, Scheduler.SYSTEM);
+  }
+
+  /** Creates a client that pauses by a scheduler's clock. */
+  S3Connection(S3Settings settings, Scheduler scheduler) throws IOException {
+    this.scheduler = scheduler;
     this.settings = settings;
     this.sdk = SdkClients.of(settings);
     try {
@@ -59,7 +74,7 @@ final class S3Connection implements Closeable {
       assume(role, action + "cannot assume the role " + role.roleArn() + ": ");
     }
     try {
-      return request.apply(client);
+      return retry(request);
     } catch (SdkException | UncheckedIOException failed) {
       String message = action + describe(settings.endpoint(), failed);
       IOException failure =
@@ -70,6 +85,41 @@ final class S3Connection implements Closeable {
       failure.initCause(failed);
       throw failure;
     }
+  }
+
+  private <T> T retry(Function<S3Client, T> request) {
+    for (int pauses = 0; ; pauses++) {
+      try {
+        T response = request.apply(client);
+        hasSucceeded = true;
+        return response;
+      } catch (SdkException failed) {
+        if (pauses == PAUSES.size()
+            || !isTransient(failed)
+            || Thread.currentThread().isInterrupted()) {
+          throw failed;
+        }
+        long until = scheduler.nanos() + PAUSES.get(pauses).toNanos();
+        while (until - scheduler.nanos() > 0 && !Thread.currentThread().isInterrupted()) {
+          scheduler.sleep(until - scheduler.nanos());
+        }
+      }
+    }
+  }
+
+  /** A server that has never responded is more likely misconfigured than down. */
+  private boolean isTransient(SdkException failed) {
+    if (failed instanceof AwsServiceException refused) {
+      int status = refused.statusCode();
+      AwsErrorDetails details = refused.awsErrorDetails();
+      String code = details == null ? "" : Objects.toString(details.errorCode(), "");
+      return refused.isThrottlingException()
+          || status == HttpURLConnection.HTTP_CLIENT_TIMEOUT
+          || (status >= HttpURLConnection.HTTP_INTERNAL_ERROR
+              && status != HttpURLConnection.HTTP_NOT_IMPLEMENTED)
+          || List.of("InternalError", "RequestTimeout").contains(code);
+    }
+    return hasSucceeded && Causes.root(failed) instanceof IOException;
   }
 
   /** Fills the cache of credentials, so that a failure of STS is not blamed on the object store. */

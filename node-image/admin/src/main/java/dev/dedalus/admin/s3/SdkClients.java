@@ -163,8 +163,8 @@ record SdkClients(S3Settings settings, SdkHttpClient http) implements AutoClosea
 
   /**
    * The client adds the SDK's own conditions, which know the error codes of AWS. The statuses here
-   * are those of proxies and other servers. The pauses are short, because the nodes' streams stay
-   * unread during a pause.
+   * are those of proxies and other servers. These retries follow each other within a second, and
+   * {@link S3Connection} repeats them after longer pauses.
    */
   private static RetryStrategy retries() {
     return DefaultRetryStrategy.standardStrategyBuilder()

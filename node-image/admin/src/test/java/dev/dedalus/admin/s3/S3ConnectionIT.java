@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.dedalus.admin.transfer.Scheduler;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -21,13 +22,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -45,6 +50,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class S3ConnectionIT {
   private static final S3Url OBJECT = S3Url.parse("s3://backups/kv.backup");
 
+  private static final int ATTEMPTS_MAX =
+      SdkClients.ATTEMPTS_MAX * (1 + S3Connection.PAUSES.size());
+
+  private final Scheduler clock = new PausesOnly();
   private final List<HttpServer> servers = new ArrayList<>();
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private final List<String> bodies = new CopyOnWriteArrayList<>();
@@ -351,9 +360,9 @@ class S3ConnectionIT {
         </Credentials></AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
         """;
     String sts = serve("sts", exchange -> answer(exchange, 200, credentials));
-    var _ = failedDownload(withRole(serve("store", exchange -> answer(exchange, 500)), sts));
+    var _ = failedRead(withRole(serve("store", exchange -> answer(exchange, 500)), sts));
     assertEquals(List.of("sts null", "store role-id"), requests.subList(0, 2));
-    assertEquals(1 + SdkClients.ATTEMPTS_MAX, requests.size());
+    assertEquals(1 + ATTEMPTS_MAX, requests.size());
     assertTrue(bodies.getFirst().contains("RoleArn=backups"), bodies::toString);
     assertTrue(bodies.getFirst().contains("WebIdentityToken=the-token"), bodies::toString);
   }
@@ -392,8 +401,72 @@ class S3ConnectionIT {
     String endpoint = serve("store", exchange -> answer(exchange, 500));
     assertEquals(
         "cannot read s3://backups/kv.backup: " + endpoint + " answered 500",
-        failedDownload(endpoint));
-    assertEquals(SdkClients.ATTEMPTS_MAX, requests.size());
+        failedRead(settings(endpoint)));
+    assertEquals(ATTEMPTS_MAX, requests.size());
+    assertEquals(Duration.ofMinutes(1).toNanos(), clock.nanos());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"429, ''", "503, SlowDown"})
+  void throttlingThatOutlastsTheQuickRetriesIsAwaited(int status, String code) throws IOException {
+    String endpoint =
+        serve(
+            "store",
+            exchange -> {
+              if (clock.nanos() < Duration.ofSeconds(10).toNanos()) {
+                answer(exchange, status, error(code));
+              } else {
+                answer(exchange, 200, "rows");
+              }
+            });
+    try (S3Connection s3 = new S3Connection(settings(endpoint), clock)) {
+      assertEquals("rows", read(s3));
+    }
+  }
+
+  @Test
+  void aServerThatStopsAfterItsFirstResponseIsAwaited() throws IOException {
+    String endpoint = serve("store", exchange -> answer(exchange, 200, "rows"));
+    try (S3Connection s3 = new S3Connection(settings(endpoint), clock)) {
+      assertEquals("rows", read(s3));
+      servers.getFirst().stop(0);
+      assertTrue(failure(() -> read(s3)).contains("no valid response"));
+    }
+    assertEquals(Duration.ofMinutes(1).toNanos(), clock.nanos());
+  }
+
+  private String failedRead(S3Settings settings) throws IOException {
+    try (S3Connection s3 = new S3Connection(settings, clock)) {
+      return failure(() -> read(s3));
+    }
+  }
+
+  private static String read(S3Connection s3) throws IOException {
+    return s3.call(
+            "read",
+            OBJECT,
+            client -> client.getObjectAsBytes(get -> get.bucket(OBJECT.bucket()).key(OBJECT.key())))
+        .asUtf8String();
+  }
+
+  /** A clock that advances only by the pauses. */
+  private static final class PausesOnly implements Scheduler {
+    private final AtomicLong nanos = new AtomicLong();
+
+    @Override
+    public long nanos() {
+      return nanos.get();
+    }
+
+    @Override
+    public void sleep(long pauseNanos) {
+      nanos.addAndGet(pauseNanos);
+    }
+
+    @Override
+    public <T> List<Future<T>> invokeAll(List<Callable<T>> tasks) throws InterruptedException {
+      return SYSTEM.invokeAll(tasks);
+    }
   }
 
   @Test
