@@ -99,7 +99,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     try (var _ = metrics.start(protocol)) {
       return runStages(protocol, context, writer);
     } catch (StaleStatusException changed) {
-      return skip(protocol, "the protocol has changed in the meantime", SOON);
+      return skip(protocol, "the status has changed in the meantime", SOON);
     } catch (KubernetesClientException error) {
       if (ApiErrors.isGone(error)) {
         return skip(protocol, "an object or the namespace is being deleted", GONE);

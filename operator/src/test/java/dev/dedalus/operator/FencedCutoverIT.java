@@ -129,14 +129,17 @@ class FencedCutoverIT {
 
   @Test
   @Tag("slow-operator")
-  void aSpecThatIsRevertedDuringTheCutoverFailsTheCommit() {
+  void aCutoverIsCompletedEvenIfTheSpecIsPausedMeanwhile() {
     attempts.add(journal -> {
       fixture.apply(NAME, STORE.formatted(7) + "paused: true\n");
       journal.commit();
     });
     fixture.apply(NAME, STORE.formatted(9));
-    hosts.await("the rollback", () -> calls.contains("lift 1"));
-    assertEquals(old, status().activePlan());
+    hosts.await(
+        "the end of the old routers",
+        () -> hosts.pods().stream().map(SimulatedHosts::name).noneMatch(OLD_ROUTER::equals));
+    assertNotEquals(old, status().activePlan());
+    assertFalse(calls.contains("lift 1"));
   }
 
   @Test

@@ -132,7 +132,12 @@ class HibernationIT {
     operator.apply(NAME, spec(LARGE));
     int planned = operator.plan(next).getSpec().current().predicted().pods();
     volumes.await(Pod.class, pods -> pods.size() == planned);
-    assertEquals(2 * SMALL, volumes.list(StatefulSet.class).size(), "until the new plan is ready");
+    assertEquals(
+        2 * (SMALL - 1),
+        volumes.list(StatefulSet.class).stream()
+            .filter(set -> !set.getSpec().getVolumeClaimTemplates().isEmpty())
+            .count(),
+        "the old nodes stay until the new plan is ready");
     FakeKubelet.release(operator, String.valueOf(operator.plan(next).getSpec().move()));
     assertEquals(next, operator.makeReady(NAME).getStatus().activePlan());
     volumes.await(StatefulSet.class, sets -> sets.size() == SMALL);

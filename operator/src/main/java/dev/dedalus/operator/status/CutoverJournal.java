@@ -130,7 +130,7 @@ public final class CutoverJournal implements CutoverAttempt.Journal {
     try {
       protocol = ProtocolStatusWriter.replace(protocol, status, context);
     } catch (StaleStatusException changed) {
-      throw new IOException("the protocol was modified during the cutover", changed);
+      throw new IOException("another operator has written the status", changed);
     } catch (KubernetesClientException refusal) {
       throw new IOException("cannot write the status: " + ApiErrors.text(refusal), refusal);
     }

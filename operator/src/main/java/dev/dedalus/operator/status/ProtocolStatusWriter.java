@@ -15,6 +15,7 @@ import dev.dedalus.operator.apply.Truncation;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.decide.Verdict;
 import dev.dedalus.operator.fetch.ClientExposure;
+import dev.dedalus.operator.fetch.Fetch;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.PodZones;
 import dev.dedalus.operator.scale.ScaledSpec;
@@ -38,6 +39,8 @@ import java.util.function.UnaryOperator;
 
 /** Writes a protocol's status, preceded by the events that describe the change. */
 public final class ProtocolStatusWriter {
+  private static final int WRITE_ATTEMPTS_MAX = 3;
+
   private final ProtocolResource protocol;
   private final Context<ProtocolResource> context;
   private final InstantSource clock;
@@ -115,17 +118,28 @@ public final class ProtocolStatusWriter {
    * Writes a status, and returns the protocol as it is afterwards. The write is conditional, so an
    * operator that has lost its lease cannot undo a commit or an abort.
    *
-   * @throws StaleStatusException if the protocol has changed since it was read
+   * @throws StaleStatusException if the status has changed since it was read
    */
   static ProtocolResource replace(
       ProtocolResource protocol, ProtocolStatus status, Context<ProtocolResource> context) {
-    try {
-      return context.resourceOperations().serverSideApplyPrimaryStatus(patch(protocol, status));
-    } catch (KubernetesClientException refusal) {
-      if (refusal.getCode() == HttpURLConnection.HTTP_CONFLICT) {
-        throw new StaleStatusException(refusal);
+    ProtocolResource current = protocol;
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return context.resourceOperations().serverSideApplyPrimaryStatus(patch(current, status));
+      } catch (KubernetesClientException refusal) {
+        if (refusal.getCode() != HttpURLConnection.HTTP_CONFLICT) {
+          throw refusal;
+        }
+        // A change of the spec or the metadata does not invalidate what this reconcile has done.
+        current =
+            Fetch.live(protocol, context.getClient())
+                .filter(live -> live.getMetadata().getUid().equals(protocol.getMetadata().getUid()))
+                .filter(live -> !differ(live.getStatus(), protocol.getStatus(), context))
+                .orElseThrow(() -> new StaleStatusException(refusal));
+        if (attempt == WRITE_ATTEMPTS_MAX) {
+          throw new StaleStatusException(refusal);
+        }
       }
-      throw refusal;
     }
   }
 
@@ -199,10 +213,15 @@ public final class ProtocolStatusWriter {
     return ClientExposure.of(protocol.getMetadata().getName(), objects);
   }
 
-  /** Compares JSON, because numbers come back from the API server as different Java types. */
   private boolean hasChanged(ProtocolStatus status) {
+    return differ(protocol.getStatus(), status, context);
+  }
+
+  /** Compares JSON, because numbers come back from the API server as different Java types. */
+  private static boolean differ(
+      ProtocolStatus one, ProtocolStatus other, Context<ProtocolResource> context) {
     var serialization = context.getClient().getKubernetesSerialization();
-    return !serialization.asJson(protocol.getStatus()).equals(serialization.asJson(status));
+    return !serialization.asJson(one).equals(serialization.asJson(other));
   }
 
   private static ProtocolResource patch(ProtocolResource protocol, ProtocolStatus status) {
