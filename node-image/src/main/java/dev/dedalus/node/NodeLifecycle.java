@@ -8,6 +8,7 @@ import dev.dedalus.health.Log;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.storage.StorageLostException;
+import dev.dedalus.transfer.DataPort;
 import dev.dedalus.transfer.SnapshotServer;
 import dev.dedalus.transport.AddressFile;
 import dev.dedalus.transport.PeerNetwork;
@@ -75,7 +76,9 @@ final class NodeLifecycle {
       Outcome outcome;
       try (SnapshotServer copies =
           SnapshotServer.start(
-              options.copyPort(), node.pausable(), new DataPort(options, settings.tls()))) {
+              options.copyPort(),
+              node.pausable(),
+              new DataPort(options.node(), options.addresses(), settings.tls()))) {
         outcome = serve(node, copies, addressesMax);
       } finally {
         shutdown.closeNode();

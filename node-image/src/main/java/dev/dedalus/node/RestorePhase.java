@@ -5,6 +5,7 @@ import dev.dedalus.health.Log;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.process.RestoreAnnouncement;
+import dev.dedalus.transfer.DataPort;
 import dev.dedalus.transfer.DeltaReceiver;
 import dev.dedalus.transfer.RestoreReceiver;
 import dev.dedalus.transfer.RowAssignment;
@@ -49,7 +50,11 @@ final class RestorePhase implements Closeable {
                 registry::scrape));
     receiver =
         RestoreReceiver.open(
-            options.copyPort(), folder.path(), folder.share(), backup, new DataPort(options, tls));
+            options.copyPort(),
+            folder.path(),
+            folder.share(),
+            backup,
+            new DataPort(options.node(), options.addresses(), tls));
   }
 
   /** The node cannot tell a restore from a migration, because both pass only an ID. */

@@ -1,4 +1,4 @@
-package dev.dedalus.node;
+package dev.dedalus.transfer;
 
 import dev.dedalus.admin.transfer.DataNetwork;
 import dev.dedalus.admin.transfer.TlsNetwork;
@@ -7,14 +7,17 @@ import dev.dedalus.tls.TlsContexts;
 import dev.dedalus.transport.AddressBook;
 import dev.dedalus.transport.AddressFile;
 import dev.dedalus.transport.tls.PeerTls;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
  * A node's access to direct transfers, which needs peer TLS. Each transfer keeps the certificate
  * that the node had at its start, so a renewal does not disturb it.
+ *
+ * @param addresses the address file, in which the node finds its own host
  */
-record DataPort(NodeOptions options, Optional<PeerTls> tls)
+public record DataPort(String node, Path addresses, Optional<PeerTls> tls)
     implements Supplier<Optional<DataNetwork>> {
   /** The system property for the port. Images set it to a known port, and the default is any. */
   private static final String PROPERTY = "dedalus.data.port";
@@ -31,6 +34,6 @@ record DataPort(NodeOptions options, Optional<PeerTls> tls)
   }
 
   private Optional<String> host() {
-    return new AddressFile(options.addresses()).find(options.node()).map(AddressBook.Address::host);
+    return new AddressFile(addresses).find(node).map(AddressBook.Address::host);
   }
 }
