@@ -103,7 +103,7 @@ final class DurableStateReplay {
 
     void handTo(DurableRowSink to, boolean comes) {
       try {
-        to.row(relation, comes, new WireInput(bytes.array(), 0, bytes.limit()));
+        to.row(relation, comes, new WireInput(bytes.array(), bytes.arrayOffset(), bytes.limit()));
       } catch (MalformedFrameException wrong) {
         throw new AssertionError(wrong);
       }

@@ -7,6 +7,7 @@ import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.admin.transfer.ShardHost;
+import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Conversion;
 import dev.dedalus.plan.Plan;
@@ -15,6 +16,7 @@ import dev.dedalus.transfer.DeltaReceiver;
 import dev.dedalus.transfer.RestoreReceiver;
 import dev.dedalus.transfer.RowAssignment;
 import dev.dedalus.transfer.SnapshotServer;
+import dev.dedalus.wal.DurableRowSink;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -38,6 +40,7 @@ class PreCopyTransferIT {
   private static final String ID = "a0b1c2d3e4f5";
   private static final int CLIENTS = 8;
   private static final int REQUESTS = 60;
+  private static final int DELTAS = 3;
 
   @TempDir private Path temporary = Path.of("");
 
@@ -87,7 +90,7 @@ class PreCopyTransferIT {
       gone.begin(names(from), Endpoint.at(copies));
       clients.await(REQUESTS);
       early.begin(names(from), Endpoint.at(copies));
-      for (int pass = 0; pass < 3; pass++) {
+      for (int pass = 0; pass < DELTAS; pass++) {
         clients.await(REQUESTS);
         early.follow();
         assertTrue(ready.stream().noneMatch(Future::isDone));
@@ -134,9 +137,29 @@ class PreCopyTransferIT {
     try {
       log.follow(deltas);
       assertTrue(log.begin(System.currentTimeMillis()) > 0);
-      log.restore((relation, comes, row) -> {});
+      Batches batches = new Batches();
+      log.restore(batches);
+      assertEquals(0, batches.openRows, "rows whose propagation is left to the first step");
+      assertTrue(batches.ended > DELTAS, "the bulk copy and each delta end a batch");
     } finally {
       log.close();
+    }
+  }
+
+  /** Counts the batches in which an engine would get its rows. */
+  private static final class Batches implements DurableRowSink {
+    private int openRows;
+    private int ended;
+
+    @Override
+    public void row(int relation, boolean comes, WireInput row) {
+      openRows++;
+    }
+
+    @Override
+    public void endBatch() {
+      openRows = 0;
+      ended++;
     }
   }
 
