@@ -20,6 +20,11 @@ interface DurabilityBarrier {
     return false;
   }
 
+  /** Returns whether the node is paused for a copy. */
+  default boolean isPaused() {
+    return false;
+  }
+
   /** Returns whether one pass may run although an fsync is in flight. The pass must then run. */
   default boolean tryOverlap(MessageSender sender) {
     return false;

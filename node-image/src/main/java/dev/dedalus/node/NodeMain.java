@@ -69,7 +69,7 @@ public final class NodeMain {
       log.error(Causes.describe(e));
       return ExitStatus.WRONG_INPUT;
     }
-    NodeShutdown shutdown = NodeShutdown.install(options.parent());
+    NodeShutdown shutdown = NodeShutdown.install(options.parent(), log);
     try {
       ControlServer control =
           ControlServer.start(options.controlPort(), () -> new NodeCommands(shutdown::node));

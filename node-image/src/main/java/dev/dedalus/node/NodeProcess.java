@@ -188,14 +188,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
   }
 
   private Optional<String> waitsFor() {
-    Optional<String> rules = readiness.waitsFor().or(repair::waitsFor);
-    return guard
-        .waitsFor()
-        .map(loss -> loss + rules.map(why -> ", and " + why).orElse(""))
-        .or(() -> rules)
-        .or(() ->
-            Optional.of("waits for its peers to confirm its WAL position")
-                .filter(why -> network.isCheckingPosition()));
+    return recovery.waitsFor(readiness.waitsFor().or(repair::waitsFor));
   }
 
   private StepLoop stepLoop() {
@@ -460,6 +453,16 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
               PUBLISH_MILLIS,
               TimeUnit.MILLISECONDS);
     }
+  }
+
+  /** Advances an orderly stop, and tells whether the node may close ({@link StepLoop#tryStop}). */
+  Future<Boolean> tryStop() {
+    readiness.stopping();
+    return loop.submit(() -> {
+      planPass();
+      boolean idle = !running || backingOff || repair.isPending() || fence().isRaised();
+      return idle || !settings.placement().announcesStop(settings.node()) || stepLoop().tryStop();
+    });
   }
 
   /** Waits until this closed node has released its ports and its directory. */

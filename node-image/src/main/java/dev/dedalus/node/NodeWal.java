@@ -311,6 +311,11 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
   }
 
   @Override
+  public boolean isPaused() {
+    return standing;
+  }
+
+  @Override
   public boolean tryOverlap(MessageSender sender) {
     return !standing && commit.tryOverlap(sender);
   }

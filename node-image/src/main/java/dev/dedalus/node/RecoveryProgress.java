@@ -5,6 +5,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.storage.StorageGuard;
 import dev.dedalus.transport.PeerNetwork;
+import java.util.Optional;
 
 /**
  * Connects the steps of a node to its recovery from a lost disk: tells the rules that the node is
@@ -57,5 +58,16 @@ final class RecoveryProgress {
       guard.ready();
       network.storageChanged();
     }
+  }
+
+  /** Returns why the node is not ready, given what its rules wait for. Thread-safe. */
+  Optional<String> waitsFor(Optional<String> rules) {
+    return guard
+        .waitsFor()
+        .map(loss -> loss + rules.map(why -> ", and " + why).orElse(""))
+        .or(() -> rules)
+        .or(() ->
+            Optional.of("waits for its peers to confirm its WAL position")
+                .filter(why -> network.isCheckingPosition()));
   }
 }

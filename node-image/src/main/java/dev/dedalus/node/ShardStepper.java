@@ -4,6 +4,7 @@ import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.node.RuleExecutor.Stepped;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import java.util.ArrayDeque;
@@ -29,6 +30,7 @@ final class ShardStepper {
   private final Deque<Fact> waiting = new ArrayDeque<>();
   private final StepSize size;
   private boolean started;
+  private boolean stopAnnounced;
 
   /** The earliest deadline of all timers, cached so that an idle shard costs a pass very little. */
   private long dueNanos;
@@ -74,6 +76,19 @@ final class ShardStepper {
   /** Queues an arrival for the next step. */
   void arrived(Fact fact) {
     waiting.add(fact);
+  }
+
+  /** Queues {@code self::stopping()} ahead of the other arrivals, unless it has been queued. */
+  void announceStop() {
+    if (!stopAnnounced) {
+      stopAnnounced = true;
+      waiting.addFirst(Relation.stopping());
+    }
+  }
+
+  /** Returns whether a step has taken the announcement, and the rules do not delay the stop. */
+  boolean mayStop() {
+    return !Relation.stopping().equals(waiting.peek()) && !executor.holds(Relation.BUSY);
   }
 
   /** Returns the number of queued arrivals. */

@@ -41,6 +41,7 @@ final class StepLoop {
   private int turn;
 
   private boolean started;
+  private boolean stopped;
 
   /**
    * Creates a loop that has not run a step.
@@ -123,7 +124,7 @@ final class StepLoop {
     if (barrier.isWriting()) {
       return false;
     }
-    if (!sender.isBlocked()) {
+    if (mayStep()) {
       return runSteps();
     }
     if (barrier.hasOverlapped()) {
@@ -138,8 +139,12 @@ final class StepLoop {
    * steps would cost more than the overlap saves.
    */
   boolean passOrOverlap() {
-    boolean wantsOverlap = barrier.isWriting() && started && isBacklogged() && !sender.isBlocked();
+    boolean wantsOverlap = barrier.isWriting() && started && isBacklogged() && mayStep();
     return (wantsOverlap && barrier.tryOverlap(sender)) ? runSteps() : pass();
+  }
+
+  private boolean mayStep() {
+    return !stopped && !sender.isBlocked();
   }
 
   private boolean isBacklogged() {
@@ -188,6 +193,25 @@ final class StepLoop {
     return more;
   }
 
+  /**
+   * Advances an orderly stop. The first call queues {@code self::stopping()} in every shard. Once
+   * no shard derives {@code self::busy()}, no further step runs.
+   *
+   * @return whether the last step has run, and its messages are no longer held for an fsync
+   */
+  boolean tryStop() {
+    if (!started || barrier.isPaused()) {
+      return true;
+    }
+    boolean agreed = true;
+    for (ShardStepper shard : shards) {
+      shard.announceStop();
+      agreed &= shard.mayStop();
+    }
+    stopped |= agreed;
+    return stopped && !barrier.isWriting() && !barrier.hasOverlapped();
+  }
+
   /** Returns the shard whose step has failed, after {@link #pass} has thrown an exception. */
   int failedShard() {
     return firstShard + turn;
@@ -215,7 +239,7 @@ final class StepLoop {
     for (ShardStepper shard : shards) {
       left = Math.min(left, shard.nanosLeft(now));
     }
-    return left == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(left);
+    return stopped || left == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(left);
   }
 
   /** Passes the durable rows of all shards to a sink, with their numbers in the WAL. */

@@ -125,8 +125,8 @@ final class MemoryWal implements DurabilityBarrier, PausableNode {
     return lifeMillis <= log.lifeMillis();
   }
 
-  /** Returns whether the node must run no step, because it is being copied. */
-  boolean isPaused() {
+  @Override
+  public boolean isPaused() {
     return paused;
   }
 

@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import dev.dedalus.health.Log;
 import dev.dedalus.health.StreamLog;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.transport.Epoch;
@@ -30,7 +31,8 @@ final class TestProgramMain {
             options.port(),
             options.healthPort());
     Duration wait = Duration.ofMillis(Long.parseLong(arguments[1]));
-    NodeShutdown shutdown = NodeShutdown.install(options.parent());
+    Log log = StreamLog.ofProcess(options.node());
+    NodeShutdown shutdown = NodeShutdown.install(options.parent(), log);
     NodeLifecycle.Outcome outcome =
         new NodeLifecycle(
                 options,
@@ -39,7 +41,7 @@ final class TestProgramMain {
                 new HealthPort(options.healthPort(), Optional.empty()),
                 shutdown,
                 System.out,
-                StreamLog.ofProcess(options.node()))
+                log)
             .run(wait);
     Runtime.getRuntime().halt(((NodeLifecycle.Exit) outcome).status());
   }

@@ -5,6 +5,7 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
+import dev.dedalus.semantics.Relation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,6 +24,22 @@ final class ReadinessCheck {
     for (Component component : after.program().components()) {
       if (component.ready().isPresent()) {
         require(after, component, component.ready().get());
+      }
+      requireStopDelayed(after.partsOf(component.name()));
+    }
+  }
+
+  /** The runtime also reads {@code self::busy}, in the process that it has told of its stop. */
+  private static void requireStopDelayed(List<Part> parts) throws UnprovenException {
+    List<Part> told = parts.stream().filter(part -> part.reads(Relation.STOPPING)).toList();
+    for (Part part : parts) {
+      for (CheckedRule rule : part.rules()) {
+        if (!told.isEmpty()
+            && !told.contains(part)
+            && rule.rule().head().relation().equals(Relation.BUSY)) {
+          throw UnprovenException.head(
+              "stopping", rule, rule.id() + " delays a stop of which its part does not learn");
+        }
       }
     }
   }

@@ -217,13 +217,25 @@ public record Placement(
         && relation(part.component(), Relation.CLOCK).orElseThrow().kind() == Relation.Kind.CLOCK;
   }
 
-  /** The timers without key that a part's rules read, in the order of their names. */
+  /**
+   * Whether {@code self::stopping()} arrives at a process. Like a periodic timer, it arrives in
+   * every shard, but only at the first partition of an unsharded part.
+   */
+  public boolean announcesStop(PhysicalNode node) {
+    Part part = part(node.part());
+    return (shards() > 1 || node.partition() == 0)
+        && part.reads(Relation.STOPPING)
+        && relation(part.component(), Relation.STOPPING).orElseThrow().kind()
+            == Relation.Kind.TIMER;
+  }
+
+  /** The periodic timers that a part's rules read, in the order of their names. */
   public List<String> unkeyedTimers(Part part) {
     return program.component(part.component()).relations().values().stream()
         .filter(relation -> relation.kind() == Relation.Kind.TIMER)
         .map(Relation::name)
         .filter(part::reads)
-        .filter(timer -> !part.hasKeyedTimer(timer))
+        .filter(timer -> !part.hasKeyedTimer(timer) && !timer.equals(Relation.STOPPING))
         .toList();
   }
 

@@ -97,11 +97,12 @@ public final class RecentFeatures {
   }
 
   private void builtIns(Component component) {
-    for (String name : List.of(Relation.CLOCK, Relation.FAILED)) {
+    for (String name : List.of(Relation.CLOCK, Relation.FAILED, Relation.STOPPING)) {
       Relation relation = component.relations().get(name);
       boolean isBuiltIn =
           relation != null
               && (relation.kind() == Relation.Kind.CLOCK
+                  || relation.kind() == Relation.Kind.TIMER
                   || relation.kind() == Relation.Kind.INCARNATION);
       for (CheckedRule rule : component.rules()) {
         addIf(isBuiltIn && rule.reads(name), name);

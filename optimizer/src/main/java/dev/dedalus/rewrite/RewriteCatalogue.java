@@ -84,6 +84,7 @@ public final class RewriteCatalogue {
       return new RewriteResult.Applied(after, applied);
     }
     return Readiness.check(after)
+        .or(() -> StopDelay.check(after))
         .map(violation -> RefusedException.of(applied.step(), violation).refusal())
         .or(() -> ClockReaders.afterStep(before, applied.step(), after))
         .<RewriteResult>map(RewriteResult.Refused::new)

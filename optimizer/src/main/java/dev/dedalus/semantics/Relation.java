@@ -1,5 +1,6 @@
 package dev.dedalus.semantics;
 
+import dev.dedalus.value.Fact;
 import dev.dedalus.value.Type;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,15 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
 
   /** The built-in relation that holds in an incarnation which a failed step has caused. */
   public static final String FAILED = "self::failed";
+
+  /**
+   * The built-in arrival that announces an orderly stop of the process. It is a timer that the
+   * runtime fires at most once, so every analysis assumes that it can arrive at any time, or never.
+   */
+  public static final String STOPPING = "self::stopping";
+
+  /** The relation that rules derive to delay the stop that {@link #STOPPING} has announced. */
+  public static final String BUSY = "self::busy";
 
   public Relation {
     columns = List.copyOf(columns);
@@ -90,6 +100,11 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
      * self::failed()}, or the relation without columns that {@code recovers from peers as} names.
      */
     INCARNATION
+  }
+
+  /** Returns the only fact of {@link #STOPPING}. */
+  public static Fact stopping() {
+    return new Fact(STOPPING, dev.dedalus.value.Row.EMPTY);
   }
 
   /** The number of columns. */

@@ -61,7 +61,9 @@ sealed interface Action {
     /** The node crashes and loses its disk. */
     LOSE_DISK,
     /** The node crashes, and stays down while progress is checked. */
-    STAY_DOWN
+    STAY_DOWN,
+    /** {@code self::stopping()} arrives. The node runs on until a crash. */
+    STOP
   }
 
   /** Whether the action makes something fail. */

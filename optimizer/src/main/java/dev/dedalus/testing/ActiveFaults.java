@@ -67,6 +67,11 @@ final class ActiveFaults {
           down.contains(node) && !downByScript.contains(node) && !stayingDown.contains(node);
       case PAUSE -> isRunning(node);
       case RESUME -> paused.contains(node);
+      case STOP ->
+          isRunning(node)
+              && setup.processes.stream()
+                  .anyMatch(
+                      one -> one.logical().equals(node) && setup.placement.announcesStop(one));
       case LOSE_DISK ->
           Explorer.canLoseDisk(component)
               && !blank.contains(node)
@@ -117,6 +122,7 @@ final class ActiveFaults {
         narration.fault(() -> "resume " + name(node), List.of(node));
         paused.remove(node);
       }
+      case STOP -> inject(FaultKind.STOP, "announce the stop of", node, "");
       case LOSE_DISK -> {
         inject(FaultKind.LOST_DISK, "crash", node, ", which loses its disk");
         loseDisk(node);

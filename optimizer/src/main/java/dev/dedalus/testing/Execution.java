@@ -7,6 +7,7 @@ import dev.dedalus.function.FunctionException;
 import dev.dedalus.linearizability.LinearizationSearch;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.ObservedRelations;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.syntax.TestProperties;
 import dev.dedalus.testing.Action.NodeChange;
@@ -206,8 +207,14 @@ final class Execution {
             messagePicks,
             setup.isTimed() ? List.of() : timerPicks,
             step.forgetting()));
+    deliver(process, taken, firing, step.forgetting());
+    return true;
+  }
+
+  private void deliver(
+      SimulatedProcess process, List<InFlight> messages, List<Fact> timers, int forgetting) {
     try {
-      process.scheduling().deliver(taken, firing, step.forgetting());
+      process.scheduling().deliver(messages, timers, forgetting);
     } catch (StepException | FunctionException failure) {
       // The servers of a service skip the request that fails, which the model then confirms.
       if (service.isEmpty()) {
@@ -217,7 +224,6 @@ final class Execution {
       // They skip a command only when all of them are up.
       faults.releaseStayingDown();
     }
-    return true;
   }
 
   private int findTimer(Pick pick, List<NodeTimers.Timer> armed) {
@@ -320,7 +326,16 @@ final class Execution {
   private boolean change(Action.NodeEvent event) {
     boolean allowed = allows(event);
     if (allowed) {
-      faults.apply(event.change(), setup.nodes.get(event.node()));
+      NodeValue node = setup.nodes.get(event.node());
+      faults.apply(event.change(), node);
+      for (SimulatedProcess process : cluster.processes()) {
+        if (event.change() == NodeChange.STOP
+            && process.node.equals(node)
+            && setup.placement.announcesStop(process.physical)
+            && process.scheduling().isOpen()) {
+          deliver(process, List.of(), List.of(Relation.stopping()), ManualScheduling.FORGET_ALL);
+        }
+      }
     }
     return allowed;
   }

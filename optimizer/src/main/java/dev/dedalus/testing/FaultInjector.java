@@ -48,6 +48,15 @@ final class FaultInjector {
     active.add(new Active(recovery, now() + 1 + random.nextLong(mix.faultMillis())));
   }
 
+  /** An announced stop ends in a crash, at any point of the handover, and that in a start. */
+  private void end(Active fault) {
+    run.apply(fault.recovery());
+    if (fault.recovery() instanceof Action.NodeEvent event && event.change() == NodeChange.CRASH) {
+      dropSomeFrom(event.node());
+      endLater(new Action.NodeEvent(NodeChange.START, event.node()));
+    }
+  }
+
   /** Returns when the next fault begins or ends. */
   long nextEventMillis() {
     return active.stream().mapToLong(Active::endMillis).reduce(nextMillis, Math::min);
@@ -61,7 +70,7 @@ final class FaultInjector {
   void onTime() {
     for (int i = active.size() - 1; i >= 0; i--) {
       if (active.get(i).endMillis() <= now()) {
-        run.apply(active.remove(i).recovery());
+        end(active.remove(i));
       }
     }
     if (nextMillis <= now()) {
@@ -77,6 +86,7 @@ final class FaultInjector {
     }
     switch (mix.faults().get(random.nextInt(mix.faults().size()))) {
       case CRASH -> crash(node);
+      case STOP -> fail(NodeChange.STOP, node, NodeChange.CRASH);
       case PAUSE -> fail(NodeChange.PAUSE, node, NodeChange.RESUME);
       case LOST_DISK -> fail(NodeChange.LOSE_DISK, node, NodeChange.START);
       case ONE_WAY_PARTITION -> partition(node, false);
@@ -135,7 +145,7 @@ final class FaultInjector {
   /** Ends the oldest fault early, or begins one. */
   void change() {
     if (!active.isEmpty() && random.nextBoolean()) {
-      run.apply(active.removeFirst().recovery());
+      end(active.removeFirst());
     } else {
       inject(random.nextInt(run.setup.nodes.size()));
     }
@@ -146,7 +156,7 @@ final class FaultInjector {
     if (run.allows(event)) {
       makeRoom();
       run.apply(event);
-      if (change != NodeChange.PAUSE) {
+      if (change != NodeChange.PAUSE && change != NodeChange.STOP) {
         dropSomeFrom(node);
       }
       endLater(new Action.NodeEvent(recovery, node));
@@ -155,7 +165,7 @@ final class FaultInjector {
 
   private void makeRoom() {
     while (active.size() >= mix.activeMax()) {
-      run.apply(active.removeFirst().recovery());
+      end(active.removeFirst());
     }
   }
 

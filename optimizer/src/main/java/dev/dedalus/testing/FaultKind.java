@@ -13,7 +13,8 @@ public enum FaultKind {
   STAYED_DOWN("nodesLeftDown", "nodes left down"),
   SPLIT("splits", "splits"),
   CLOCK_JUMP("clockJumps", "clock jumps"),
-  REPEATED_MESSAGE("repeatedMessages", "repeated messages");
+  REPEATED_MESSAGE("repeatedMessages", "repeated messages"),
+  STOP("announcedStops", "announced stops");
 
   private final String key;
   private final String plural;

@@ -92,6 +92,9 @@ record FaultMix(
     if (setup.hasTimedService() && random.nextBoolean()) {
       kinds.add(FaultKind.CLOCK_JUMP);
     }
+    if (setup.processes.stream().anyMatch(setup.placement::announcesStop) && random.nextBoolean()) {
+      kinds.add(FaultKind.STOP);
+    }
     return kinds;
   }
 

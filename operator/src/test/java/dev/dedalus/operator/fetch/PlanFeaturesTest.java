@@ -55,7 +55,7 @@ class PlanFeaturesTest {
     assertEquals(
         NEEDS
             + "column defaults, empty sets, log position, ranges, renames, replies with rows,"
-            + " self::clock, self::failed, set membership, the function length",
+            + " self::clock, self::failed, self::stopping, set membership, the function length",
         hint(
             """
             program p;
@@ -68,7 +68,7 @@ class PlanFeaturesTest {
               log position at;
               renames former to at;
               told@c(id | w) :~ ask(c, id, n, t), sets(s, _), n in s, length(t, n),
-                                self::clock(w, _), !self::failed().
+                                self::clock(w, _), !self::failed(), !self::stopping().
             }
             """));
   }

@@ -98,7 +98,9 @@ final class AuthorRules {
 
   private void collectNames() {
     for (Relation relation : component.relations().values()) {
-      if (relation.kind() == Relation.Kind.LOCAL && !relation.name().startsWith(GENERATED)) {
+      boolean ofProtocol =
+          relation.name().startsWith(GENERATED) || relation.name().equals(Relation.BUSY);
+      if (relation.kind() == Relation.Kind.LOCAL && !ofProtocol) {
         (relation.table().isPresent() ? tableNames : viewNames).add(relation.name());
       }
     }

@@ -26,6 +26,7 @@ final class ComponentNames {
           ofIntegers("shards", Relation.Kind.SHARD_COUNT, "number"),
           ofIntegers("self::shards", Relation.Kind.SHARD_COUNT, "number"),
           ofIntegers(Relation.CLOCK, Relation.Kind.CLOCK, "wall", "elapsed"),
+          ofIntegers(Relation.STOPPING, Relation.Kind.TIMER),
           ofIntegers(Relation.FAILED, Relation.Kind.INCARNATION));
 
   private final ProgramScope program;

@@ -2,6 +2,7 @@ package dev.dedalus.semantics.check;
 
 import dev.dedalus.semantics.ImplicitFunctions;
 import dev.dedalus.semantics.RejectReply;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
@@ -25,7 +26,8 @@ import java.util.Set;
  * registry and have no prefix.
  */
 final class IncludedNames {
-  private static final Set<String> BUILT_IN = Set.of("self", "ordinal", "incarnation");
+  private static final Set<String> BUILT_IN =
+      Set.of("self", "ordinal", "incarnation", Relation.BUSY);
 
   /** The prefix of channels that plans generate. */
   private static final String RELAY = "relay";

@@ -71,7 +71,8 @@ record Signature(
   boolean isOfEveryComponent() {
     return switch (kind) {
       case SELF, ORDINAL, SHARD, SHARD_COUNT, INCARNATION, CLOCK -> true;
-      case REQUEST, REPLY, CHANNEL, TIMER, LOCAL, FACT, COMPONENT -> false;
+      case TIMER -> name.equals(Relation.STOPPING);
+      case REQUEST, REPLY, CHANNEL, LOCAL, FACT, COMPONENT -> false;
     };
   }
 

@@ -78,6 +78,9 @@ final class UnusedRelations {
         use(rule.written().get(), rule.implied(), read, derived);
       }
     }
+    if (read.contains(Relation.STOPPING)) {
+      read.add(Relation.BUSY);
+    }
     readGlobals.addAll(read);
     sentGlobals.addAll(derived);
     for (Relation relation : component.relations().values()) {

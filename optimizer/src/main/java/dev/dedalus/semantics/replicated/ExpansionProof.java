@@ -286,7 +286,7 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
     }
 
     private static boolean isOwn(String relation) {
-      return !relation.startsWith(Names.PREFIX);
+      return !relation.startsWith(Names.PREFIX) && !relation.equals(Relation.BUSY);
     }
 
     private boolean is(String relation, Relation.Kind kind) {

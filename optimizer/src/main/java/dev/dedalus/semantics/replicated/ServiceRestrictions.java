@@ -1,6 +1,7 @@
 package dev.dedalus.semantics.replicated;
 
 import dev.dedalus.semantics.ImplicitFunctions;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
@@ -160,6 +161,8 @@ public final class ServiceRestrictions {
           span,
           "names that begin with `" + Names.PREFIX + "` belong to the generated protocol",
           "choose another prefix");
+    } else if (name.equals(Relation.BUSY)) {
+      refuse(span, "`" + name + "` belongs to the generated protocol", "choose another name");
     }
   }
 

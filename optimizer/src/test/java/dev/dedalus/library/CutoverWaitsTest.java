@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
  * What clients wait for in a live migration: the agreement of the old replicas, and the first
  * election of the new nodes. No timer fires in {@code deliver}, and no client retries.
  */
-class CutoverTest {
+class CutoverWaitsTest {
   private static final TestSeeds SEEDS = TestSeeds.of("library", 0, 8).withQuickCount(1);
   private static final Placement RAFT = RaftVariant.withLastingReplies(false);
   private static final Shard CHILD = new Shard(3, 4);
