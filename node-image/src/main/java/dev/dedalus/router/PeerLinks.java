@@ -30,6 +30,7 @@ final class PeerLinks implements NodeLinks, RouterLinks, FlushPass.Flushable {
   private final FlushPass pass;
   private final CreditLedger credit;
   private final SingleWriterCounter passes = new SingleWriterCounter();
+  private Runnable onBreak = () -> {};
   private boolean staged;
   private long passNanos;
 
@@ -66,6 +67,16 @@ final class PeerLinks implements NodeLinks, RouterLinks, FlushPass.Flushable {
     passes.increment();
     network.taken();
     network.flush();
+  }
+
+  @Override
+  public void onBreak(Runnable action) {
+    onBreak = action;
+  }
+
+  /** Reports that a peer has become unreachable. */
+  void broken() {
+    onBreak.run();
   }
 
   @Override

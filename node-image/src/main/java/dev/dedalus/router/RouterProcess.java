@@ -188,6 +188,11 @@ final class RouterProcess
   }
 
   @Override
+  public void linkBroken() {
+    peers.broken();
+  }
+
+  @Override
   public void routerLinkChanged() {
     forwarder.review();
   }

@@ -379,6 +379,9 @@ final class OutgoingLink {
     attemptFailed |= state == State.OPENING;
     state = State.WAITING;
     dropStaleMessages();
+    if (!failed) {
+      network.later(0, network.receiver()::linkBroken);
+    }
     failed = true;
     peer.outbox().rewind();
     announceChange();

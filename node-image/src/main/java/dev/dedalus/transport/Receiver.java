@@ -58,6 +58,9 @@ public interface Receiver {
   /** Called when the channel to a router has opened, or an attempt to open it has failed. */
   default void routerLinkChanged() {}
 
+  /** Called when a peer has become unreachable ({@link PeerNetwork#reaches}). */
+  default void linkBroken() {}
+
   /**
    * Returns the handler for the further frames of a connection that a router of the previous plan
    * has opened, or empty to refuse the connection.

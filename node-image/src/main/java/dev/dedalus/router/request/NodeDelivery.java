@@ -24,6 +24,7 @@ final class NodeDelivery {
     this.open = open;
     this.clock = clock;
     this.counters = counters;
+    dispatcher.onBreak(this::redirect);
   }
 
   /** Sends a new request, whose instance is the choice for an unsharded plan. */
@@ -112,6 +113,19 @@ final class NodeDelivery {
       request.move(instance, clock.nowMillis());
     }
     dispatcher.send(request);
+  }
+
+  /**
+   * Resends the requests of an unreachable instance, which may have stopped before reading them.
+   */
+  private void redirect() {
+    for (InFlightRequest request : open.due(InFlightRequest.NEVER)) {
+      if (request.atNodes
+          && request.wasSent
+          && dispatcher.reachable(request, request.instance()) != request.instance()) {
+        resend(request);
+      }
+    }
   }
 
   private RetryPolicy policy(InFlightRequest request) {

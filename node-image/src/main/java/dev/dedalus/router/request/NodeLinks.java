@@ -23,6 +23,9 @@ public interface NodeLinks {
    */
   long passNanos();
 
+  /** Sets the action that runs when a node has become unreachable. */
+  default void onBreak(Runnable action) {}
+
   /** Returns the link for a relation's messages to a node's shard with the given index. */
   Link to(PhysicalNode node, String relation, int shard);
 }

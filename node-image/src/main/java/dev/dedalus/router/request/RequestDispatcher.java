@@ -7,6 +7,7 @@ import java.util.List;
 /** Sends each request to the instances that read it. */
 final class RequestDispatcher {
   private final List<Route> routes;
+  private final NodeLinks nodes;
 
   /**
    * Prepares the routes.
@@ -14,6 +15,7 @@ final class RequestDispatcher {
    * @param entries all request types, indexed by number
    */
   RequestDispatcher(List<RequestType> entries, Placement placement, NodeLinks nodes) {
+    this.nodes = nodes;
     Routing routing = new Routing(placement);
     routes =
         entries.stream()
@@ -34,6 +36,11 @@ final class RequestDispatcher {
       }
     }
     return first;
+  }
+
+  /** Sets the action that runs when a node has become unreachable. */
+  void onBreak(Runnable action) {
+    nodes.onBreak(action);
   }
 
   private static boolean areOpen(List<NodeLinks.Link> ways) {

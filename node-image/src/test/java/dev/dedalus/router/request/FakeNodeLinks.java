@@ -7,6 +7,7 @@ import dev.dedalus.transport.RowBytes;
 import dev.dedalus.value.Row;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -15,12 +16,24 @@ import java.util.function.Predicate;
  *
  * @param reached whether a node can be reached, by its name
  * @param clock when a pass began
+ * @param breaks receives the action for a broken link
  */
-public record FakeNodeLinks(Taker taker, Predicate<String> reached, LongSupplier clock)
+public record FakeNodeLinks(
+    Taker taker, Predicate<String> reached, LongSupplier clock, Consumer<Runnable> breaks)
     implements NodeLinks {
   /** Nodes where no time passes. */
   public FakeNodeLinks(Taker taker, Predicate<String> reached) {
     this(taker, reached, () -> 0);
+  }
+
+  /** Links that report no break. */
+  public FakeNodeLinks(Taker taker, Predicate<String> reached, LongSupplier clock) {
+    this(taker, reached, clock, _ -> {});
+  }
+
+  @Override
+  public void onBreak(Runnable action) {
+    breaks.accept(action);
   }
 
   /** Takes what is sent. */

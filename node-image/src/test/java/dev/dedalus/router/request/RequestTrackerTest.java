@@ -20,6 +20,7 @@ class RequestTrackerTest {
   private final List<String> sent = new ArrayList<>();
   private final List<String> ended = new ArrayList<>();
   private final Set<String> lost = new HashSet<>();
+  private final List<Runnable> onBreak = new ArrayList<>();
   private long nanos;
   private final Waiter waiter =
       (id, answer) ->
@@ -37,7 +38,8 @@ class RequestTrackerTest {
         new FakeNodeLinks(
             (node, relation, row) -> sent.add(node.name() + " " + relation + row),
             node -> !lost.contains(node),
-            () -> nanos),
+            () -> nanos,
+            onBreak::add),
         SampleProgram.unlimitedCredit(),
         limits,
         0);
@@ -279,6 +281,21 @@ class RequestTrackerTest {
     tracker.advance(3_000);
     assertEquals(3, sent.stream().map(RequestTrackerTest::node).distinct().count());
     assertEquals(List.of("1 TIME_OUT"), ended);
+  }
+
+  @Test
+  void aBrokenLinkSendsOnlyItsRequestsElsewhereAtOnce() {
+    Session session = tracker.session(ANNA).orElseThrow();
+    for (int i = 0; i < 3; i++) {
+      tracker.submitNext(session, SampleProgram.entry("put"), key(), 2_500, waiter);
+    }
+    lost.add(node(sent.getFirst()));
+
+    onBreak.forEach(Runnable::run);
+    onBreak.forEach(Runnable::run);
+
+    assertEquals(4, sent.size());
+    assertEquals(node(sent.get(1)), node(sent.getLast()));
   }
 
   @Test
