@@ -448,9 +448,9 @@ final class SimulatedMigration implements AutoCloseable {
   /** Chooses the faults of an attempt. The bounds are roughly the lengths of the phases. */
   private void planFaults() {
     int nodes = sources.size() + targetNames.size();
-    planFault(Phase.BULK_COPY, 7, 14 * nodes);
-    planFault(Phase.DELTAS, 7, 10 * nodes);
-    planFault(Phase.LAST_DELTA, 4, (cutover.isPresent() ? 40 : 9) * nodes);
+    planFault(Phase.BULK_COPY, 7, 36 * nodes);
+    planFault(Phase.DELTAS, 7, 14 * nodes);
+    planFault(Phase.LAST_DELTA, 4, (cutover.isPresent() ? 40 : 12) * nodes);
     planFault(Phase.BEFORE_COMMIT, 3, 1);
     planFault(Phase.AFTER_COMMIT, 2, 3);
     planFault(Phase.BETWEEN_RELEASES, 2, 3 * targetNames.size());
