@@ -46,6 +46,9 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
     RESUMING
   }
 
+  /** The stop of old routers that have been deleted after the commit. */
+  private static final String DELETED = "deleted";
+
   private static final long RESYNC_MILLIS = 1_000;
   private static final long AWAIT_NANOS_MAX = TimeUnit.MINUTES.toNanos(3);
 
@@ -266,7 +269,9 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
             "released a plan that is not active");
         String stop = stopOfOldRouters(to);
         require(
-            !stop.isEmpty() && finalCopies.contains(stop),
+            stop.equals(DELETED)
+                ? finalCopies.stream().anyMatch(copy -> copy.startsWith(id(to)))
+                : !stop.isEmpty() && finalCopies.contains(stop),
             "an old router ran after the final copy had begun");
       }
       reached.add(Stage.COMMITTED);
@@ -293,7 +298,10 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
               .statefulSets()
               .inNamespace(fixture.namespace)
               .withName(from.routerSet())
-              .require();
+              .get();
+      if (set == null || set.isMarkedForDeletion()) {
+        return DELETED;
+      }
       return set.getSpec().getReplicas() == 0
               && pods().stream()
                   .noneMatch(pod -> isRouter(pod) && Objects.equals(from.move(), move(pod)))
