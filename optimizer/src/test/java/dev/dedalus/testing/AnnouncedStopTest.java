@@ -9,27 +9,29 @@ import org.junit.jupiter.api.Test;
 
 /** The fault search delivers {@code self::stopping}, but a program cannot count on it. */
 class AnnouncedStopTest {
-  private static final String COUNTER =
-      """
-      program counter;
-      request draw(id: int) -> drawn;
-      reply drawn(id: int, n: int);
-      component office keeps saved {
-        table last(n: int) init (0) keep max(n);
-        table saved(n: int) init (0) keep max(n);
-        last(n)              :- saved(n).
-        last(n + 1)          :+ draw(_, _), last(n).
-        drawn@c(id, n + 1)   :~ draw(c, id), last(n).
-        %s
-      }
-      test numbers_rise {
-        clients 1 send 4 of draw();
-        never twice(n) :- drawn(_, a, n), drawn(_, b, n), a < b, %s.
-      }
-      """;
+  private static String counter(String rule, String condition) {
+    return """
+    program counter;
+    request draw(id: int) -> drawn;
+    reply drawn(id: int, n: int);
+    component office keeps saved {
+      table last(n: int) init (0) keep max(n);
+      table saved(n: int) init (0) keep max(n);
+      last(n)              :- saved(n).
+      last(n + 1)          :+ draw(_, _), last(n).
+      drawn@c(id, n + 1)   :~ draw(c, id), last(n).
+      %s
+    }
+    test numbers_rise {
+      clients 1 send 4 of draw();
+      never twice(n) :- drawn(_, a, n), drawn(_, b, n), a < b, %s.
+    }
+    """
+        .formatted(rule, condition);
+  }
 
   private static TestResult explore(String rule, String condition) {
-    CheckedProgram program = Tested.program(COUNTER.formatted(rule, condition));
+    CheckedProgram program = Tested.program(counter(rule, condition));
     return Explorer.explore(
         Placement.asWritten(program),
         Checker.tests(program).getFirst(),
