@@ -98,6 +98,24 @@ class FirstStepWorkTest {
     }
   }
 
+  @Test
+  void aDeltaRetractsWhatTheBulkCopyAllowedToForget() throws Exception {
+    Placement placement = shelf("forget item(k, _) :- limit(m), k < m.");
+    PhysicalNode place = placement.nodes().getFirst();
+    CompiledNode node = CompiledNode.of(placement, place, StepSettings.STANDARD);
+    WalSchema schema = WalSchema.of(placement, place, "");
+    SyntheticRows limits = new SyntheticRows(schema, Set.of("limit"));
+    DurableRowSink sink = node.keep(schema.relations(), 0, new ChangeBuffer());
+    new SyntheticRows(schema, Set.of("item")).handOut(0, 10, true, sink);
+    limits.handOut(8, 9, true, sink);
+    sink.endBatch();
+    limits.handOut(3, 4, true, sink);
+    limits.handOut(8, 9, false, sink);
+    sink.endBatch();
+    var _ = node.step(List.of(), StepBatch.EMPTY);
+    assertEquals(7, node.contents().carriedCount("item"));
+  }
+
   private static Placement shelf(String rule) {
     return TwinNode.placement(
         """

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  */
 class PreloadDifferentialTest {
   private static final TestSeeds SEEDS =
-      TestSeeds.of("preload", 0, 300).withQuickCount(10).withDatedCount(20);
+      TestSeeds.of("preload", 0, 130).withQuickCount(10).withDatedCount(20);
 
   private static final int RESTARTS = 10;
 

@@ -66,9 +66,17 @@ final class RandomConstructs {
         List<Bound> bound = new ArrayList<>();
         table.types.forEach(type -> bound.add(new Bound("y" + bound.size(), type)));
         String columns = bound.stream().map(Bound::name).collect(Collectors.joining(", "));
-        lines.add("forget " + table.name + "(" + columns + ") :- " + body(bound, List.of()) + ".");
+        String body = oneIn(3) ? body(bound, List.of()) : tablesOnly(bound);
+        lines.add("forget " + table.name + "(" + columns + ") :- " + body + ".");
       }
     }
+  }
+
+  /** A body without arrivals, so that its rule is incremental. */
+  private String tablesOnly(List<Bound> bound) {
+    List<Relation> tables = read.stream().filter(each -> each.name.matches("t\\d")).toList();
+    String joined = oneIn(4) ? "f(1)" : literal(any(tables), bound, false);
+    return joined + (oneIn(2) ? ", !" + literal(any(tables), bound, true) : "");
   }
 
   private boolean oneIn(int n) {
