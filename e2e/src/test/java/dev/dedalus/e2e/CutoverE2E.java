@@ -118,7 +118,7 @@ class CutoverE2E {
         assertTrue(Long.parseLong(protocol.status("cutover.relayedBytes").strip()) < 1_000_000);
 
         String pods = protocol.incarnations();
-        String update = STORE.formatted(8, SECURED) + "  logging: {format: json}";
+        String update = STORE.formatted(8, SECURED) + "  logging: {format: Json}";
         observe(clients, "rolling update", update);
         assertNotEquals(pods, protocol.incarnations());
       }
