@@ -27,6 +27,7 @@ final class RandomScript {
     this.timers =
         program.component("store").relations().values().stream()
             .filter(relation -> relation.kind() == Relation.Kind.TIMER)
+            .filter(relation -> !relation.name().equals(Relation.STOPPING))
             .toList();
   }
 
