@@ -27,7 +27,7 @@ class ControlServerIT {
   private final Fence fence = Fence.inMemory();
   private final BlockingQueue<String> calls = new LinkedBlockingQueue<>();
 
-  private final class Process implements NodeCommands.Node, RouterCommands.Router {
+  private final class Recorder implements NodeCommands.Node, RouterCommands.Router {
     private Future<?> called(String call) {
       calls.add(call);
       return CompletableFuture.completedFuture(call);
@@ -80,11 +80,11 @@ class ControlServerIT {
   }
 
   private ControlServer node() throws IOException {
-    return ControlServer.start(0, () -> new NodeCommands(() -> Optional.of(new Process())));
+    return ControlServer.start(0, () -> new NodeCommands(() -> Optional.of(new Recorder())));
   }
 
   private ControlServer router() throws IOException {
-    return ControlServer.start(0, RouterCommands.of(new Process()));
+    return ControlServer.start(0, RouterCommands.of(new Recorder()));
   }
 
   private static TransferConnection connect(ControlServer server) throws IOException {

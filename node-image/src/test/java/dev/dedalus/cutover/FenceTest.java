@@ -92,6 +92,7 @@ class FenceTest {
   void aLaterFormatIsRefused() throws IOException {
     MetadataFile.write(disk, Fence.NAME, "2 lifted 7 1".getBytes(StandardCharsets.UTF_8));
     IOException unknown = assertThrows(IOException.class, () -> Fence.on(disk));
-    assertTrue(unknown.getMessage().endsWith("a format that this release does not know"));
+    assertTrue(
+        String.valueOf(unknown.getMessage()).endsWith("a format that this release does not know"));
   }
 }

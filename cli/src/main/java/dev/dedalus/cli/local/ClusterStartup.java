@@ -11,6 +11,7 @@ import java.net.ServerSocket;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -74,7 +75,12 @@ final class ClusterStartup {
         (name, announcement) -> addresses.put(name, "127.0.0.1:" + announcement.port()));
     directory.writeAddresses(addresses);
     if (migration.isPresent()) {
-      migration.get().cutOver(options.routers().stream().map(addresses::get).toList());
+      migration
+          .get()
+          .cutOver(
+              options.routers().stream()
+                  .map(name -> Objects.requireNonNull(addresses.get(name)))
+                  .toList());
       admitClients(announcements);
     }
     awaitReady(announcements);
