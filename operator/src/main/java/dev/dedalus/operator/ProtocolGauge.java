@@ -1,5 +1,6 @@
 package dev.dedalus.operator;
 
+import dev.dedalus.admin.cutover.Timeline;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.BackupStatus;
@@ -45,14 +46,14 @@ enum ProtocolGauge {
       "migration.blocked",
       "1 while a live migration has failed or has waited for pods for more than a minute"),
   MIGRATION_PAUSE(
-      "migration.last.pause.seconds", "How long the latest live migration paused requests"),
+      "migration.last.pause.seconds", "How long the latest live migration paused requests, or 0"),
   MIGRATION_DURATION(
       "migration.last.stage.seconds",
-      "The duration of each stage of the latest live migration",
+      "The duration of each stage of the latest live migration, or 0",
       "stage"),
   MIGRATION_RELAYED(
       "migration.last.relayed.bytes",
-      "The durable state that passed through the operator in the latest live migration"),
+      "The durable state that passed through the operator in the latest live migration, or 0"),
   BACKUP_SUCCESS(
       "backup.last.success.timestamp.seconds",
       "When the last backup was stored, in Unix time, or 0"),
@@ -135,7 +136,7 @@ enum ProtocolGauge {
       values.put(MIGRATION_STAGE.series(stage.name()), isCurrent ? 1 : 0);
     }
     values.put(MIGRATION_BLOCKED.series(), migration != null && migration.blocked() ? 1 : 0);
-    Optional.ofNullable(status.cutover()).ifPresent(cutover -> addCutover(cutover, values));
+    addCutover(Optional.ofNullable(status.cutover()), values);
     Optional.ofNullable(status.tls())
         .map(TlsSummary::certificateExpiry)
         .map(Instant::parse)
@@ -154,14 +155,14 @@ enum ProtocolGauge {
     return values;
   }
 
-  private static void addCutover(CutoverStatus cutover, Map<Series, Number> values) {
-    Optional.ofNullable(cutover.pauseMillis())
-        .ifPresent(millis -> values.put(MIGRATION_PAUSE.series(), millis / 1e3));
-    cutover
-        .stageMillis()
-        .forEach((stage, millis) -> values.put(MIGRATION_DURATION.series(stage), millis / 1e3));
-    Optional.ofNullable(cutover.relayedBytes())
-        .ifPresent(bytes -> values.put(MIGRATION_RELAYED.series(), bytes));
+  private static void addCutover(Optional<CutoverStatus> cutover, Map<Series, Number> values) {
+    values.put(MIGRATION_PAUSE.series(), cutover.map(CutoverStatus::pauseMillis).orElse(0L) / 1e3);
+    values.put(MIGRATION_RELAYED.series(), cutover.map(CutoverStatus::relayedBytes).orElse(0L));
+    Map<String, Long> millis = cutover.map(CutoverStatus::stageMillis).orElse(Map.of());
+    for (Timeline.Stage stage : Timeline.Stage.values()) {
+      values.put(
+          MIGRATION_DURATION.series(stage.name()), millis.getOrDefault(stage.name(), 0L) / 1e3);
+    }
   }
 
   private static void addBackups(BackupStatus backup, Map<Series, Number> values) {
