@@ -47,23 +47,6 @@ class CutoverE2E {
   private static final String SECURED =
       ", tls: {}, rules: [{serviceAccounts: [" + NAMESPACE + "/default], requests: ['*']}]";
 
-  /** An admission policy, which lets the test stop the operator at an exact point. */
-  private static final String POLICY =
-      """
-      apiVersion: admissionregistration.k8s.io/v1
-      kind: ValidatingAdmissionPolicy
-      metadata: {name: %s, labels: {test: cutover}}
-      spec:
-        matchConstraints:
-          resourceRules: [{apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: [%s]}]
-        validations: [{expression: "request.namespace != 'cutover' || %s"}]
-      ---
-      apiVersion: admissionregistration.k8s.io/v1
-      kind: ValidatingAdmissionPolicyBinding
-      metadata: {name: %1$s, labels: {test: cutover}}
-      spec: {policyName: %1$s, validationActions: [Deny]}
-      """;
-
   private static final String POLICIES =
       "validatingadmissionpolicybindings,validatingadmissionpolicies";
   private static final int CLIENTS = 2;
@@ -196,8 +179,25 @@ class CutoverE2E {
     checkHistory();
   }
 
+  /** Adds an admission policy, which lets the test stop the operator at an exact point. */
   private void deny(String name, String resource, String unless) throws IOException {
-    Path file = Files.writeString(folder.resolve(name), POLICY.formatted(name, resource, unless));
+    String policy =
+        """
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicy
+        metadata: {name: %s, labels: {test: cutover}}
+        spec:
+          matchConstraints:
+            resourceRules: [{apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: [%s]}]
+          validations: [{expression: "request.namespace != 'cutover' || %s"}]
+        ---
+        apiVersion: admissionregistration.k8s.io/v1
+        kind: ValidatingAdmissionPolicyBinding
+        metadata: {name: %1$s, labels: {test: cutover}}
+        spec: {policyName: %1$s, validationActions: [Deny]}
+        """
+            .formatted(name, resource, unless);
+    Path file = Files.writeString(folder.resolve(name), policy);
     cluster.kubectl("apply", "--filename", file.toString());
   }
 
