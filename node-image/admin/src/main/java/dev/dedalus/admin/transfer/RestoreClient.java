@@ -192,6 +192,7 @@ final class RestoreClient implements Closeable {
 
   /** Blocks until the node has confirmed its {@link #release}. */
   void awaitReleased() throws IOException {
+    connection.setReadTimeout(MILLIS_MAX);
     require(TransferProtocol.RUNS);
   }
 
