@@ -322,7 +322,7 @@ final class RouterProcess
   }
 
   private void awaitRequests(CompletableFuture<Void> ended, long beforeNanos) {
-    if (tracker.cutover().hasRequestsFrom(beforeNanos)) {
+    if (tracker.hasRequestFromBefore(beforeNanos)) {
       var _ = loop.schedule(() -> awaitRequests(ended, beforeNanos), 5, TimeUnit.MILLISECONDS);
     } else {
       ended.complete(null);

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Routers hold requests, forward them to the next plan, and stand in for a dead home. */
+/** Routers hold requests, forward them to the next plan, and take over a failed router. */
 @Timeout(60)
 class CutoverIT {
   private static final Value KEY = Value.of(5);

@@ -76,12 +76,6 @@ public final class Cutover {
     return open.due(InFlightRequest.NEVER).stream().anyMatch(one -> one.atNodes && one.wasSent);
   }
 
-  /** Returns whether a request that arrived before a {@link System#nanoTime} is unanswered. */
-  public boolean hasRequestsFrom(long beforeNanos) {
-    return open.due(InFlightRequest.NEVER).stream()
-        .anyMatch(one -> one.arrivedNanos() - beforeNanos < 0);
-  }
-
   /** Queues new requests, and suspends retries. */
   public void hold() {
     active = true;

@@ -49,10 +49,6 @@ final class ControlClient implements AutoCloseable {
     }
   }
 
-  String name() {
-    return name;
-  }
-
   /** Returns the highest attempt that a node knew when it was connected. */
   long highestAttempt() {
     return highestAttempt;
