@@ -22,10 +22,9 @@ import dev.dedalus.engine.operators.StageWorklist;
 import dev.dedalus.engine.operators.StepBudget;
 import dev.dedalus.engine.operators.StoredRowCount;
 import dev.dedalus.engine.plan.DeclaredTimers;
-import dev.dedalus.engine.plan.DuplicateAnalysis;
 import dev.dedalus.engine.plan.JoinPlans;
+import dev.dedalus.engine.plan.PartPlan;
 import dev.dedalus.engine.plan.RulePlan;
-import dev.dedalus.engine.plan.SchemaInference;
 import dev.dedalus.engine.storage.BlobPool;
 import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.engine.storage.NodeDictionary;
@@ -40,14 +39,10 @@ import dev.dedalus.evaluate.StepRules;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.evaluate.TimerRowChange;
 import dev.dedalus.evaluate.ir.Catalog;
-import dev.dedalus.evaluate.ir.IndexList;
-import dev.dedalus.evaluate.ir.RuleSet.AggregateRule;
-import dev.dedalus.evaluate.ir.RuleSet.NumberingRule;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.placement.Shard;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -103,45 +98,36 @@ public final class CompiledNode {
       long rows) {}
 
   /**
-   * Compiles a node.
+   * Creates the tables and operators of a node, and generates its code.
    *
+   * @param given the planned rules, with the constant and initial rows of this node
    * @param cogroupRowsMax the limit on the rows of a cogroup
    * @param shared the classes of the process's other shards; empty if it has only one
    */
   CompiledNode(
       Placement placement,
-      PhysicalNode node,
-      StepSettings settings,
+      Part part,
+      PartPlan planned,
+      StepRules given,
+      StepLimits limits,
       int cogroupRowsMax,
       Optional<SharedRuleClasses> shared) {
-    Part part = placement.part(node.part());
-    this.given = StepRules.of(placement, node, settings);
-    this.limits = settings.limits();
+    this.given = given;
+    this.limits = limits;
     this.catalog = given.catalog();
     this.codec = new LeafCodec(new NodeDictionary(placement.program()), new BlobPool());
-    RulePlan plan = RulePlan.of(given);
-    JoinPlans joins = JoinPlans.of(given, plan);
-    prepareIndexes();
-    List<RowLayout> columns = SchemaInference.of(placement, part, given, plan, given.functions());
-
+    RulePlan plan = planned.rules();
+    JoinPlans joins = planned.joins();
     int[] stageOf = new int[catalog.size()];
-    int stagesMax =
-        joins.transients().size()
-            + plan.aggregates().size()
-            + plan.numberings().size()
-            + given.registers().size()
-            + plan.cogroups().size()
-            + plan.cycles().all().size()
-            + catalog.size();
     this.memory = new NodeMemory(codec.blobs());
     this.budget = new StepBudget(catalog, given.errors(), memory);
-    this.worklist = new StageWorklist(stageOf, stagesMax, budget);
+    this.worklist = new StageWorklist(stageOf, planned.stagesMax(), budget);
     this.stores =
         new NodeStores(
             given,
             plan,
-            new DuplicateAnalysis(catalog, plan, joins),
-            columns,
+            planned.duplicates(),
+            planned.columns(),
             codec,
             worklist,
             outgoing,
@@ -164,21 +150,8 @@ public final class CompiledNode {
             schedule,
             batchBuilder,
             new CompiledTimers(DeclaredTimers.keyedMillis(placement, part)));
-    this.preloader =
-        new Preloader(given, plan, joins, stores, code, worklist, schedule, wiring, limits);
+    this.preloader = new Preloader(planned, stores, code, worklist, schedule, wiring, limits);
     this.tickLoop = new TickLoop(schedule.stages(), worklist, stores, registers(), batchBuilder);
-  }
-
-  private void prepareIndexes() {
-    for (AggregateRule rule : given.aggregates()) {
-      catalog.index(rule.body(), RulePlan.groupColumns(rule));
-    }
-    for (NumberingRule rule : given.numberings()) {
-      catalog.index(rule.body(), new IndexList(List.of()));
-    }
-    for (StepRules.Register register : given.registers()) {
-      catalog.index(register.rows(), new IndexList(register.declared().key()));
-    }
   }
 
   private @Nullable RegisterRelation[] registers() {
@@ -197,27 +170,11 @@ public final class CompiledNode {
    * @throws dev.dedalus.evaluate.StepException if the constant relations have too many rows
    */
   public static CompiledNode of(Placement placement, PhysicalNode node, StepSettings settings) {
-    return new CompiledNode(placement, node, settings, CogroupOperator.ROWS_MAX, Optional.empty());
+    return new PartCompiler(placement).compile(node, settings, false);
   }
 
-  /**
-   * Like {@link #of}, for each shard that the node hosts, in order. They share generated code and
-   * the heap limit of a step.
-   *
-   * @param classes the code that earlier calls for the same node have generated
-   */
-  public static List<CompiledNode> ofShards(
-      Placement placement, PhysicalNode node, StepSettings settings, SharedRuleClasses classes) {
-    List<Shard> shards = placement.shardsOf(node).shards();
-    Optional<SharedRuleClasses> shared =
-        shards.size() > 1 ? Optional.of(classes) : Optional.empty();
-    List<CompiledNode> nodes =
-        shards.stream()
-            .map(settings::withShard)
-            .map(own -> new CompiledNode(placement, node, own, CogroupOperator.ROWS_MAX, shared))
-            .toList();
-    NodeMemory.shareHeap(nodes.stream().map(one -> one.memory).toList());
-    return nodes;
+  NodeMemory memory() {
+    return memory;
   }
 
   /** Returns the generated class, for tests. */

@@ -1,7 +1,7 @@
 package dev.dedalus.node;
 
 import dev.dedalus.engine.CompiledNode;
-import dev.dedalus.engine.codegen.SharedRuleClasses;
+import dev.dedalus.engine.PartCompiler;
 import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.engine.io.NetworkContext;
 import dev.dedalus.engine.io.WalSchema;
@@ -38,7 +38,7 @@ final class RuleExecutorFactory {
   private final NodeCounters counters;
   private final DurabilityBarrier barrier;
   private final Consumer<String> log;
-  private final SharedRuleClasses classes = new SharedRuleClasses();
+  private final PartCompiler compiler;
   private boolean recovering;
   private Optional<Shard> failed = Optional.empty();
 
@@ -61,6 +61,7 @@ final class RuleExecutorFactory {
     this.counters = counters;
     this.barrier = barrier;
     this.log = log;
+    this.compiler = new PartCompiler(settings.placement());
   }
 
   /**
@@ -98,7 +99,7 @@ final class RuleExecutorFactory {
    * @throws NotCompiledException if the rules must be interpreted
    */
   List<CompiledNode> compile(Epoch life) {
-    return CompiledNode.ofShards(settings.placement(), settings.node(), steps(life), classes);
+    return compiler.compileShards(settings.node(), steps(life));
   }
 
   /** Loads the initial rows into compiled shards whose changes never reach the WAL. */

@@ -1,6 +1,5 @@
 package dev.dedalus.engine;
 
-import dev.dedalus.engine.codegen.SharedRuleClasses;
 import dev.dedalus.engine.operators.CogroupOperator;
 import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.evaluate.Message;
@@ -31,7 +30,6 @@ import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
@@ -55,12 +53,12 @@ final class DifferentialNetwork {
 
   private final CheckedProgram program;
   private final Routing routing;
-  private final int cogroupRowsMax;
+  private final PartCompiler compiler;
   private final StepSettings firstSettings;
   private final SplittableRandom random;
   private final List<Twin> nodes = new ArrayList<>();
   private final TreeMap<PhysicalNode, Twin> byNode = new TreeMap<>(PhysicalNode.ORDER);
-  private final Optional<SharedRuleClasses> shared;
+  private final boolean sharesCode;
   private boolean scrambles;
   private long steps;
   private long messages;
@@ -78,9 +76,9 @@ final class DifferentialNetwork {
   DifferentialNetwork(Placement placement, long seed, int cogroupRowsMax, StepLimits limits) {
     this.firstSettings = StepSettings.STANDARD.withLimits(limits);
     this.program = placement.program();
-    this.cogroupRowsMax = cogroupRowsMax;
+    this.compiler = new PartCompiler(placement, cogroupRowsMax);
     // Every other run uses the generated code of a process with several shards.
-    this.shared = seed % 2 == 0 ? Optional.empty() : Optional.of(new SharedRuleClasses());
+    this.sharesCode = seed % 2 != 0;
     this.routing = new Routing(placement);
     this.random = new SplittableRandom(seed);
     for (PhysicalNode node : placement.nodes()) {
@@ -183,7 +181,7 @@ final class DifferentialNetwork {
       this.placement = placement;
       this.kept = new DurableStateReplay(placement, node);
       this.function = StepFunction.of(placement, node, firstSettings);
-      this.compiled = new CompiledNode(placement, node, firstSettings, cogroupRowsMax, shared);
+      this.compiled = compiler.compile(node, firstSettings, sharesCode);
       kept.start(compiled);
       this.state = function.start();
       this.isBehindGate = function.isBehindGate();
@@ -255,7 +253,7 @@ final class DifferentialNetwork {
     }
 
     private void begin(StepSettings settings) {
-      compiled = new CompiledNode(placement, node, settings, cogroupRowsMax, shared);
+      compiled = compiler.compile(node, settings, sharesCode);
       kept.startWithHistory(compiled, random);
     }
 

@@ -4,7 +4,6 @@ import static dev.dedalus.engine.TwinNode.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.engine.codegen.SharedRuleClasses;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.placement.Placement;
@@ -64,11 +63,8 @@ class OrderedIndexCostTest {
   void shardsThatShareAClassHaveTheirOwnIndexes() {
     Placement placement = TwinNode.placement(EXPIRY).withShards(2);
     List<CompiledNode> shards =
-        CompiledNode.ofShards(
-            placement,
-            placement.nodes().getFirst(),
-            StepSettings.STANDARD,
-            new SharedRuleClasses());
+        new PartCompiler(placement)
+            .compileShards(placement.nodes().getFirst(), StepSettings.STANDARD);
     shards.forEach(OrderedIndexCostTest::step);
     step(shards.getFirst(), request("fill", 5, 0, ROWS));
     step(shards.getLast(), request("fill", 9, 0, ROWS));

@@ -3,7 +3,6 @@ package dev.dedalus.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
-import dev.dedalus.engine.codegen.SharedRuleClasses;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.library.ProgramLibrary;
@@ -31,8 +30,7 @@ class ShardEnginesTest {
   void eachShardHasItsOwnRowsAndIndex() {
     Placement placement = TwinNode.placement(NOTES).withShards(8).withShardPartitions("store", 3);
     List<CompiledNode> shards =
-        CompiledNode.ofShards(
-            placement, placement.nodes().get(1), StepSettings.STANDARD, new SharedRuleClasses());
+        new PartCompiler(placement).compileShards(placement.nodes().get(1), StepSettings.STANDARD);
     shards.forEach(shard -> shard.step(List.of(), StepBatch.EMPTY));
 
     assertEquals(3, shards.size());
@@ -46,12 +44,11 @@ class ShardEnginesTest {
     Placement placement = TwinNode.placement(ProgramLibrary.text("kv").orElseThrow()).withShards(2);
     for (PhysicalNode node : placement.nodes()) {
       if (node.instance() == 0) {
-        SharedRuleClasses classes = new SharedRuleClasses();
-        List<CompiledNode> shards =
-            CompiledNode.ofShards(placement, node, StepSettings.STANDARD, classes);
+        PartCompiler compiler = new PartCompiler(placement);
+        List<CompiledNode> shards = compiler.compileShards(node, StepSettings.STANDARD);
         assertSame(shards.get(0).generatedClass(), shards.get(1).generatedClass(), node.name());
         StepSettings restarted = StepSettings.STANDARD.withIncarnation(2);
-        CompiledNode later = CompiledNode.ofShards(placement, node, restarted, classes).getFirst();
+        CompiledNode later = compiler.compileShards(node, restarted).getFirst();
         assertSame(shards.get(0).generatedClass(), later.generatedClass(), node.name());
       }
     }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.engine.codegen.SharedRuleClasses;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.StepException.Limit;
@@ -59,11 +58,8 @@ class ShardHeapLimitTest {
 
   private List<CompiledNode> shards(long heapBytes) {
     StepLimits limits = new StepLimits(100, 2_000).withHeapBytes(heapBytes);
-    return CompiledNode.ofShards(
-        placement,
-        placement.nodes().getFirst(),
-        StepSettings.STANDARD.withLimits(limits),
-        new SharedRuleClasses());
+    return new PartCompiler(placement)
+        .compileShards(placement.nodes().getFirst(), StepSettings.STANDARD.withLimits(limits));
   }
 
   private static void fill(CompiledNode shard) {

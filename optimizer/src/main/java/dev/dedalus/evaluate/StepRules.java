@@ -33,10 +33,11 @@ import java.util.function.IntPredicate;
 public final class StepRules {
   private final RuleSet rules;
   private final List<CheckedRule> sources;
-  private final List<Register> registers = new ArrayList<>();
-  private final List<FirstRows> firstRows = new ArrayList<>();
+  private final List<Register> registers;
+  private final List<FirstRows> firstRows;
+  private final CompiledRules constantRules;
   private final Map<String, List<Row>> constants;
-  private final IdentityHashMap<PlainRule, TermCompiler> terms = new IdentityHashMap<>();
+  private final IdentityHashMap<PlainRule, TermCompiler> terms;
   private final InitialRows start;
   private final GateChannels gates;
   private final LimitErrors errors;
@@ -61,7 +62,11 @@ public final class StepRules {
   private StepRules(Placement placement, PhysicalNode node, StepSettings settings) {
     ChangingRules changing = ChangingRules.of(placement, node, settings);
     this.rules = changing.empty();
+    this.registers = new ArrayList<>();
+    this.firstRows = new ArrayList<>();
+    this.constantRules = changing.once();
     this.constants = changing.constants();
+    this.terms = new IdentityHashMap<>();
     this.errors = new LimitErrors(changing.rules());
     this.gates = GateChannels.of(placement, node.part());
     List<CheckedRule> plain = new ArrayList<>(changing.rules());
@@ -78,6 +83,19 @@ public final class StepRules {
     this.start = InitialRows.of(placement, node);
   }
 
+  private StepRules(StepRules other, Map<String, List<Row>> constants, InitialRows start) {
+    this.rules = other.rules;
+    this.sources = other.sources;
+    this.registers = other.registers;
+    this.firstRows = other.firstRows;
+    this.constantRules = other.constantRules;
+    this.constants = constants;
+    this.terms = other.terms;
+    this.start = start;
+    this.gates = other.gates;
+    this.errors = other.errors;
+  }
+
   /**
    * The rules of a physical node.
    *
@@ -85,6 +103,21 @@ public final class StepRules {
    */
   public static StepRules of(Placement placement, PhysicalNode node, StepSettings settings) {
     return new StepRules(placement, node, settings);
+  }
+
+  /**
+   * Returns the rules of another node, shard or incarnation of the same part. They share the
+   * catalog and the functions with these rules, and have their own constant and initial rows.
+   *
+   * @throws StepException if the relations that never change have too many rows
+   */
+  public StepRules forNode(Placement placement, PhysicalNode node, StepSettings settings) {
+    ConstantRelations relations =
+        new ConstantRelations(placement, placement.part(node.part()), node.logical(), settings);
+    return new StepRules(
+        this,
+        relations.rows(constants.keySet(), constantRules, settings.limits()),
+        InitialRows.of(placement, node));
   }
 
   private void takeRegister(List<CheckedRule> plain, String name, Relation.Register register) {

@@ -1,10 +1,8 @@
 package dev.dedalus.engine.operators;
 
-import dev.dedalus.engine.plan.JoinPlans;
+import dev.dedalus.engine.plan.PartPlan;
 import dev.dedalus.engine.plan.PreloadPlan;
-import dev.dedalus.engine.plan.RulePlan;
 import dev.dedalus.evaluate.StepLimits;
-import dev.dedalus.evaluate.StepRules;
 import dev.dedalus.evaluate.ir.Catalog.Role;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,26 +24,24 @@ public final class Preloader {
   private boolean constantRulesRan;
 
   public Preloader(
-      StepRules given,
-      RulePlan rules,
-      JoinPlans joins,
+      PartPlan planned,
       NodeStores stores,
       CompiledRuleSet code,
       StageWorklist worklist,
       StageSchedule schedule,
       DeltaWiring wiring,
       StepLimits limits) {
-    this.plan = new PreloadPlan(given, rules);
+    this.plan = planned.preload();
     this.code = code;
     this.worklist = worklist;
     this.memory = stores.memory();
     this.limits = limits;
-    this.constantRules = joins.constant().size();
-    for (int store : rules.order()) {
+    this.constantRules = planned.joins().constant().size();
+    for (int store : planned.rules().order()) {
       stages.addAll(schedule.incrementalAggregates(store));
       if (stores.owner(store) instanceof CountedRelation rows) {
         PreloadPlan.Mode mode = plan.mode(store);
-        boolean isTimer = given.catalog().shape(store).role() == Role.STANDING;
+        boolean isTimer = planned.given().catalog().shape(store).role() == Role.STANDING;
         relations.add(rows);
         // A caller that runs the timers itself would be told of every change.
         stages.add(() -> rows.preload(isTimer && !wiring.isTimed() ? PreloadPlan.Mode.NONE : mode));
