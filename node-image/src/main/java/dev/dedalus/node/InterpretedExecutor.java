@@ -8,6 +8,7 @@ import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepResult;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.semantics.GeneratedNames;
+import dev.dedalus.timer.KeyedTimers;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;

@@ -13,6 +13,8 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.storage.NodeStorage;
 import dev.dedalus.storage.StorageGuard;
 import dev.dedalus.storage.StorageRole;
+import dev.dedalus.timer.Clock;
+import dev.dedalus.timer.PauseAwareClock;
 import dev.dedalus.transfer.PausableNode;
 import dev.dedalus.transport.AddressBook;
 import dev.dedalus.transport.Epoch;

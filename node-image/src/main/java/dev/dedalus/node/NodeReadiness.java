@@ -9,6 +9,7 @@ import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.placement.ShardRange;
+import dev.dedalus.timer.Clock;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
 import dev.dedalus.wal.DurableRowSink;

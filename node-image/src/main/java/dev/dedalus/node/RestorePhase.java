@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.health.Log;
 import dev.dedalus.health.ProcessMetrics;
+import dev.dedalus.process.JitCompilers;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.process.RestoreAnnouncement;
 import dev.dedalus.transfer.DataPort;
@@ -16,6 +17,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
@@ -25,6 +27,8 @@ import java.util.function.Consumer;
  * it runs or the restore is aborted.
  */
 final class RestorePhase implements Closeable {
+  private static final Duration JIT_WAIT_MAX = Duration.ofSeconds(20);
+
   private final RestoreReceiver receiver;
   private final HealthPort health;
   private final int healthPort;
@@ -97,14 +101,19 @@ final class RestorePhase implements Closeable {
               OptionalInt.of(rows.receiver.port())));
       late = rows.receiver.await();
       late.ifPresent(follows -> follows.closeWith(rows));
-      // Collect the garbage of the load before the cutover, while no client waits for this node.
-      late.ifPresent(follows -> follows.whenLoaded(System::gc));
+      late.ifPresent(follows -> follows.whenLoaded(RestorePhase::settle));
       return late;
     } finally {
       if (late.isEmpty()) {
         rows.close();
       }
     }
+  }
+
+  /** Finishes the JVM's background work before the cutover, while no client waits for this node. */
+  private static void settle() {
+    System.gc();
+    JitCompilers.awaitIdle(JIT_WAIT_MAX);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.engine.CompiledNode;
 import dev.dedalus.engine.PartCompiler;
 import dev.dedalus.engine.io.LoggedRelation;
@@ -7,15 +8,19 @@ import dev.dedalus.engine.io.NetworkContext;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.engine.plan.DeclaredTimers;
 import dev.dedalus.engine.plan.NotCompiledException;
+import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.function.FunctionException;
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.health.RateLimitedLog;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Request;
+import dev.dedalus.timer.Clock;
+import dev.dedalus.timer.KeyedTimers;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.Transport;
 import dev.dedalus.transport.WireRelations;
@@ -100,6 +105,17 @@ final class RuleExecutorFactory {
    */
   List<CompiledNode> compile(Epoch life) {
     return compiler.compileShards(settings.node(), steps(life));
+  }
+
+  /** Runs a {@link WarmUp}. It only saves time, so no failure of it stops the node. */
+  void warmUp(Epoch life) {
+    try {
+      var _ = WarmUp.run(settings, compiler, steps(life), Clock.SYSTEM);
+    } catch (NotCompiledException | StepException | FunctionException expected) {
+      // Generated requests can fail a step. The real start reports the other causes.
+    } catch (IOException | RuntimeException failed) {
+      log.accept("the warm-up failed, so the first steps may be slow: " + Causes.describe(failed));
+    }
   }
 
   /** Loads the initial rows into compiled shards whose changes never reach the WAL. */

@@ -5,6 +5,8 @@ import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.node.RuleExecutor.Stepped;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.timer.Clock;
+import dev.dedalus.timer.Timers;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import java.util.ArrayDeque;

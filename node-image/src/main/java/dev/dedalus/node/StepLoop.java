@@ -5,6 +5,9 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.quota.AnswerBudget;
 import dev.dedalus.semantics.Request;
+import dev.dedalus.timer.Clock;
+import dev.dedalus.timer.TimerSpec;
+import dev.dedalus.timer.Timers;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
@@ -81,13 +84,27 @@ final class StepLoop {
       Clock clock,
       NodeCounters counters,
       DurabilityBarrier barrier) {
+    return of(
+        settings, settings.shards().shards(), life, executors, sender, clock, counters, barrier);
+  }
+
+  /** Creates a loop for some consecutive shards of the node, with one executor for each. */
+  static StepLoop of(
+      NodeSettings settings,
+      List<Shard> hosted,
+      Epoch life,
+      List<RuleExecutor> executors,
+      NetworkMessageSender sender,
+      Clock clock,
+      NodeCounters counters,
+      DurabilityBarrier barrier) {
     Placement placement = settings.placement();
     List<TimerSpec> timers = TimerSpec.of(placement, settings.node());
     Set<String> requests =
         placement.program().requests().stream().map(Request::relation).collect(Collectors.toSet());
     SplittableRandom jitter = new SplittableRandom(life.random() + life.startMillis());
     List<ShardStepper> shards = new ArrayList<>();
-    for (Shard shard : settings.shards().shards()) {
+    for (Shard shard : hosted) {
       RuleExecutor executor = executors.get(shards.size());
       shards.add(
           new ShardStepper(
@@ -99,7 +116,7 @@ final class StepLoop {
               counters,
               GateEnd.of(placement, settings.node(), sender.inShard(shard), executor::send)));
     }
-    return new StepLoop(settings.shards().first(), shards, sender, clock, counters, barrier);
+    return new StepLoop(hosted.getFirst().index(), shards, sender, clock, counters, barrier);
   }
 
   /** Queues an arrival of a hosted shard for the next pass. */

@@ -49,7 +49,8 @@ final class TrialStart {
   }
 
   /**
-   * Runs the trial if the node is the target of a live migration and has durable relations.
+   * Runs a {@link WarmUp} and the trial if the node is the target of a live migration and has
+   * durable relations.
    *
    * @throws IOException if the node must not start; the coordinator has then been told why
    */
@@ -58,6 +59,7 @@ final class TrialStart {
       throws IOException {
     Optional<DeltaReceiver> migration = wal.migration();
     if (migration.isPresent() && !wal.schema().orElseThrow().relations().isEmpty()) {
+      executors.warmUp(life);
       new TrialStart(executors, quota, migration.get()).run(life, wal.log()::restore);
     }
   }

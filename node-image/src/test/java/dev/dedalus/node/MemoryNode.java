@@ -5,6 +5,7 @@ import dev.dedalus.evaluate.sim.SimulatedClocks;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.timer.Clock;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.RowBytes;
 import dev.dedalus.transport.RowSink;

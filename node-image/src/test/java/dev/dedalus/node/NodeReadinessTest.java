@@ -12,6 +12,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
+import dev.dedalus.timer.KeyedTimers;
 import dev.dedalus.value.Fact;
 import java.util.LinkedHashMap;
 import java.util.List;

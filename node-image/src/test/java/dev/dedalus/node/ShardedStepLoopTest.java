@@ -13,6 +13,7 @@ import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.storage.StorageRole;
+import dev.dedalus.timer.KeyedTimers;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.RowBytes;
 import dev.dedalus.transport.RowSink;

@@ -12,6 +12,8 @@ import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Routing;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.timer.KeyedTimers;
+import dev.dedalus.timer.Timers;
 import dev.dedalus.transport.RowBytes;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.transport.WireMessage;

@@ -55,7 +55,7 @@ public final class ProgramCatalogue {
   }
 
   /** Returns whether a column is {@code id} or {@code low}, which are not client fields. */
-  static boolean filledByRouter(Relation.Column column) {
+  public static boolean filledByRouter(Relation.Column column) {
     return column.type() == Type.Basic.INT
         && (column.name().equals("id") || column.name().equals("low"));
   }

@@ -1,4 +1,4 @@
-package dev.dedalus.node;
+package dev.dedalus.timer;
 
 import dev.dedalus.engine.plan.DeclaredTimers;
 import dev.dedalus.placement.Part;
@@ -12,12 +12,12 @@ import java.util.List;
  * @param relation the timer's name
  * @param jitterMillis the maximum random delay that is added to each period
  */
-record TimerSpec(String relation, long periodMillis, long jitterMillis) {
+public record TimerSpec(String relation, long periodMillis, long jitterMillis) {
   /**
    * Returns the timers that a node's part reads. Every shard runs them. In an unsharded plan, only
    * partition 0 does.
    */
-  static List<TimerSpec> of(Placement placement, PhysicalNode node) {
+  public static List<TimerSpec> of(Placement placement, PhysicalNode node) {
     if (placement.shards() == 1 && node.partition() != 0) {
       return List.of();
     }

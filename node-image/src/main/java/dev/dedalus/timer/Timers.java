@@ -1,4 +1,4 @@
-package dev.dedalus.node;
+package dev.dedalus.timer;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
  * The deadlines of a node's unkeyed timers. An overdue timer fires only once, and its next period
  * starts at that time.
  */
-final class Timers {
+public final class Timers {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final List<TimerSpec> specs;
@@ -21,7 +21,7 @@ final class Timers {
    *
    * @param now the node's clock in nanoseconds, as in the other methods
    */
-  Timers(List<TimerSpec> specs, RandomGenerator random, long now) {
+  public Timers(List<TimerSpec> specs, RandomGenerator random, long now) {
     this.specs = List.copyOf(specs);
     this.random = random;
     due = new long[specs.size()];
@@ -36,7 +36,7 @@ final class Timers {
   }
 
   /** Returns the names of the timers that are due, and starts their next periods. */
-  List<String> take(long now) {
+  public List<String> take(long now) {
     List<String> taken = new ArrayList<>();
     for (int i = 0; i < due.length; i++) {
       if (due[i] - now <= 0) {
@@ -49,7 +49,7 @@ final class Timers {
   }
 
   /** Returns the nanoseconds until the next deadline, at least 0; empty without timers. */
-  OptionalLong nanosLeft(long now) {
+  public OptionalLong nanosLeft(long now) {
     OptionalLong least = OptionalLong.empty();
     for (long each : due) {
       long left = Math.max(0, each - now);

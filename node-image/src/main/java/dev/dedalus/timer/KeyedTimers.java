@@ -1,4 +1,4 @@
-package dev.dedalus.node;
+package dev.dedalus.timer;
 
 import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.TimerRowChange;
@@ -15,7 +15,7 @@ import java.util.SequencedSet;
 import java.util.TreeSet;
 
 /** The keyed timers of the interpreted executor, which represents rows as objects. */
-final class KeyedTimers implements RowTimers {
+public final class KeyedTimers implements RowTimers {
   private static final long NANOS_PER_MILLI = 1_000_000;
 
   private final Map<String, Long> periods;
@@ -31,12 +31,12 @@ final class KeyedTimers implements RowTimers {
    *
    * @param periodMillis the period of each timer, by name
    */
-  KeyedTimers(Map<String, Long> periodMillis) {
+  public KeyedTimers(Map<String, Long> periodMillis) {
     this.periods = Map.copyOf(periodMillis);
   }
 
   /** Queues the rows that have appeared or disappeared, which start or cancel timers. */
-  void changed(List<TimerRowChange> standing) {
+  public void changed(List<TimerRowChange> standing) {
     changes.addAll(standing);
   }
 

@@ -1,4 +1,4 @@
-package dev.dedalus.node;
+package dev.dedalus.timer;
 
 import dev.dedalus.evaluate.ClockReading;
 import java.util.concurrent.TimeUnit;

@@ -1,4 +1,4 @@
-package dev.dedalus.node;
+package dev.dedalus.timer;
 
 import dev.dedalus.evaluate.ClockReading;
 import java.util.concurrent.TimeUnit;
@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * in which the node neither slept nor read the clock therefore counts as only a short time. Used by
  * one thread.
  */
-final class PauseAwareClock implements Clock {
+public final class PauseAwareClock implements Clock {
   /** Exceeds the duration of a step. */
   static final long MOMENT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -19,13 +19,13 @@ final class PauseAwareClock implements Clock {
   private long asleep = Long.MAX_VALUE;
   private long lost;
 
-  PauseAwareClock(Clock clock) {
+  public PauseAwareClock(Clock clock) {
     this.clock = clock;
     this.last = clock.nanos();
   }
 
   /** Announces that the node will sleep for this long, unless a message arrives. */
-  void sleeps(long nanos) {
+  public void sleeps(long nanos) {
     asleep = nanos;
   }
 

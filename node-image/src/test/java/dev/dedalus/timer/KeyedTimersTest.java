@@ -1,4 +1,4 @@
-package dev.dedalus.node;
+package dev.dedalus.timer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

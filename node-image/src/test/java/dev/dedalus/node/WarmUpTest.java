@@ -1,0 +1,144 @@
+package dev.dedalus.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.engine.PartCompiler;
+import dev.dedalus.evaluate.StepException;
+import dev.dedalus.evaluate.StepSettings;
+import dev.dedalus.function.FunctionRegistry;
+import dev.dedalus.function.ProgramFunction;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.timer.Clock;
+import dev.dedalus.transport.Epoch;
+import dev.dedalus.value.Type;
+import dev.dedalus.value.Value;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class WarmUpTest {
+  private static final int REQUESTS = WarmUp.ROUNDS * WarmUp.REQUESTS_PER_ROUND;
+  private static final Clock STOPPED = () -> 0;
+
+  private static final String ECHO =
+      """
+      program echo;
+      request ping(id: int, n: int) to any server -> pong;
+      reply pong(id: int);
+      channel again(n: int);
+      function pack(v: int) -> (b: bytes) pure;
+      component server[%d] {
+        pong@c(id) :~ ping(c, id, n), _ = pack(n).
+        %s
+      }
+      """;
+
+  @TempDir private Path temporary = Path.of("");
+
+  /** Replaces the language's {@code pack}, and always fails. */
+  public static final class InstalledPack implements ProgramFunction {
+    @Override
+    public String name() {
+      return "pack";
+    }
+
+    @Override
+    public List<Optional<Type>> arguments() {
+      return List.of(Optional.of(Type.Basic.INT));
+    }
+
+    @Override
+    public List<Type> results() {
+      return List.of(Type.Basic.BYTES);
+    }
+
+    @Override
+    public Optional<List<Value>> apply(List<Value> arguments) {
+      throw new IllegalStateException("called");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft", "kv", "store"})
+  void theLastShardsOfAStoreElectALeaderAndAnswer(String name) throws IOException {
+    Placement placement = Placement.asWritten(LibraryPlans.program(name)).withShards(4);
+    for (var component : placement.program().components()) {
+      placement = placement.withShardPartitions(component.name(), 2);
+    }
+    long replies = run(placement, StepSettings.STANDARD, STOPPED);
+    assertTrue(replies > REQUESTS / 2, replies + " replies");
+  }
+
+  @Test
+  void messagesPassGatesAndPartitions() throws IOException {
+    Placement placement = LibraryPlans.planned("benchmark/paxos", 20).placement();
+    assertFalse(placement.gates().isEmpty());
+    assertTrue(placement.parts().stream().anyMatch(part -> part.partitions() > 1));
+    long replies = run(placement, StepSettings.STANDARD, STOPPED);
+    assertTrue(replies > REQUESTS / 2, replies + " replies");
+  }
+
+  @Test
+  void nodesThatNeverStopSendingDoNotPreventTheEnd() throws IOException {
+    String storm =
+        """
+        again@s(n) :~ ping(_, _, n), server(s).
+        again@s((2 * n + k) % 50) :~ again(n), server(s), bit(k).
+        fact bit(0). fact bit(1).
+        """;
+    assertEquals(REQUESTS, run(echo(2, storm), StepSettings.STANDARD, STOPPED));
+  }
+
+  @Test
+  void aStepThatDerivesManyRowsEndsIt() {
+    Placement large = echo(1, "again@s(k) :~ ping(_, _, _), k in 0..100000, server(s).");
+    assertThrows(StepException.class, () -> run(large, StepSettings.STANDARD, STOPPED));
+  }
+
+  @Test
+  void itEndsWhenItsTimeIsOver() throws IOException {
+    AtomicLong nanos = new AtomicLong();
+    Clock slow = () -> nanos.addAndGet(WarmUp.TIME_MAX.toNanos() / 4);
+    assertEquals(3 * WarmUp.REQUESTS_PER_ROUND, run(echo(1, ""), StepSettings.STANDARD, slow));
+  }
+
+  @Test
+  void aPlanWithTooManyNodesIsLeftOut() throws IOException {
+    assertEquals(REQUESTS, run(echo(WarmUp.NODES_MAX, ""), StepSettings.STANDARD, STOPPED));
+    assertEquals(0, run(echo(WarmUp.NODES_MAX + 1, ""), StepSettings.STANDARD, STOPPED));
+  }
+
+  @Test
+  void anInstalledFunctionIsNeverCalled() throws IOException {
+    Path services = Files.createDirectories(temporary.resolve("META-INF/services"));
+    Files.writeString(
+        services.resolve(ProgramFunction.class.getName()), InstalledPack.class.getName());
+    try (URLClassLoader loader =
+        new URLClassLoader(new URL[] {temporary.toUri().toURL()}, getClass().getClassLoader())) {
+      StepSettings steps = StepSettings.STANDARD.withFunctions(FunctionRegistry.in(loader));
+      assertEquals(0, run(echo(1, ""), steps, STOPPED));
+    }
+  }
+
+  private static Placement echo(int servers, String rules) {
+    return Placement.asWritten(LibraryPlans.program("echo", ECHO.formatted(servers, rules)));
+  }
+
+  private static long run(Placement placement, StepSettings steps, Clock wall) throws IOException {
+    NodeSettings last =
+        new NodeSettings("plan", placement, 1, placement.nodes().getLast(), new Epoch(1, 1), 0, 0);
+    return WarmUp.run(last, new PartCompiler(placement), steps, wall);
+  }
+}
