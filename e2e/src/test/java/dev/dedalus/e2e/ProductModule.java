@@ -47,7 +47,7 @@ enum ProductModule {
       "engine.codegen",
       "engine.io",
       "engine",
-      "cutover transfer router.request router.access",
+      "cutover timer transfer router.request router.access",
       "router.http router.binary router.succession",
       "node router",
       "replicas training"),

@@ -25,7 +25,6 @@ public final class ControlServer implements AutoCloseable {
   private static final String PORT = "dedalus.control.port";
 
   private static final int SILENCE_MILLIS_MAX = 5 * 60_000;
-  private static final int REASON_CHARS_MAX = 300;
 
   private final Listener listener;
 
@@ -97,8 +96,8 @@ public final class ControlServer implements AutoCloseable {
       commands.execute(word, parts.length > 1 ? parts[1] : "", connection);
       return ControlProtocol.DONE + word;
     } catch (IOException failed) {
-      String text = (word + ": " + Causes.describe(failed)).replace('\n', ' ');
-      return ControlProtocol.FAILED + text.substring(0, Math.min(text.length(), REASON_CHARS_MAX));
+      return ControlProtocol.FAILED
+          + TransferConnection.oneLine(word + ": " + Causes.describe(failed));
     }
   }
 

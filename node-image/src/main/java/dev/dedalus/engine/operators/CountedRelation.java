@@ -416,7 +416,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     return forgettable.tentativeRows() == 0;
   }
 
-  /** Decides, after the stages of a tick, which of its matches of forget rules stand. */
+  /** Decides, after the stages of a tick, which of its matches of forget rules are final. */
   public void confirmForgets() {
     forgettable.withdraw(withdrawForget);
     if (forgettable.confirmed.size == 0) {

@@ -10,7 +10,7 @@ import java.util.function.IntConsumer;
  *
  * <p>Changes are propagated one at a time, so a rule can match in a state that the tick never has,
  * for example before a negated row is inserted. A match is therefore <em>tentative</em> until its
- * tick ends, and its derivations are counted until then. After that, it stands.
+ * tick ends, and its derivations are counted until then. After that, it is final.
  */
 final class ForgetMatches {
   /** The rows that may be deleted at the end of the step. */

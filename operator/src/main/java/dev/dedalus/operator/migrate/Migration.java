@@ -241,7 +241,7 @@ public final class Migration {
         "cutover: requests wait for "
             + awaited
             + (tasks.transfer().fencing().isPresent()
-                ? "; connections close, because a cutover without that needs a newer node image in both plans"
+                ? "; client connections close, because keeping them open needs a newer node image in both plans"
                 : ""),
         status(Stage.Cutover, false));
   }

@@ -3,7 +3,6 @@ package dev.dedalus.admin.cutover;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.Scheduler;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -11,8 +10,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 
 /** Connections to the control ports of several processes, which get each command concurrently. */
 public final class ControlGroup implements AutoCloseable {
@@ -33,7 +30,7 @@ public final class ControlGroup implements AutoCloseable {
     new TreeMap<>(endpoints)
         .forEach((name, endpoint) ->
             calls.add(() -> group.clients.put(name, ControlClient.connect(name, endpoint))));
-    group.unreachable.addAll(failures(calls, scheduler));
+    group.unreachable.addAll(scheduler.failures(calls));
     return group;
   }
 
@@ -53,7 +50,7 @@ public final class ControlGroup implements AutoCloseable {
                 return node.call(command, COMMAND_TIMEOUT);
               }
             }));
-    throwFirst(failures(calls, scheduler));
+    throwFirst(scheduler.failures(calls));
   }
 
   /** Throws the reason why a process was left out, if any was. */
@@ -78,34 +75,10 @@ public final class ControlGroup implements AutoCloseable {
 
   /** Sends a command to all connected processes, and returns the failures. */
   List<IOException> send(String command, Duration timeout) {
-    return failures(
+    return scheduler.failures(
         clients.values().stream()
             .<Callable<Object>>map(client -> () -> client.call(command, timeout))
-            .toList(),
-        scheduler);
-  }
-
-  /** Runs calls concurrently, and returns the I/O errors that they throw. */
-  static List<IOException> failures(List<Callable<Object>> calls, Scheduler scheduler) {
-    List<IOException> failures = new ArrayList<>();
-    try {
-      for (Future<Object> call : scheduler.invokeAll(calls)) {
-        try {
-          var _ = call.get();
-        } catch (ExecutionException failed) {
-          switch (failed.getCause()) {
-            case IOException cause -> failures.add(cause);
-            case RuntimeException defect -> throw defect;
-            case Error error -> throw error;
-            case null, default -> throw new IllegalStateException(failed);
-          }
-        }
-      }
-    } catch (InterruptedException interrupted) {
-      Thread.currentThread().interrupt();
-      failures.add(new InterruptedIOException("interrupted during a cutover"));
-    }
-    return failures;
+            .toList());
   }
 
   static void throwFirst(List<IOException> failures) throws IOException {

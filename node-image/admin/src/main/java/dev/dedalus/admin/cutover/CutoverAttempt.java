@@ -129,11 +129,10 @@ public final class CutoverAttempt implements AutoCloseable {
     var _ = routers.send(ControlProtocol.HOLD + " " + holdMillis, HOLD_TIMEOUT);
     timeline.end(Stage.Holding);
     ControlGroup.throwFirst(
-        ControlGroup.failures(
+        scheduler.failures(
             List.of(
                 () -> watch(attempt, transfer),
-                () -> complete(attempt, transfer, journal, timeline)),
-            scheduler));
+                () -> complete(attempt, transfer, journal, timeline))));
   }
 
   /** Rolls back a copy that hangs, for example because the host of a new node has failed. */
@@ -212,15 +211,14 @@ public final class CutoverAttempt implements AutoCloseable {
   /** A failure to release a node does not hold back the routers: a majority may be running. */
   private void release(PreCopyTransfer transfer, Timeline timeline) throws IOException {
     List<IOException> failures =
-        ControlGroup.failures(
+        scheduler.failures(
             List.of(
                 () -> {
                   transfer.release();
                   timeline.end(Stage.Releasing);
                   return true;
                 },
-                () -> routers.send(ControlProtocol.FORWARD, ROUTER_TIMEOUT)),
-            scheduler);
+                () -> routers.send(ControlProtocol.FORWARD, ROUTER_TIMEOUT)));
     ControlGroup.throwFirst(failures);
     var _ = routers.send(ControlProtocol.AWAIT, ROUTER_TIMEOUT);
     timeline.end(Stage.Answering);
@@ -228,14 +226,14 @@ public final class CutoverAttempt implements AutoCloseable {
 
   /** Uses new connections to the nodes, because a command may hang on the open ones. */
   private void rollBack(long attempt, Exception cause) {
-    ControlGroup.failures(
+    scheduler
+        .failures(
             List.of(
                 () -> {
                   ControlGroup.lift(nodeEndpoints, attempt, scheduler);
                   return true;
                 },
-                () -> routers.send(ControlProtocol.RESUME, HOLD_TIMEOUT)),
-            scheduler)
+                () -> routers.send(ControlProtocol.RESUME, HOLD_TIMEOUT)))
         .forEach(cause::addSuppressed);
   }
 

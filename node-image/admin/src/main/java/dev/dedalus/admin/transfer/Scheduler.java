@@ -56,27 +56,39 @@ public interface Scheduler {
    * @throws IOException the failure of the first item that has failed, in the order of the items
    */
   default <T> void forEach(Collection<T> items, Action<T> action) throws IOException {
-    List<Callable<Boolean>> tasks = new ArrayList<>();
+    List<Callable<Object>> tasks = new ArrayList<>();
     for (T item : items) {
       tasks.add(() -> {
         action.apply(item);
         return true;
       });
     }
+    List<IOException> failures = failures(tasks);
+    if (!failures.isEmpty()) {
+      throw failures.getFirst();
+    }
+  }
+
+  /** Runs tasks concurrently, and returns the I/O errors that they throw, in their order. */
+  default List<IOException> failures(List<Callable<Object>> tasks) {
+    List<IOException> failures = new ArrayList<>();
     try {
-      for (Future<Boolean> task : invokeAll(tasks)) {
-        var _ = task.get();
-      }
-    } catch (ExecutionException failed) {
-      switch (failed.getCause()) {
-        case IOException cause -> throw cause;
-        case RuntimeException cause -> throw cause;
-        case Error cause -> throw cause;
-        case null, default -> throw new IllegalStateException(failed);
+      for (Future<Object> task : invokeAll(tasks)) {
+        try {
+          var _ = task.get();
+        } catch (ExecutionException failed) {
+          switch (failed.getCause()) {
+            case IOException cause -> failures.add(cause);
+            case RuntimeException defect -> throw defect;
+            case Error error -> throw error;
+            case null, default -> throw new IllegalStateException(failed);
+          }
+        }
       }
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
-      throw new InterruptedIOException("the state transfer was interrupted");
+      failures.add(new InterruptedIOException("the state transfer was interrupted"));
     }
+    return failures;
   }
 }
