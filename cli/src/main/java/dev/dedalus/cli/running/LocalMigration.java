@@ -5,6 +5,7 @@ import dev.dedalus.admin.cutover.CutoverAttempt;
 import dev.dedalus.admin.cutover.NextRouters;
 import dev.dedalus.admin.cutover.Timeline;
 import dev.dedalus.admin.cutover.Timeline.Stage;
+import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Migrates a locally running protocol from one plan to another, in the same way as on Kubernetes.
@@ -140,15 +142,19 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
   /**
    * Makes sure that the processes of the old plan serve again after a failure.
    *
+   * @param warnings receives the reason why a fence could not be lifted
    * @return false if they must be stopped, and the recorded plan must be started
    */
-  boolean restoreOldPlan() {
+  boolean restoreOldPlan(Consumer<String> warnings) {
     try {
       if (attempt > 0 && !isInDoubt) {
         ControlGroup.lift(from.cluster().nodeControls(), attempt, Scheduler.SYSTEM);
       }
       return !isInDoubt;
     } catch (IOException stillFenced) {
+      warnings.accept(
+          "the old plan restarts, because its fences cannot be lifted: "
+              + Causes.describe(stillFenced));
       return false;
     }
   }

@@ -143,7 +143,7 @@ public final class MigratableProtocol implements AutoCloseable {
               ? "the migration has committed, but the new plan must restart: "
               : "the migration failed, and the old plan continues: ";
       terminal.errors().println(outcome + failed.getMessage());
-      if (!move.restoreOldPlan()) {
+      if (!move.restoreOldPlan(terminal.errors()::println)) {
         before.close();
         if (signal.isTold()) {
           // The data directory records which plan the next start runs.
