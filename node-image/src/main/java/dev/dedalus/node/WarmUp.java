@@ -101,8 +101,10 @@ final class WarmUp {
     }
     WarmUp warmUp = new WarmUp(placement, shard);
     StepSettings limited = steps.withShard(shard).withLimits(LIMITS);
+    // The real node must not retain the plans and classes of other parts.
+    PartCompiler temporary = new PartCompiler(placement);
     for (PhysicalNode node : hosts) {
-      warmUp.add(own, node, compiler, limited);
+      warmUp.add(own, node, node.part().equals(own.node().part()) ? compiler : temporary, limited);
     }
     return warmUp.runRounds(wall);
   }
