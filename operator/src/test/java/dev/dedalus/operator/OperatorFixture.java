@@ -287,7 +287,12 @@ final class OperatorFixture implements AutoCloseable {
 
   void stopOperator() {
     Objects.requireNonNull(ticks).cancel(false);
-    Objects.requireNonNull(operator).stop();
+    Operator stopping = Objects.requireNonNull(operator);
+    // The SDK leaves its scheduler running, whose thread wakes up every 10 ms.
+    ScheduledExecutorService scheduler =
+        stopping.getConfigurationService().getExecutorServiceManager().scheduledExecutorService();
+    stopping.stop();
+    scheduler.shutdownNow();
   }
 
   /** What the operator has sent so far that may change something. */

@@ -86,7 +86,7 @@ class OperatorMemoryIT {
     assertTrue(values.contains("limits: {memory: " + LIMIT_MEBIBYTES + "Mi}"), "the chart's limit");
     try (var fixture = new OperatorFixture(cluster, NAMESPACE);
         var kubelet = new ProcessKubelet(fixture.client, NAMESPACE, directory);
-        var proxy = new PortForwardProxy(OperatorFixture.config(cluster), kubelet::copyPort)) {
+        var proxy = new PortForwardProxy(OperatorFixture.config(cluster), kubelet::loopbackPort)) {
       fixture.stopOperator();
       Path kubeconfig = proxy.writeKubeconfig(cluster.kubeconfig(), directory.resolve("config"));
       Map<String, String> variables =

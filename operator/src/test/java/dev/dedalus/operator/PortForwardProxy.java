@@ -1,6 +1,5 @@
 package dev.dedalus.operator;
 
-import dev.dedalus.admin.transfer.TransferProtocol;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.internal.SSLUtils;
 import io.vertx.core.Vertx;
@@ -19,7 +18,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.function.ToIntFunction;
+import java.util.function.ToIntBiFunction;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -39,8 +38,8 @@ final class PortForwardProxy implements AutoCloseable {
   private final ServerSocket listener;
   private final int forwardPort;
 
-  /** Takes the administrator's configuration, and the loopback port for each pod's name. */
-  PortForwardProxy(Config config, ToIntFunction<String> ports) throws Exception {
+  /** Takes the administrator's configuration, and the loopback port for each port of a pod. */
+  PortForwardProxy(Config config, ToIntBiFunction<String, Integer> ports) throws Exception {
     apiServer = URI.create(config.getMasterUrl());
     tls = SSLUtils.sslContext(SSLUtils.keyManagers(config), SSLUtils.trustManagers(config));
     listener =
@@ -111,20 +110,20 @@ final class PortForwardProxy implements AutoCloseable {
     }
   }
 
-  private void forward(ServerWebSocket socket, ToIntFunction<String> ports) {
+  private void forward(ServerWebSocket socket, ToIntBiFunction<String, Integer> ports) {
     String pod = socket.path().replaceAll(".*/pods/|/portforward", "");
+    int port = Integer.parseInt(socket.query().replaceAll(".*ports=(\\d+).*", "$1"));
     socket.pause();
     nodes
-        .connect(ports.applyAsInt(pod), LOOPBACK)
-        .onSuccess(node -> join(socket, node))
+        .connect(ports.applyAsInt(pod, port), LOOPBACK)
+        .onSuccess(node -> join(socket, node, port))
         .onFailure(_ -> socket.close());
   }
 
   /** The first byte of a message is its channel. Each channel begins with the port. */
-  private static void join(ServerWebSocket socket, NetSocket node) {
+  private static void join(ServerWebSocket socket, NetSocket node, int port) {
     for (byte channel : new byte[] {DATA, ERRORS}) {
-      socket.writeBinaryMessage(
-          Buffer.buffer().appendByte(channel).appendUnsignedShortLE(TransferProtocol.POD_PORT));
+      socket.writeBinaryMessage(Buffer.buffer().appendByte(channel).appendUnsignedShortLE(port));
     }
     node.handler(
         data -> socket.writeBinaryMessage(Buffer.buffer().appendByte(DATA).appendBuffer(data)));

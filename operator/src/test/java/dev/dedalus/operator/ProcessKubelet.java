@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.admin.cutover.ControlProtocol;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.operator.build.Ports;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -23,6 +24,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -88,11 +90,12 @@ final class ProcessKubelet implements AutoCloseable {
     }
   }
 
-  /** Returns the loopback port of a node's copy protocol, which changes when it is released. */
-  int copyPort(String pod) {
+  /** Returns the loopback port that stands for the copy port or the control port of a pod. */
+  int loopbackPort(String pod, int podPort) {
+    String field = podPort == ControlProtocol.POD_PORT ? "controlPort" : "copyPort";
     try {
       Path output = Objects.requireNonNull(running.get(pod), pod).root().resolve("stdout");
-      return JSON.readTree(Files.readAllLines(output).getLast()).path("copyPort").asInt();
+      return JSON.readTree(Files.readAllLines(output).getLast()).path(field).asInt();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -114,6 +117,7 @@ final class ProcessKubelet implements AutoCloseable {
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     words.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-cp", classPath));
+    words.add("-Djdk.net.hosts.file=" + hostsFile());
     words.add("-Ddedalus.bind.address=" + address(name));
     words.add("-Ddedalus.client.bind.address=" + address(name));
     container.getArgs().stream().map(inRoot).forEach(words::add);
@@ -151,14 +155,25 @@ final class ProcessKubelet implements AutoCloseable {
     }
   }
 
-  /** Replaces the DNS names of pods in an address file. */
+  /** Replaces the DNS names of pods in an address file, and adds them to the hosts file. */
   private String resolve(String file) throws IOException {
     ObjectNode resolved = JSON.createObjectNode();
     for (var node : JSON.readTree(file).properties()) {
-      String pod = node.getValue().asText().split("\\.", 2)[0];
+      String host = node.getValue().asText().split(":", 2)[0];
+      String pod = host.split("\\.", 2)[0];
+      Files.writeString(
+          hostsFile(),
+          address(pod) + " " + host + "\n",
+          StandardOpenOption.CREATE,
+          StandardOpenOption.APPEND);
       resolved.put(node.getKey(), address(pod) + ":" + Ports.PEERS);
     }
     return resolved.toString();
+  }
+
+  /** Old routers get the DNS names of their successors from the operator. */
+  private Path hostsFile() {
+    return directory.resolve("hosts");
   }
 
   private String address(String pod) {
