@@ -56,7 +56,10 @@ final class WarmUp {
   private static final int UNANSWERED_ROUNDS = 4;
 
   /** A step that exceeds these limits ends the warm-up. */
-  private static final StepLimits LIMITS = new StepLimits(1_000, 10_000).withHeapBytes(4 << 20);
+  private static final StepLimits LIMITS = new StepLimits(1_000, 10_000);
+
+  /** The rows of all nodes together may fill this part of the heap that a real node may use. */
+  private static final int HEAP_DIVISOR = 8;
 
   private static final Value.ClientValue CLIENT = new Value.ClientValue(1, 1);
 
@@ -100,13 +103,14 @@ final class WarmUp {
       return 0;
     }
     WarmUp warmUp = new WarmUp(placement, shard);
-    StepSettings limited = steps.withShard(shard).withLimits(LIMITS);
+    long heapBytes = steps.limits().heapBytes() / HEAP_DIVISOR;
+    StepSettings limited = steps.withShard(shard).withLimits(LIMITS.withHeapBytes(heapBytes));
     // The real node must not retain the plans and classes of other parts.
     PartCompiler temporary = new PartCompiler(placement);
     for (PhysicalNode node : hosts) {
       warmUp.add(own, node, node.part().equals(own.node().part()) ? compiler : temporary, limited);
     }
-    return warmUp.runRounds(wall);
+    return warmUp.runRounds(wall, heapBytes);
   }
 
   private static boolean callsInstalledFunctions(Placement placement, FunctionRegistry functions) {
@@ -127,7 +131,7 @@ final class WarmUp {
             settings, shard, compiler.compile(node, steps, true), relations, nodes, () -> nanos));
   }
 
-  private long runRounds(Clock wall) throws IOException {
+  private long runRounds(Clock wall, long heapBytes) throws IOException {
     long start = wall.nanos();
     for (int round = 0; round < ROUNDS && wall.nanos() - start < TIME_MAX.toNanos(); round++) {
       nanos += ROUND.toNanos();
@@ -140,6 +144,9 @@ final class WarmUp {
         for (WarmUpNode node : nodes.values()) {
           busy |= node.pass();
         }
+      }
+      if (nodes.values().stream().mapToLong(WarmUpNode::stateBytes).sum() > heapBytes) {
+        break;
       }
     }
     return nodes.values().stream().mapToLong(WarmUpNode::replies).sum();

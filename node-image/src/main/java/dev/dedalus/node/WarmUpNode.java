@@ -43,6 +43,7 @@ final class WarmUpNode implements Transport {
   private final Deque<Arrival> arrivals = new ArrayDeque<>();
   private final ChangeBuffer changes = new ChangeBuffer();
   private final InboundRowSink inbound;
+  private final CompiledNode engine;
   private final StepLoop loop;
   private int queuedBytes;
   private long replies;
@@ -64,6 +65,7 @@ final class WarmUpNode implements Transport {
     this.name = settings.node().name();
     this.relations = relations;
     this.peers = peers;
+    this.engine = engine;
     this.inbound = new InboundRowSink(relations, settings.throughGate(), () -> {});
     Placement placement = settings.placement();
     NodeCounters counters = new NodeCounters(new SimpleMeterRegistry());
@@ -71,7 +73,7 @@ final class WarmUpNode implements Transport {
         new NetworkContext(placement, settings.node(), shard, settings.routers(), relations, this);
     RuleExecutor executor = new CompiledExecutor(engine, counters, wire, new int[0]);
     if (WalSchema.isLogged(placement, settings.node())) {
-      loadInitialRows(engine, WalSchema.of(placement, settings.node(), settings.plan()), shard);
+      loadInitialRows(WalSchema.of(placement, settings.node(), settings.plan()), shard);
     }
     NetworkMessageSender sender =
         new NetworkMessageSender(settings, relations, this, this::sendToSelf, counters);
@@ -87,7 +89,7 @@ final class WarmUpNode implements Transport {
             DurabilityBarrier.NOTHING);
   }
 
-  private void loadInitialRows(CompiledNode engine, WalSchema schema, Shard shard) {
+  private void loadInitialRows(WalSchema schema, Shard shard) {
     DurableRowSink rows = engine.keep(schema.relations(), schema.firstNumber(shard), changes);
     schema.begin((number, comes, row) -> {
       if (schema.shardOf(number).equals(shard)) {
@@ -132,6 +134,10 @@ final class WarmUpNode implements Transport {
     } catch (MalformedFrameException wrong) {
       throw new IOException("a message of the warm-up cannot be decoded", wrong);
     }
+  }
+
+  long stateBytes() {
+    return engine.stateBytes();
   }
 
   /** Returns the number of replies that the node has sent. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.engine.PartCompiler;
 import dev.dedalus.evaluate.StepException;
+import dev.dedalus.evaluate.StepLimits;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.function.ProgramFunction;
@@ -105,6 +106,18 @@ class WarmUpTest {
   void aStepThatDerivesManyRowsEndsIt() {
     Placement large = echo(1, "again@s(k) :~ ping(_, _, _), k in 0..100000, server(s).");
     assertThrows(StepException.class, () -> run(large, StepSettings.STANDARD, STOPPED));
+  }
+
+  @Test
+  void itsRowsTakeOnlyAPartOfTheHeap() throws IOException {
+    Placement growing =
+        echo(1, "table seen(id: int, k: int); seen(id, k) :- ping(_, id, _), k in 0..100.");
+    assertEquals(REQUESTS, run(growing, withHeapMebibytes(256), STOPPED));
+    assertTrue(run(growing, withHeapMebibytes(8), STOPPED) < REQUESTS / 2);
+  }
+
+  private static StepSettings withHeapMebibytes(long heap) {
+    return StepSettings.STANDARD.withLimits(StepLimits.STANDARD.withHeapBytes(heap << 20));
   }
 
   @Test
