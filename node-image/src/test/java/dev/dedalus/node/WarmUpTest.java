@@ -33,19 +33,6 @@ class WarmUpTest {
   private static final int REQUESTS = WarmUp.ROUNDS * WarmUp.REQUESTS_PER_ROUND;
   private static final Clock STOPPED = () -> 0;
 
-  private static final String ECHO =
-      """
-      program echo;
-      request ping(id: int, n: int) to any server -> pong;
-      reply pong(id: int);
-      channel again(n: int);
-      function pack(v: int) -> (b: bytes) pure;
-      component server[%d] {
-        pong@c(id) :~ ping(c, id, n), _ = pack(n).
-        %s
-      }
-      """;
-
   @TempDir private Path temporary = Path.of("");
 
   /** Replaces the language's {@code pack}, and always fails. */
@@ -146,7 +133,20 @@ class WarmUpTest {
   }
 
   private static Placement echo(int servers, String rules) {
-    return Placement.asWritten(LibraryPlans.program("echo", ECHO.formatted(servers, rules)));
+    String text =
+        """
+        program echo;
+        request ping(id: int, n: int) to any server -> pong;
+        reply pong(id: int);
+        channel again(n: int);
+        function pack(v: int) -> (b: bytes) pure;
+        component server[%d] {
+          pong@c(id) :~ ping(c, id, n), _ = pack(n).
+          %s
+        }
+        """
+            .formatted(servers, rules);
+    return Placement.asWritten(LibraryPlans.program("echo", text));
   }
 
   private static long run(Placement placement, StepSettings steps, Clock wall) throws IOException {
