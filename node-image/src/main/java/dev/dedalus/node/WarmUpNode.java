@@ -11,7 +11,6 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.timer.Clock;
 import dev.dedalus.transport.RowBytes;
 import dev.dedalus.transport.RowSink;
-import dev.dedalus.transport.Transport;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * One shard of a node in a {@link WarmUp}. It has the real step loop and the real encodings, but
  * passes its messages through memory and discards its durable changes.
  */
-final class WarmUpNode implements Transport {
+final class WarmUpNode implements MemoryTransport {
   /** A node that has this many bytes of messages queued loses further ones. */
   static final int QUEUED_BYTES_MAX = 256 * 1024;
 
@@ -170,18 +169,4 @@ final class WarmUpNode implements Transport {
     peerNames.add(peer);
     return peerNames.size() - 1;
   }
-
-  @Override
-  public void taken() {}
-
-  @Override
-  public void flush() {}
-
-  @Override
-  public boolean isBlocked() {
-    return false;
-  }
-
-  @Override
-  public void hold(boolean tooMany) {}
 }

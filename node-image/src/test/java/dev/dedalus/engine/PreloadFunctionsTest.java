@@ -7,19 +7,13 @@ import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.function.FunctionException;
 import dev.dedalus.function.FunctionRegistry;
-import dev.dedalus.function.ProgramFunction;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.value.Type;
-import dev.dedalus.value.Value;
 import dev.dedalus.wal.ChangeBuffer;
 import dev.dedalus.wal.DurableRowSink;
-import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,29 +22,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** No custom function is called before the first step, whose rows may be different. */
 class PreloadFunctionsTest {
   @TempDir private Path temporary = Path.of("");
-
-  /** Replaces the language's {@code pack}, and always fails. */
-  public static final class FailingPack implements ProgramFunction {
-    @Override
-    public String name() {
-      return "pack";
-    }
-
-    @Override
-    public List<Optional<Type>> arguments() {
-      return List.of(Optional.of(Type.Basic.INT));
-    }
-
-    @Override
-    public List<Type> results() {
-      return List.of(Type.Basic.BYTES);
-    }
-
-    @Override
-    public Optional<List<Value>> apply(List<Value> arguments) {
-      throw new IllegalStateException("called");
-    }
-  }
 
   @ParameterizedTest
   @ValueSource(
@@ -73,11 +44,7 @@ class PreloadFunctionsTest {
             }
             """
                 .formatted(rule));
-    Path services = Files.createDirectories(temporary.resolve("META-INF/services"));
-    Files.writeString(
-        services.resolve(ProgramFunction.class.getName()), FailingPack.class.getName());
-    try (URLClassLoader loader =
-        new URLClassLoader(new URL[] {temporary.toUri().toURL()}, getClass().getClassLoader())) {
+    try (URLClassLoader loader = FailingPack.install(temporary)) {
       PhysicalNode place = placement.nodes().getFirst();
       StepSettings settings = StepSettings.STANDARD.withFunctions(FunctionRegistry.in(loader));
       CompiledNode node = CompiledNode.of(placement, place, settings);

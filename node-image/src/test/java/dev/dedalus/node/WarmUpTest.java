@@ -5,24 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.engine.FailingPack;
 import dev.dedalus.engine.PartCompiler;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.StepLimits;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.function.FunctionRegistry;
-import dev.dedalus.function.ProgramFunction;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.timer.Clock;
 import dev.dedalus.transport.Epoch;
-import dev.dedalus.value.Type;
-import dev.dedalus.value.Value;
 import java.io.IOException;
-import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,29 +28,6 @@ class WarmUpTest {
   private static final Clock STOPPED = () -> 0;
 
   @TempDir private Path temporary = Path.of("");
-
-  /** Replaces the language's {@code pack}, and always fails. */
-  public static final class InstalledPack implements ProgramFunction {
-    @Override
-    public String name() {
-      return "pack";
-    }
-
-    @Override
-    public List<Optional<Type>> arguments() {
-      return List.of(Optional.of(Type.Basic.INT));
-    }
-
-    @Override
-    public List<Type> results() {
-      return List.of(Type.Basic.BYTES);
-    }
-
-    @Override
-    public Optional<List<Value>> apply(List<Value> arguments) {
-      throw new IllegalStateException("called");
-    }
-  }
 
   @ParameterizedTest
   @ValueSource(strings = {"raft", "kv", "store"})
@@ -122,11 +93,7 @@ class WarmUpTest {
 
   @Test
   void anInstalledFunctionIsNeverCalled() throws IOException {
-    Path services = Files.createDirectories(temporary.resolve("META-INF/services"));
-    Files.writeString(
-        services.resolve(ProgramFunction.class.getName()), InstalledPack.class.getName());
-    try (URLClassLoader loader =
-        new URLClassLoader(new URL[] {temporary.toUri().toURL()}, getClass().getClassLoader())) {
+    try (URLClassLoader loader = FailingPack.install(temporary)) {
       StepSettings steps = StepSettings.STANDARD.withFunctions(FunctionRegistry.in(loader));
       assertEquals(0, run(echo(1, ""), steps, STOPPED));
     }
