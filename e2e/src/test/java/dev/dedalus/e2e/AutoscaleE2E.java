@@ -27,6 +27,7 @@ class AutoscaleE2E {
   private static final long RAISE_NANOS = TimeUnit.SECONDS.toNanos(100);
 
   private static final int RAISES_MAX = 4;
+  private static final int PODS_MAX = 14;
   private static final int LITTLE = 100;
   private static final long FOLLOWED_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
@@ -40,7 +41,7 @@ class AutoscaleE2E {
       """
       program: {library: quorum-write}
         workload: {requests: [{name: put, payloadBytes: 16}]}
-        goals: {autoscale: {minPods: 6, maxPods: 14}}
+        goals: {autoscale: {minPods: 6, maxPods: %d}}
         pods: {resources: {limits: {cpu: 300m}}}\
       """;
 
@@ -65,7 +66,7 @@ class AutoscaleE2E {
 
   @Test
   void podsFollowTheLoad() throws Exception {
-    store.apply(NAME, SPEC);
+    store.apply(NAME, SPEC.formatted(PODS_MAX));
     store.kubectl("wait", "--for=condition=Ready", "ded/" + NAME, "--timeout=290s");
     String address = store.kubectl("get", "service", NAME, "--output=jsonpath={.spec.clusterIP}");
     int before = pods();
@@ -80,6 +81,11 @@ class AutoscaleE2E {
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
         table.append("%10d  %4d  %d%n".formatted(rate, now, seconds));
         before = now;
+        if (now == PODS_MAX) {
+          // A pod that still compiles at its CPU limit counts as saturated, so one step may
+          // suffice.
+          break;
+        }
       }
       long start = System.nanoTime();
       load.offer(LITTLE);
