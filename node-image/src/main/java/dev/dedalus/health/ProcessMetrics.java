@@ -1,9 +1,9 @@
 package dev.dedalus.health;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.dedalus.process.JitCompilers;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
-import java.lang.management.CompilationMXBean;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
@@ -54,12 +54,8 @@ public final class ProcessMetrics {
         : Double.NaN;
   }
 
-  /** Time that all compiler threads together were at work; 0 for a JVM that does not compile. */
-  static double compileSeconds() {
-    CompilationMXBean compilation = ManagementFactory.getCompilationMXBean();
-    return compilation != null && compilation.isCompilationTimeMonitoringSupported()
-        ? (double) compilation.getTotalCompilationTime() / TimeUnit.SECONDS.toMillis(1)
-        : 0;
+  private static double compileSeconds() {
+    return (double) JitCompilers.workMillis() / TimeUnit.SECONDS.toMillis(1);
   }
 
   private static double allocatedBytes() {

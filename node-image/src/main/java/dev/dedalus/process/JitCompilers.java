@@ -4,6 +4,8 @@ import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 
 /** The JIT compilers of this JVM. */
 public final class JitCompilers {
@@ -14,16 +16,24 @@ public final class JitCompilers {
 
   private JitCompilers() {}
 
+  /** Returns the time that all compiler threads have worked; 0 in a JVM that does not compile. */
+  public static long workMillis() {
+    CompilationMXBean compilers = ManagementFactory.getCompilationMXBean();
+    return compilers != null && compilers.isCompilationTimeMonitoringSupported()
+        ? compilers.getTotalCompilationTime()
+        : 0;
+  }
+
   /** Waits until the compilers have worked off their queues, or for the given time at most. */
   public static void awaitIdle(Duration limit) {
-    CompilationMXBean compilers = ManagementFactory.getCompilationMXBean();
-    if (compilers == null || !compilers.isCompilationTimeMonitoringSupported()) {
-      return;
-    }
+    awaitIdle(limit, JitCompilers::workMillis, LockSupport::parkNanos);
+  }
+
+  static void awaitIdle(Duration limit, LongSupplier workMillis, LongConsumer sleepNanos) {
     for (long polls = limit.dividedBy(POLL); polls > 0; polls--) {
-      long before = compilers.getTotalCompilationTime();
-      LockSupport.parkNanos(POLL.toNanos());
-      if (compilers.getTotalCompilationTime() - before < BUSY_MILLIS) {
+      long before = workMillis.getAsLong();
+      sleepNanos.accept(POLL.toNanos());
+      if (workMillis.getAsLong() - before < BUSY_MILLIS) {
         return;
       }
     }

@@ -61,6 +61,34 @@ class WarmUpTest {
   }
 
   @Test
+  void messagesBeyondTheQueueLimitAreLost() throws IOException {
+    assertEquals(100, repliesToABurstOf(100));
+    long replies = repliesToABurstOf(4_000);
+    assertTrue(
+        replies >= WarmUpNode.QUEUED_BYTES_MAX / 250
+            && replies <= WarmUpNode.QUEUED_BYTES_MAX / 200,
+        replies + " replies");
+  }
+
+  /** The first request makes a node send so many large messages to its peer. */
+  private static long repliesToABurstOf(int messages) throws IOException {
+    String text =
+        """
+        program burst;
+        request ping(id: int) to any server -> pong;
+        reply pong(id: int);
+        channel load(c: client, n: int, text: string);
+        component server[2] {
+          load@s(c, n, "%s") :~ ping(c, 1), n in 1..%d, server(s), !self(s).
+          pong@c(n) :~ load(c, n, _).
+        }
+        """
+            .formatted("x".repeat(200), messages);
+    return run(
+        Placement.asWritten(LibraryPlans.program("burst", text)), StepSettings.STANDARD, STOPPED);
+  }
+
+  @Test
   void aStepThatDerivesManyRowsEndsIt() {
     Placement large = echo(1, "again@s(k) :~ ping(_, _, _), k in 0..100000, server(s).");
     assertThrows(StepException.class, () -> run(large, StepSettings.STANDARD, STOPPED));
