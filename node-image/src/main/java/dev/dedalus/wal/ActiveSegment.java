@@ -68,7 +68,7 @@ final class ActiveSegment implements Closeable {
     long id = ThreadLocalRandom.current().nextLong();
     ByteBuf block = first.seal(id);
     long head = block.readableBytes();
-    long size = room(preallocated, diskFullHandler, head + bytes + BlockFormat.SECTOR);
+    long size = room(preallocated, diskFullHandler, head + BlockFormat.sectors(bytes) + BlockFormat.SECTOR);
     Disk.DiskFile file = disk.open(WalFileNames.SPARE);
     file.write(block.nioBuffer(), 0);
     file.force();
@@ -134,11 +134,9 @@ final class ActiveSegment implements Closeable {
    * @param bytes the space that the new segment must have after its header block
    */
   ActiveSegment next(HeaderBlock first, long bytes) throws IOException {
+    long head = BlockFormat.sectors(BlockFormat.HEAD + first.length());
     var _ =
-        room(
-            preallocated,
-            diskFullHandler,
-            BlockFormat.HEAD + first.length() + bytes + 2 * BlockFormat.SECTOR);
+        room(preallocated, diskFullHandler, head + BlockFormat.sectors(bytes) + BlockFormat.SECTOR);
     write(BlockWriter.first(new byte[0]), Kind.END);
     file.close();
     ActiveSegment next = begin(disk, preallocated, diskFullHandler, log + 1, first, bytes);

@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 
 /** Reads the blocks of a file in order, up to the first block that is not intact. */
 final class BlockReader implements Closeable {
+
   private final Disk disk;
   private final String name;
   private final Disk.DiskFile file;
@@ -23,6 +24,7 @@ final class BlockReader implements Closeable {
   private long number;
   private long position;
   private long blockPosition;
+  private long unpaddedBytes;
   private Kind found = Kind.FILE;
   private Kind kind = Kind.FILE;
   private WireInput body = new WireInput(window, 0, 0);
@@ -59,6 +61,7 @@ final class BlockReader implements Closeable {
     body = new WireInput(window, at + BlockFormat.HEAD, at + BlockFormat.HEAD + length);
     number++;
     blockPosition = position;
+    unpaddedBytes += BlockFormat.HEAD + length;
     position += BlockFormat.sectors(BlockFormat.HEAD + length);
     return true;
   }
@@ -182,7 +185,7 @@ final class BlockReader implements Closeable {
    */
   boolean isTruncated() throws IOException {
     if (position + BlockFormat.SECTOR > size) {
-      return true;
+      return !isSizedWithoutPadding();
     }
     int at = load(position, BlockFormat.HEAD);
     if (at < 0) {
@@ -193,6 +196,15 @@ final class BlockReader implements Closeable {
         && (number == 0 || head.getLong(at + 8) == id)
         && head.getLong(at + 16) == number
         && head.getInt(at + 24) > size - position - BlockFormat.HEAD;
+  }
+
+  /**
+   * Returns whether the segment has the size that the first three releases gave it for a single
+   * large block. They allowed two sectors for the padding and the end block, which can be too
+   * little.
+   */
+  private boolean isSizedWithoutPadding() {
+    return number == 2 && size == unpaddedBytes + 2 * BlockFormat.SECTOR;
   }
 
   /** Returns the offset of the first intact block of this file after an unreadable one, if any. */

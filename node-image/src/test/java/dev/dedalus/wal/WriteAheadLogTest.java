@@ -419,6 +419,48 @@ class WriteAheadLogTest {
   }
 
   @Test
+  void aSegmentForOneLargeBlockHasRoomForItsEndBlock() throws IOException {
+    for (int bytes = 20_000; bytes < 20_000 + BlockFormat.SECTOR; bytes += 17) {
+      SimulatedDisk disk = endingWithARowOf(bytes);
+      long sectors = 2 + Math.ceilDiv(blockBytes(bytes), BlockFormat.SECTOR);
+      assertEquals(sectors * BlockFormat.SECTOR, disk.size(WalFileNames.log(2)));
+      assertEquals(Set.of("0:1"), rows(open(disk, OWNER)));
+    }
+  }
+
+  @Test
+  void aSegmentThatAReleaseMadeTooShortOpensWhole() throws IOException {
+    int bytes = 40 * BlockFormat.SECTOR;
+    long released =
+        BlockFormat.HEAD + OWNER.write(7).length() + blockBytes(bytes) + 2 * BlockFormat.SECTOR;
+    SimulatedDisk disk = endingWithARowOf(bytes);
+    assertTrue(released < disk.size(WalFileNames.log(2)));
+    disk.truncate(WalFileNames.log(2), (int) released);
+    SimulatedDisk shorter = disk.copy();
+
+    insert(open(disk, OWNER), 2);
+    assertEquals(2, rows(open(disk, OWNER)).size());
+    shorter.truncate(WalFileNames.log(2), (int) released - 1);
+    assertEquals(Reason.TRUNCATED, failure(shorter));
+  }
+
+  private SimulatedDisk endingWithARowOf(int bytes) throws IOException {
+    SimulatedDisk disk = new SimulatedDisk(512, 0);
+    WriteAheadLog log =
+        new WriteAheadLog(disk, OWNER, new WalSettings(SMALL_FILES, _ -> {}, _ -> {}, said::add));
+    ChangeBuffer changes = new ChangeBuffer();
+    log.write(changes, 7);
+    changes.begin(0, true).writeLongLE(1).writeZero(bytes - Long.BYTES);
+    changes.end();
+    log.write(changes, 7);
+    return disk;
+  }
+
+  private static int blockBytes(int rowBytes) {
+    return BlockFormat.HEAD + ChangeCursor.HEAD + rowBytes;
+  }
+
+  @Test
   void missingNewestSegmentIsReported() throws IOException {
     SimulatedDisk disk = twoSegments();
     disk.delete(WalFileNames.log(2));
