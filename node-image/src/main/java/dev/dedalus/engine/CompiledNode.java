@@ -416,8 +416,8 @@ public final class CompiledNode {
   }
 
   /** Like {@link #stateBytes}, but an upper estimate; see {@link NodeMemory#peakBytes}. */
-  public long peakStateBytes(long bufferBytes) {
-    return memory.peakBytes(bufferBytes) + (durable == null ? 0 : 2 * durable.stagedBytes());
+  public long peakStateBytes() {
+    return memory.peakBytes() + (durable == null ? 0 : 2 * durable.stagedBytes());
   }
 
   /** Returns the number of rows that each relation retains across ticks. */

@@ -92,8 +92,8 @@ final class CompiledExecutor implements RuleExecutor {
   }
 
   @Override
-  public OptionalLong peakStateBytes(long bufferBytes) {
-    return OptionalLong.of(steps.peakStateBytes(bufferBytes));
+  public OptionalLong peakStateBytes() {
+    return OptionalLong.of(steps.peakStateBytes());
   }
 
   @Override

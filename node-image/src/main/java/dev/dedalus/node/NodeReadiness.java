@@ -223,8 +223,8 @@ final class NodeReadiness {
     }
 
     @Override
-    public OptionalLong peakStateBytes(long bufferBytes) {
-      return executor.peakStateBytes(bufferBytes);
+    public OptionalLong peakStateBytes() {
+      return executor.peakStateBytes();
     }
 
     @Override

@@ -74,6 +74,7 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
             new WalSettings(
                 WalSettings.FILE_BYTES, because -> awaitRoom(because, say), others, say));
     this.isNew = log.isNew();
+    log.allowOverflow(changes);
     waitsFor = Optional.empty();
   }
 
@@ -246,6 +247,7 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
       throw new IOException("its WAL is being copied, or a write is stalled");
     }
     ChangeBuffer deletions = new ChangeBuffer();
+    log.allowOverflow(deletions);
     // The current rows reflect the passes that overlapped the last write.
     changes.moveTo(deletions);
     current.handOut((relation, comes, row) -> deletions.add(relation, false, row));

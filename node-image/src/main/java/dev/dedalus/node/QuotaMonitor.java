@@ -4,7 +4,6 @@ import dev.dedalus.health.Log;
 import dev.dedalus.quota.HeapGauge;
 import dev.dedalus.quota.NodeQuota;
 import dev.dedalus.quota.Usage;
-import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.StoredAnswers;
 import dev.dedalus.transport.QuotaGrant;
 import dev.dedalus.transport.QuotaQuery;
@@ -33,7 +32,7 @@ final class QuotaMonitor implements AutoCloseable {
           Thread.ofPlatform().daemon().name("disk").factory());
   private final Optional<WriteAheadLog> wal;
   private final NodeQuota quota;
-  private final boolean hasExemptRequests;
+
   private final List<String> answerTables;
 
   /** The size of the node's files plus the free space; negative until it has been measured. */
@@ -42,8 +41,7 @@ final class QuotaMonitor implements AutoCloseable {
   QuotaMonitor(
       Optional<WriteAheadLog> wal, NodeSettings settings, MeterRegistry registry, Log log) {
     this.wal = wal;
-    this.hasExemptRequests =
-        settings.placement().program().requests().stream().anyMatch(Request::exemptFromQuota);
+
     this.answerTables =
         StoredAnswers.tables(settings.placement().program(), settings.node().component());
     this.quota =
@@ -70,18 +68,9 @@ final class QuotaMonitor implements AutoCloseable {
     }
   }
 
-  /**
-   * Returns the memory to reserve for exempt requests. One step may delete all rows, and the WAL's
-   * buffer then holds every one of them, twice while it grows. The margin below the heap's size
-   * covers the rest of that.
-   */
-  long deletionBytes() {
-    return hasExemptRequests && wal.isPresent() ? wal.get().durableBytes() * 3 / 2 : 0;
-  }
-
   /** Updates the quota between two steps. */
   void measure(StepLoop steps) {
-    update(steps.peakStateBytes(deletionBytes()));
+    update(steps.peakStateBytes());
     if (!answerTables.isEmpty() && steps.hasStarted()) {
       quota.updateAnswers(steps.answerBytes(answerTables));
     }

@@ -61,7 +61,7 @@ interface RuleExecutor {
   Map<String, Long> rowsCarried();
 
   /** Returns the most heap space that the state needs, or empty if the executor cannot count it. */
-  default OptionalLong peakStateBytes(long bufferBytes) {
+  default OptionalLong peakStateBytes() {
     return OptionalLong.empty();
   }
 

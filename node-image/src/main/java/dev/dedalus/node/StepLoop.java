@@ -271,11 +271,10 @@ final class StepLoop {
   }
 
   /** Returns the most heap space that the state needs, or empty if the executor cannot count it. */
-  OptionalLong peakStateBytes(long bufferBytes) {
+  OptionalLong peakStateBytes() {
     long total = 0;
     for (ShardStepper shard : shards) {
-      OptionalLong bytes =
-          shard.executor().peakStateBytes(Math.ceilDiv(bufferBytes, shards.length));
+      OptionalLong bytes = shard.executor().peakStateBytes();
       if (bytes.isEmpty()) {
         return bytes;
       }

@@ -102,8 +102,8 @@ final class TrialStart {
 
   private void requireFit(List<CompiledNode> shards) {
     if (mustFit) {
-      long buffer = Math.ceilDiv(quota.deletionBytes(), shards.size());
-      long bytes = shards.stream().mapToLong(shard -> shard.peakStateBytes(buffer)).sum();
+
+      long bytes = shards.stream().mapToLong(CompiledNode::peakStateBytes).sum();
       Optional<String> exceeded = quota.exceededBy(OptionalLong.of(bytes));
       if (exceeded.isPresent()) {
         throw new DoesNotFitException(exceeded.get());

@@ -68,7 +68,8 @@ final class ActiveSegment implements Closeable {
     long id = ThreadLocalRandom.current().nextLong();
     ByteBuf block = first.seal(id);
     long head = block.readableBytes();
-    long size = room(preallocated, diskFullHandler, head + BlockFormat.sectors(bytes) + BlockFormat.SECTOR);
+    long size =
+        room(preallocated, diskFullHandler, head + BlockFormat.sectors(bytes) + BlockFormat.SECTOR);
     Disk.DiskFile file = disk.open(WalFileNames.SPARE);
     file.write(block.nioBuffer(), 0);
     file.force();
@@ -134,15 +135,36 @@ final class ActiveSegment implements Closeable {
    * @param bytes the space that the new segment must have after its header block
    */
   ActiveSegment next(HeaderBlock first, long bytes) throws IOException {
+    WalRecovery.End end = finish(first, bytes);
+    ActiveSegment next = begin(disk, preallocated, diskFullHandler, log + 1, first, bytes);
+    SegmentTail.markContinued(disk, log, end);
+    return next;
+  }
+
+  /**
+   * Ends this segment, commits a finished overflow segment after it, and starts the one after that.
+   * The overflow segment thus never ends the WAL with a block of changes, which recovery could take
+   * for a torn write and drop without the others.
+   *
+   * @param first the new segment's header block
+   */
+  ActiveSegment nextAfter(OverflowSegment overflow, HeaderBlock first) throws IOException {
+    WalRecovery.End end = finish(first, 0);
+    overflow.commitAs(log + 1);
+    SegmentTail.markContinued(disk, log, end);
+    ActiveSegment next = begin(disk, preallocated, diskFullHandler, log + 2, first, 0);
+    SegmentTail.markContinued(disk, log + 1, overflow.end());
+    return next;
+  }
+
+  /** Writes the end block, once the space for the next segment has been allocated. */
+  private WalRecovery.End finish(HeaderBlock first, long bytes) throws IOException {
     long head = BlockFormat.sectors(BlockFormat.HEAD + first.length());
     var _ =
         room(preallocated, diskFullHandler, head + BlockFormat.sectors(bytes) + BlockFormat.SECTOR);
     write(BlockWriter.first(new byte[0]), Kind.END);
     file.close();
-    ActiveSegment next = begin(disk, preallocated, diskFullHandler, log + 1, first, bytes);
-    SegmentTail.markContinued(
-        disk, log, new WalRecovery.End(id, number, position - BlockFormat.SECTOR, position, size));
-    return next;
+    return new WalRecovery.End(id, number, position - BlockFormat.SECTOR, position, size);
   }
 
   @Override

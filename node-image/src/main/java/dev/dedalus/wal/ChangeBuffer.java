@@ -3,11 +3,18 @@ package dev.dedalus.wal;
 import dev.dedalus.frame.WireInput;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Changes to a node's durable rows, encoded as the body of a block (docs/internals/wal.md). Each
  * change consists of the relation's number with a bit that marks a deletion (2 bytes), the length
  * of the row (4 bytes), and the row.
+ *
+ * <p>One step may delete all rows of a node. A buffer that is {@linkplain
+ * WriteAheadLog#allowOverflow allowed to overflow} therefore streams large deletions to the disk.
  */
 public final class ChangeBuffer {
   /** The bit that marks a deletion. */
@@ -19,10 +26,22 @@ public final class ChangeBuffer {
   private static final int FIRST_BYTES = 16 * 1024;
   private static final int BYTES_KEPT = 1024 * 1024;
 
+  /** The size of the blocks in an overflow segment, after its first. */
+  private static final int OVERFLOW_BLOCK_BYTES = 256 * 1024;
+
   private ByteBuf block = room();
   private int lengthAt;
   private int sign;
   private long growthBytes;
+  private long deletedBytes;
+  private long deletedBytesMax = Long.MAX_VALUE;
+  private @Nullable Supplier<OverflowSegment> overflowSegments;
+
+  /** Holds the changes that precede those in {@link #block}. */
+  private @Nullable OverflowSegment overflow;
+
+  /** Whether the disk has refused a block, so that the further changes stay in memory. */
+  private boolean overflowFailed;
 
   private static ByteBuf room() {
     return Unpooled.buffer(FIRST_BYTES).writeZero(BlockFormat.HEAD);
@@ -45,6 +64,38 @@ public final class ChangeBuffer {
     int length = block.writerIndex() - lengthAt - Integer.BYTES;
     block.setIntLE(lengthAt, length);
     growthBytes += (long) sign * (ChangeCursor.HEAD + length);
+    deletedBytes += sign < 0 ? ChangeCursor.HEAD + length : 0;
+    if (deletedBytes > deletedBytesMax) {
+      writeOverflow();
+    }
+  }
+
+  /** Streams the changes to a new segment whenever their deletions exceed a size. */
+  void overflowTo(Supplier<OverflowSegment> segments, long bytes) {
+    overflowSegments = segments;
+    deletedBytesMax = bytes;
+  }
+
+  private void writeOverflow() {
+    if (overflow == null) {
+      overflow = Objects.requireNonNull(overflowSegments).get();
+    } else if (overflowFailed || heldBytes() < Math.min(OVERFLOW_BLOCK_BYTES, deletedBytesMax)) {
+      return;
+    }
+    try {
+      overflow.append(block, BlockFormat.Kind.CHANGES);
+      clearBlock();
+    } catch (IOException full) {
+      // The WAL's write tries again, and reports a full disk.
+      overflowFailed = true;
+    }
+  }
+
+  /** Removes and returns the segment with the changes that precede those in {@link #block}. */
+  @Nullable OverflowSegment takeOverflow() {
+    OverflowSegment taken = overflow;
+    overflow = null;
+    return taken;
   }
 
   /** Appends the insertion or deletion of a row that is already in the wire encoding. */
@@ -61,11 +112,15 @@ public final class ChangeBuffer {
 
   /** Returns whether the buffer contains no changes. */
   public boolean isEmpty() {
-    return size() == 0;
+    return heldBytes() == 0 && overflow == null;
   }
 
-  /** Returns the total size of the changes in bytes. */
+  /** Returns the size in bytes of the changes, or the greatest int once they have overflowed. */
   public int size() {
+    return overflow == null ? heldBytes() : Integer.MAX_VALUE;
+  }
+
+  private int heldBytes() {
     return block.writerIndex() - BlockFormat.HEAD;
   }
 
@@ -74,7 +129,7 @@ public final class ChangeBuffer {
     return growthBytes;
   }
 
-  /** Returns the changes, preceded by space for a block header. */
+  /** Returns the changes in memory, preceded by space for a block header. */
   ByteBuf block() {
     return block;
   }
@@ -84,13 +139,26 @@ public final class ChangeBuffer {
     ByteBuf unused = empty.block;
     empty.block = block;
     empty.growthBytes = growthBytes;
+    empty.deletedBytes = deletedBytes;
+    empty.overflowFailed = overflowFailed;
+    empty.overflow = takeOverflow();
     block = unused;
-    growthBytes = 0;
+    clear();
   }
 
   /** Removes all changes, and releases the buffer if it has grown large. */
   public void clear() {
     growthBytes = 0;
+    deletedBytes = 0;
+    overflowFailed = false;
+    OverflowSegment uncommitted = takeOverflow();
+    if (uncommitted != null) {
+      uncommitted.discard();
+    }
+    clearBlock();
+  }
+
+  private void clearBlock() {
     if (block.capacity() > BYTES_KEPT) {
       block = room();
     } else {

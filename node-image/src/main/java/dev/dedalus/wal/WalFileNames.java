@@ -43,6 +43,10 @@ public final class WalFileNames {
     return name(SNAPSHOT, number);
   }
 
+  static String overflow(long number) {
+    return NEW + "overflow-" + number;
+  }
+
   private static String name(String kind, long number) {
     return String.format(Locale.ROOT, "%s%012d", kind, number);
   }

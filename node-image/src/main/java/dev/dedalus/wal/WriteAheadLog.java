@@ -1,17 +1,23 @@
 package dev.dedalus.wal;
 
+import dev.dedalus.wal.BlockFormat.Kind;
+import io.netty.buffer.ByteBuf;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The write-ahead log (WAL) that holds a node's durable state (docs/internals/wal.md). One thread
  * writes the WAL. Another thread compacts complete segments into snapshots.
  */
 public final class WriteAheadLog implements Closeable {
+  /** A buffer holds deletions up to this share of the heap, or up to the size of a segment. */
+  private static final int DELETIONS_HEAP_SHARE = 32;
+
   private final Disk disk;
   private final SegmentHeader header;
   private final WalSettings settings;
@@ -22,9 +28,10 @@ public final class WriteAheadLog implements Closeable {
   private final PreallocatedSegment preallocated;
   private final DurableSize durableSize = new DurableSize();
   private final AtomicBoolean reclaiming = new AtomicBoolean();
+  private final AtomicLong overflows = new AtomicLong();
   private volatile boolean stalled;
   private ActiveSegment active;
-  private long lifeMillis;
+  private volatile long lifeMillis;
   private boolean marked;
 
   /**
@@ -220,6 +227,18 @@ public final class WriteAheadLog implements Closeable {
   }
 
   /**
+   * Lets a buffer stream large deletions to this WAL's directory. The thread that fills the buffer
+   * writes them, and they become part of the WAL only in {@link #write}.
+   */
+  public void allowOverflow(ChangeBuffer changes) {
+    changes.overflowTo(
+        () ->
+            new OverflowSegment(
+                disk, WalFileNames.overflow(overflows.incrementAndGet()), header.write(lifeMillis)),
+        Math.min(settings.fileBytes(), Runtime.getRuntime().maxMemory() / DELETIONS_HEAP_SHARE));
+  }
+
+  /**
    * Appends changes atomically, fsyncs them, and clears the buffer.
    *
    * @param life the start time in milliseconds of the incarnation that made the changes
@@ -231,26 +250,62 @@ public final class WriteAheadLog implements Closeable {
       lifeMillis = life;
       changes.life(life);
     }
-    long bytes = changes.block().writerIndex();
-    if (!active.fits(bytes)) {
-      HeaderBlock first = header.write(lifeMillis);
-      active = active.next(first, bytes);
-      long next = active.log();
-      durableSize.segmentStarted(next);
-      settings.others().execute(() -> snapshots.segmentStarted(next));
+    OverflowSegment overflow = changes.takeOverflow();
+    if (overflow == null) {
+      writeBlock(changes);
+    } else {
+      writeSegment(overflow, changes);
     }
-    active.write(changes.block());
     if (stalled) {
       stalled = false;
     }
     counters.forces.increment();
-    counters.bytes.add(changes.block().readableBytes());
-    durableSize.changed(changes.growthBytes());
+
     changes.clear();
     long nanos = System.nanoTime() - before;
     counters.nanos.add(nanos);
     counters.latency.add(nanos);
     marked = false;
+  }
+
+  private void writeBlock(ChangeBuffer changes) throws IOException {
+    long bytes = changes.block().writerIndex();
+    if (!active.fits(bytes)) {
+      continueIn(active.next(header.write(lifeMillis), bytes));
+    }
+    active.write(changes.block());
+    counters.bytes.add(changes.block().readableBytes());
+    durableSize.changed(changes.growthBytes());
+  }
+
+  private void writeSegment(OverflowSegment overflow, ChangeBuffer changes) throws IOException {
+    appendWhenThereIsSpace(overflow, changes.block(), Kind.CHANGES);
+    appendWhenThereIsSpace(overflow, BlockWriter.first(new byte[0]), Kind.END);
+    overflow.finish();
+    ActiveSegment next = active.nextAfter(overflow, header.write(lifeMillis));
+    counters.bytes.add(overflow.end().size());
+    durableSize.segmentStarted(next.log() - 1);
+    durableSize.changed(changes.growthBytes());
+    continueIn(next);
+  }
+
+  private void appendWhenThereIsSpace(OverflowSegment overflow, ByteBuf block, Kind kind)
+      throws IOException {
+    while (true) {
+      try {
+        overflow.append(block, kind);
+        return;
+      } catch (IOException full) {
+        awaitSpace(full);
+      }
+    }
+  }
+
+  private void continueIn(ActiveSegment segment) {
+    active = segment;
+    long number = segment.log();
+    durableSize.segmentStarted(number);
+    settings.others().execute(() -> snapshots.segmentStarted(number));
   }
 
   /**

@@ -212,7 +212,7 @@ class ShardedStepLoopTest {
 
   @Test
   void memoryAndRowsAreSummedOverTheShards() {
-    assertEquals(OptionalLong.of(SHARDS * 1_000 + 6_400), loop.peakStateBytes(6_400));
+    assertEquals(OptionalLong.of(SHARDS * 1_000), loop.peakStateBytes());
     loop.publish();
     assertEquals(SHARDS * 7, registry.get("dedalus.rows.carried").gauge().value());
   }
@@ -283,8 +283,8 @@ class ShardedStepLoopTest {
     }
 
     @Override
-    public OptionalLong peakStateBytes(long bufferBytes) {
-      return OptionalLong.of(1_000 + bufferBytes);
+    public OptionalLong peakStateBytes() {
+      return OptionalLong.of(1_000);
     }
 
     @Override

@@ -55,10 +55,8 @@ public final class NodeMemory {
    * Returns an upper estimate of the heap space that the rows need at any time: with spare
    * capacity, while a table doubles, and during recovery. Like {@link #usedBytes}, it depends only
    * on the rows. Call this between steps.
-   *
-   * @param bufferBytes memory that a step may need instead of a table's doubling
    */
-  public long peakBytes(long bufferBytes) {
+  public long peakBytes() {
     long rows = 0;
     long largest = 0;
     for (MemoryOwner owner : lasting) {
@@ -66,7 +64,7 @@ public final class NodeMemory {
       rows += bytes;
       largest = Math.max(largest, bytes);
     }
-    return blobs.usedBytes() * 5 / 4 + 2 * rows + Math.max(largest, bufferBytes);
+    return blobs.usedBytes() * 5 / 4 + 2 * rows + largest;
   }
 
   /**

@@ -1,0 +1,87 @@
+package dev.dedalus.wal;
+
+import dev.dedalus.wal.BlockFormat.Kind;
+import io.netty.buffer.ByteBuf;
+import java.io.IOException;
+import java.util.concurrent.ThreadLocalRandom;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A segment for one atomic group of changes that is too large for memory. It is written under a
+ * temporary name, so recovery finds all of its blocks or none. One thread uses it at a time.
+ *
+ * <p>A write that fails has no effect and may be repeated. A failed fsync must not be repeated.
+ */
+final class OverflowSegment {
+  private final Disk disk;
+  private final String name;
+  private final HeaderBlock header;
+  private final long id = ThreadLocalRandom.current().nextLong();
+  private Disk.@Nullable DiskFile file;
+  private long number;
+  private long position;
+
+  /** Prepares a segment. Its file is created by the first write. */
+  OverflowSegment(Disk disk, String name, HeaderBlock header) {
+    this.disk = disk;
+    this.name = name;
+    this.header = header;
+  }
+
+  /** Writes an unsealed block, which keeps its length. */
+  void append(ByteBuf block, Kind kind) throws IOException {
+    if (number == 0) {
+      write(header.seal(id));
+    }
+    int length = block.writerIndex();
+    BlockFormat.seal(block, kind, id, number);
+    try {
+      write(block);
+    } finally {
+      block.writerIndex(length);
+    }
+  }
+
+  private void write(ByteBuf sealed) throws IOException {
+    file().write(sealed.nioBuffer(), position);
+    position += sealed.readableBytes();
+    number++;
+  }
+
+  private Disk.DiskFile file() throws IOException {
+    if (file == null) {
+      file = disk.open(name);
+    }
+    return file;
+  }
+
+  /** Fsyncs and closes the file, after its end block has been appended. */
+  void finish() throws IOException {
+    try (Disk.DiskFile complete = file()) {
+      complete.force();
+    }
+  }
+
+  /** Makes the finished file a segment of the WAL. Its changes are then durable. */
+  void commitAs(long log) throws IOException {
+    disk.rename(name, WalFileNames.log(log));
+    disk.force();
+  }
+
+  /** Returns the end of the finished file. */
+  WalRecovery.End end() {
+    return new WalRecovery.End(id, number, position - BlockFormat.SECTOR, position, position);
+  }
+
+  /** Deletes the file of changes that will not be committed. */
+  void discard() {
+    try {
+      if (file != null) {
+        file.close();
+      }
+      disk.delete(name);
+    } catch (IOException failed) {
+      // Recovery ignores the file, and the next start deletes it.
+    }
+  }
+}
