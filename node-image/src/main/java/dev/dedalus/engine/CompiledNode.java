@@ -331,11 +331,12 @@ public final class CompiledNode {
   private Message message(int store, int row) {
     RowLayout columns = stores.columns(store);
     Table table = stores.table(store);
-    int from = row * table.width;
+    long[] cells = table.page(row);
+    int from = table.offset(row);
     return new Message(
         catalog.shape(store).relation(),
-        codec.read(columns.types().getFirst(), table.cells, from),
-        codec.row(columns, 1, columns.types().size(), table.cells, from));
+        codec.read(columns.types().getFirst(), cells, from),
+        codec.row(columns, 1, columns.types().size(), cells, from));
   }
 
   private int unsent() {
@@ -408,8 +409,7 @@ public final class CompiledNode {
 
   /**
    * Returns the heap space of all rows, indexes and blobs, which falls as soon as rows are deleted.
-   * It excludes spare capacity: an array can be twice as large as its rows, and free blocks can add
-   * a quarter to the blobs. Call this between steps; it visits every relation.
+   * It excludes spare capacity. Call this between steps; it visits every relation.
    */
   public long stateBytes() {
     return memory.usedBytes();

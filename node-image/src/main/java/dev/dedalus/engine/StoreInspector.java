@@ -103,8 +103,8 @@ public record StoreInspector(StepRules given, Catalog catalog, NodeStores stores
     Table table = stores.table(store);
     for (int row : table.rows()) {
       if (!(stores.owner(store) instanceof CountedRelation counted)
-          || (counted.flags[row] & CountedRelation.PRESENT) != 0) {
-        rows.add(codec.row(columns, 0, columns.types().size(), table.cells, row * table.width));
+          || counted.states.has(row, CountedRelation.PRESENT)) {
+        rows.add(codec.row(columns, 0, columns.types().size(), table.page(row), table.offset(row)));
       }
     }
     CogroupOperator cogroups = stores.cogroupsOf(store);
@@ -115,7 +115,11 @@ public record StoreInspector(StepRules given, Catalog catalog, NodeStores stores
             for (int row = 0; row < smallSet.top; row++) {
               rows.add(
                   codec.row(
-                      columns, 0, columns.types().size(), smallSet.cells, row * columns.width()));
+                      columns,
+                      0,
+                      columns.types().size(),
+                      smallSet.page(row),
+                      smallSet.offset(row)));
             }
           });
     }

@@ -32,7 +32,6 @@ final class QuotaMonitor implements AutoCloseable {
           Thread.ofPlatform().daemon().name("disk").factory());
   private final Optional<WriteAheadLog> wal;
   private final NodeQuota quota;
-
   private final List<String> answerTables;
 
   /** The size of the node's files plus the free space; negative until it has been measured. */
@@ -41,7 +40,6 @@ final class QuotaMonitor implements AutoCloseable {
   QuotaMonitor(
       Optional<WriteAheadLog> wal, NodeSettings settings, MeterRegistry registry, Log log) {
     this.wal = wal;
-
     this.answerTables =
         StoredAnswers.tables(settings.placement().program(), settings.node().component());
     this.quota =

@@ -260,7 +260,6 @@ public final class WriteAheadLog implements Closeable {
       stalled = false;
     }
     counters.forces.increment();
-
     changes.clear();
     long nanos = System.nanoTime() - before;
     counters.nanos.add(nanos);

@@ -25,10 +25,13 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Stores with a small heap or disk are filled until the quota rejects writes, and then restarted.
@@ -106,6 +109,31 @@ class QuotaIT {
   }
 
   @Test
+  void aDefaultPodOfRaftHolds800000KeysAndRecoversThem() throws Exception {
+    IntFunction<Value> key = number -> Value.of(String.format("%020d", number));
+    IntFunction<Value> value = number -> Value.of(String.format("%0100d", number));
+    List<String> defaultPod = List.of("env", "_JAVA_OPTIONS=-Xmx358m -XX:+ExitOnOutOfMemoryError");
+    try (Running running = start(defaultPod, temporary.resolve("data"), "crds/samples/raft.yaml");
+        DedalusClient client = connect(running)) {
+      for (int from = 0; from < 800_000; from += 1_000) {
+        IntStream.range(from, from + 1_000)
+            .mapToObj(number -> client.send("put", key.apply(number), value.apply(number)))
+            .toList()
+            .forEach(put -> assertTrue(isStored(put)));
+      }
+      running.kill("server-0-0");
+      running.awaitAgain("server-0-0", 1, "stops").orElseThrow();
+      running.command().await(() -> carriedKeys(running) == 800_000, "the recovered keys");
+      assertFalse(running.command().errors().contains("OutOfMemoryError:"), running::toString);
+    }
+  }
+
+  private static double carriedKeys(Running running) {
+    return assertDoesNotThrow(
+        () -> running.metric("server-0-0", "dedalus_rows_carried{relation=\"data\"}"));
+  }
+
+  @Test
   void aStoreOfTinyRowsRecoversAtItsLimit() throws Exception {
     fillAndRestart("store", program(STORE), "shelf-0-0", 8, 1_000, 60_000);
   }
@@ -114,6 +142,29 @@ class QuotaIT {
   void anInterpretedStoreRecoversAtItsLimit() throws Exception {
     String program = program(STORE.replace("// more rules", INTERPRETED));
     assertEquals(1, fillAndRestart("store", program, "shelf-0-0", 1_000, 200, 5_000));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100000, 10, 250", "8, 1000, 150000"})
+  void oneStepDeletesAFullStore(int valueBytes, int concurrency, int keysMin) throws Exception {
+    String request = "request clear(id: int) -> deleted exempt from quota;\nreply stored";
+    String rules = "gone(k) :- clear(_, _), data(k, _). deleted@c(id) :~ clear(c, id).";
+    String program =
+        program(STORE.replace("reply stored", request).replace("// more rules", rules));
+    IntFunction<Value> value = key -> Value.of(String.format("%08d", key).repeat(valueBytes / 8));
+    try (Running running = start(program);
+        DedalusClient client = connect(running)) {
+      int keys = fill(client, value, concurrency).size();
+      assertTrue(keys >= keysMin, "only " + keys + " keys");
+      assertEquals("deleted", client.send("clear").join().relation());
+      running.command().await(() -> isStored(client.send("put", key(0), value.apply(0))), "space");
+      assertFalse(running.command().errors().contains("starting it again"), running::toString);
+
+      running.kill("shelf-0-0");
+      running.awaitAgain("shelf-0-0", 1, "stops").orElseThrow();
+      assertEquals(value.apply(0), get(client, 0));
+      assertTrue(usedShare(running) < 0.05, running::toString);
+    }
   }
 
   /** Taking a job is a write, which the program exempts from the quota. */

@@ -11,6 +11,7 @@ import dev.dedalus.engine.plan.ScanPlan;
 import dev.dedalus.engine.storage.Index;
 import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.engine.storage.LeafColumn;
+import dev.dedalus.engine.storage.Pages;
 import dev.dedalus.engine.storage.RowLayout;
 import dev.dedalus.engine.storage.SetEncoding;
 import dev.dedalus.engine.storage.Table;
@@ -34,10 +35,10 @@ import java.util.stream.IntStream;
  * ask} in {@code done@c(id) :~ ask(c, id, k), item(k, x), x > 0}, the bytecode corresponds to:
  *
  * <pre>{@code
- * c, id, k = ask.cells[row];
+ * c, id, k = ask.row(row);
  * itemByKey.key = k;
  * for (int match = itemByKey.first(); match >= 0; match = itemByKey.next(match)) {
- *   x = item.cells[match];
+ *   x = item.row(match);
  *   if (x <= 0) continue;
  *   done.key = c, id;
  *   done.derive();
@@ -98,11 +99,13 @@ final class BodyGenerator {
     int from = code.allocateLocal(TypeKind.INT);
     SmallRowSet smallSet = context.smallSet(store);
     if (smallSet == null) {
-      RuntimeMember.TABLE_CELLS.emit(objects.load(code, context.table(stores, store)));
+      RuntimeMember.TABLE_PAGE.emit(objects.load(code, context.table(stores, store)).iload(row));
+      code.astore(cells).iload(row).loadConstant(Pages.MASK).iand();
     } else {
       smallSets.cells(smallSet);
+      code.astore(cells).iload(row);
     }
-    code.astore(cells).iload(row).loadConstant(of.width()).imul().istore(from);
+    code.loadConstant(of.width()).imul().istore(from);
     for (int i = 0; i < columns.size(); i++) {
       int first = of.offsets().get(columns.at(i));
       List<Operand.Piece> pieces = new ArrayList<>();

@@ -27,7 +27,7 @@ import java.util.function.Consumer;
  * every program, and not only of a program with a rare construct.
  */
 final class RuntimeMember {
-  static final RuntimeMember TABLE_CELLS = field(Table.class, "cells");
+  static final RuntimeMember TABLE_PAGE = method(Table.class, "page", int.class);
   static final RuntimeMember TABLE_TOP = field(Table.class, "top");
   static final RuntimeMember TABLE_SIZE = method(Table.class, "size");
   static final RuntimeMember TABLE_FIND = method(Table.class, "find");

@@ -103,8 +103,8 @@ final class DurableRows implements RetentionListener {
     Table rows = staged;
     if (register != null && rows != null) {
       for (int row : rows.rows()) {
-        if (register.tryLoad(rows.cells, row * rows.width)) {
-          removeIfPresent(rows, rows.cells, row * rows.width);
+        if (register.tryLoad(rows.page(row), rows.offset(row))) {
+          removeIfPresent(rows, rows.page(row), rows.offset(row));
         }
       }
       staged = rows.size() == 0 ? null : rows;
@@ -130,14 +130,15 @@ final class DurableRows implements RetentionListener {
 
   @Override
   public void change(Table table, int row, boolean comes) {
-    int from = row * table.width;
+    long[] cells = table.page(row);
+    int from = table.offset(row);
     if (deferring == null) {
-      change(table.cells, from, comes);
+      change(cells, from, comes);
     } else if (!comes) {
       if (!takeUnlogged(row)) {
-        write(table.cells, from, false);
+        write(cells, from, false);
       }
-    } else if (staged == null || !removeIfPresent(staged, table.cells, from)) {
+    } else if (staged == null || !removeIfPresent(staged, cells, from)) {
       markUnlogged(row);
     }
   }
@@ -168,7 +169,7 @@ final class DurableRows implements RetentionListener {
     }
     for (int i = 0; i < inserted.size; i++) {
       if (takeUnlogged(inserted.items[i])) {
-        write(table.cells, inserted.items[i] * table.width, true);
+        write(table.page(inserted.items[i]), table.offset(inserted.items[i]), true);
       }
     }
     inserted.clear();
@@ -197,7 +198,7 @@ final class DurableRows implements RetentionListener {
     staged = null;
     if (rows != null) {
       for (int row : rows.rows()) {
-        write(rows.cells, row * rows.width, false);
+        write(rows.page(row), rows.offset(row), false);
         blobs.release(rows, row);
       }
     }

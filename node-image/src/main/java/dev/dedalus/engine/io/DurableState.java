@@ -107,9 +107,11 @@ public final class DurableState implements DurableRowSink {
     if (register != null) {
       of.loadInto(register);
       loaded.add(register.retention);
+      stores.memory().markPreloaded(register.top());
     } else {
       of.loadInto(stores.rows(store));
       loaded.add(stores.rows(store).retention);
+      stores.memory().markPreloaded(stores.rows(store));
     }
   }
 
@@ -177,7 +179,7 @@ public final class DurableState implements DurableRowSink {
     long bytes = 0;
     for (DurableRows of : rows) {
       Table staged = of.staged();
-      bytes += staged == null ? 0 : staged.usedBytes(0);
+      bytes += staged == null ? 0 : staged.usedBytes();
     }
     return bytes;
   }
@@ -203,13 +205,13 @@ public final class DurableState implements DurableRowSink {
 
   private static void copy(Table rows, HeadSink to) {
     for (int row : rows.rows()) {
-      to.derive(rows.cells, row * rows.width);
+      to.derive(rows.page(row), rows.offset(row));
     }
   }
 
   private static void copy(Table rows, Table to) {
     for (int row : rows.rows()) {
-      to.add(rows.cells, row * rows.width);
+      to.add(rows.page(row), rows.offset(row));
     }
   }
 
@@ -231,7 +233,7 @@ public final class DurableState implements DurableRowSink {
       Table staged = of.staged();
       if (staged != null) {
         for (int row : staged.rows()) {
-          of.handOut(staged.cells, row * staged.width, to);
+          of.handOut(staged.page(row), staged.offset(row), to);
         }
       }
       handOut(of, numbers[i], to);
@@ -257,8 +259,8 @@ public final class DurableState implements DurableRowSink {
   private static void handOut(DurableRows of, CountedRelation from, int flag, DurableRowSink to)
       throws MalformedFrameException {
     for (int row : from.table.rows()) {
-      if ((from.flags[row] & flag) != 0) {
-        of.handOut(from.table.cells, row * from.table.width, to);
+      if (from.states.has(row, flag)) {
+        of.handOut(from.table.page(row), from.table.offset(row), to);
       }
     }
   }

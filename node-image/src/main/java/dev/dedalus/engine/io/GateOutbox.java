@@ -37,7 +37,7 @@ final class GateOutbox {
     Table table = stores.table(store);
     queue.reserve(table.width + 1);
     queue.cells[queue.tail] = store;
-    System.arraycopy(table.cells, row * table.width, queue.cells, queue.tail + 1, table.width);
+    System.arraycopy(table.page(row), table.offset(row), queue.cells, queue.tail + 1, table.width);
     for (int column : handles[store]) {
       blobs.retain((int) queue.cells[queue.tail + 1 + column]);
     }

@@ -88,7 +88,7 @@ public final class NetworkBridge {
       if (unsent.isPresent()) {
         unsent.get().add(store, row);
       } else {
-        send(store, table.cells, row * table.width, row > first);
+        send(store, table.page(row), table.offset(row), row > first);
       }
     }
     RelationSender sender = senders[store];

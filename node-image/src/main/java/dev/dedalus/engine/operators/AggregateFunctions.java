@@ -9,6 +9,7 @@ import dev.dedalus.engine.storage.OrderedIndex;
 import dev.dedalus.engine.storage.RowComparator;
 import dev.dedalus.engine.storage.RowLayout;
 import dev.dedalus.engine.storage.RowOrder.Direction;
+import dev.dedalus.engine.storage.StoredRows;
 import dev.dedalus.evaluate.ir.Fold;
 import dev.dedalus.evaluate.ir.RuleSet.AggregateRule;
 import dev.dedalus.syntax.Term.AggregateKind;
@@ -35,7 +36,7 @@ final class AggregateFunctions {
   private final SortedMap<Integer, List<ScanPlan.Column>> orders = new TreeMap<>();
 
   private @Nullable OrderedIndex[] sorted = {};
-  private final int width;
+  private final StoredRows body;
   private boolean readsAllRows;
 
   /** The values of the {@link Accumulator}s, group by group. */
@@ -47,7 +48,6 @@ final class AggregateFunctions {
   private int from;
   private int count;
   private int group;
-  private long[] body = {};
   private IntList rows = new IntList();
 
   /** Computes one column of the head, and writes its leaves at an offset. */
@@ -61,12 +61,13 @@ final class AggregateFunctions {
    * @param columns the layout of the body
    * @param head the layout of the head
    */
-  AggregateFunctions(AggregateRule rule, RowLayout columns, RowLayout head, LeafCodec codec) {
+  AggregateFunctions(
+      AggregateRule rule, StoredRows body, RowLayout columns, RowLayout head, LeafCodec codec) {
     this.columns = columns;
     this.codec = codec;
     this.made = new long[head.width()];
     this.starts = head.offsets().stream().mapToInt(Integer::intValue).toArray();
-    this.width = columns.width();
+    this.body = body;
     this.folds = rule.columns().stream().map(fold -> folded(rule, fold)).toArray(Folded[]::new);
   }
 
@@ -113,8 +114,11 @@ final class AggregateFunctions {
     orders.put(place, by.stream().map(each -> new ScanPlan.Column(each, direction)).toList());
     accumulators.add(
         new Accumulator.Best(
-            new RowComparator(columns.leaves(), columns.leavesOf(by), codec), sign));
-    return at -> copy(body, (int) numbers[group * accumulators.size() + place] - 1, leaves, at);
+            body, new RowComparator(columns.leaves(), columns.leavesOf(by), codec), sign));
+    return at -> {
+      int row = (int) numbers[group * accumulators.size() + place] - 1;
+      copy(body.page(row), body.offset(row), leaves, at);
+    };
   }
 
   private Folded sum(int column) {
@@ -149,11 +153,15 @@ final class AggregateFunctions {
     }
   }
 
-  /** Updates the accumulators of a group for an insertion (1) or a deletion (-1). */
-  void follow(int group, long[] body, int from, int sign) {
+  /**
+   * Updates the accumulators of a group for an insertion (1) or a deletion (-1).
+   *
+   * @param row the number of the row in the body, which counts and sums do not need
+   */
+  void follow(int group, int row, long[] cells, int from, int sign) {
     for (int i = 0; i < accumulators.size(); i++) {
       int at = group * accumulators.size() + i;
-      numbers[at] = accumulators.get(i).follow(numbers[at], body, from, sign);
+      numbers[at] = accumulators.get(i).follow(numbers[at], row, cells, from, sign);
     }
   }
 
@@ -185,18 +193,19 @@ final class AggregateFunctions {
       OrderedIndex index = sorted[place];
       int at = group * accumulators.size() + place;
       if (index != null && numbers[at] == Accumulator.Best.LOST) {
-        numbers[at] = (long) index.first() * width + 1;
+        numbers[at] = index.first() + 1L;
       }
     }
     return sorted.length > 0;
   }
 
   /** Recomputes the accumulators of a group from all its rows. */
-  void rescan(int group, long[] body, IntList rows) {
+  void rescan(int group, IntList rows) {
     this.rows = rows;
     begin(group);
     for (int i = 0; i < rows.size && !accumulators.isEmpty(); i++) {
-      follow(group, body, rows.items[i] * width, 1);
+      int row = rows.items[i];
+      follow(group, row, body.page(row), body.offset(row), 1);
     }
   }
 
@@ -205,14 +214,12 @@ final class AggregateFunctions {
    *
    * @param cells holds the group's key at offset {@code from}
    * @param count the number of rows in the group
-   * @param body the cells that hold the group's rows
    */
-  void make(int group, long[] cells, int from, int count, long[] body) {
+  void make(int group, long[] cells, int from, int count) {
     this.group = group;
     this.cells = cells;
     this.from = from;
     this.count = count;
-    this.body = body;
     for (int i = 0; i < folds.length; i++) {
       folds[i].write(starts[i]);
     }
@@ -222,36 +229,37 @@ final class AggregateFunctions {
   void trim(int top) {
     numbers = Capacity.trim(numbers, top * accumulators.size());
     distinctValues.forEach(DistinctValues::trim);
-    // These may be arrays that their tables have replaced.
+    // This may be a page that its table has released.
     cells = made;
-    body = made;
   }
 
   /** An incrementally maintained number for each group, which saves a scan of the group. */
   private sealed interface Accumulator {
     /** Returns the value after an insertion (1) or a deletion (-1). The initial value is 0. */
-    long follow(long before, long[] cells, int from, int sign);
+    long follow(long before, int row, long[] cells, int from, int sign);
 
     /** The sum of a leaf. */
     record Sum(int leaf) implements Accumulator {
       @Override
-      public long follow(long before, long[] cells, int from, int sign) {
+      public long follow(long before, int row, long[] cells, int from, int sign) {
         return before + sign * cells[from + leaf];
       }
     }
 
-    /** The offset of the greatest (1) or least (-1) row, plus 1. */
-    record Best(RowComparator order, int direction) implements Accumulator {
+    /** The number of the greatest (1) or least (-1) row, plus 1. */
+    record Best(StoredRows body, RowComparator order, int direction) implements Accumulator {
       /** The best row was deleted, so its successor must be found. */
       static final long LOST = -1;
 
       @Override
-      public long follow(long before, long[] cells, int from, int sign) {
+      public long follow(long before, int row, long[] cells, int from, int sign) {
         if (sign < 0 || before == LOST) {
-          return before == from + 1L ? LOST : before;
+          return before == row + 1L ? LOST : before;
         }
-        return before == 0 || direction * order.compare(cells, from, cells, (int) before - 1) > 0
-            ? from + 1L
+        int best = (int) before - 1;
+        return before == 0
+                || direction * order.compare(cells, from, body.page(best), body.offset(best)) > 0
+            ? row + 1L
             : before;
       }
     }

@@ -78,7 +78,7 @@ final class AggregateInput implements HeadSink, MemoryOwner {
     }
     support[row] = 0;
     blobs.retain(table, row);
-    worklist.budget.checkRoom(number, table, indexes.length);
+    worklist.budget.checkRoom(number, table);
   }
 
   private void come(int row) {
@@ -90,7 +90,7 @@ final class AggregateInput implements HeadSink, MemoryOwner {
 
   @Override
   public long usedBytes() {
-    return table.usedBytes(indexes.length) + (long) Integer.BYTES * table.size();
+    return table.usedBytes(indexes) + (long) Integer.BYTES * table.size();
   }
 
   @Override

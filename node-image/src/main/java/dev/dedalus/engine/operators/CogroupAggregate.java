@@ -25,7 +25,7 @@ public final class CogroupAggregate {
             .filter(body::mayDiffer)
             .toArray();
     AggregateFunctions folds =
-        new AggregateFunctions(rule, columns, stores.columns(rule.head()), codec);
+        new AggregateFunctions(rule, body, columns, stores.columns(rule.head()), codec);
     return new CogroupAggregate(body, columns.width(), group, cogroups.headOf(rule.head()), folds);
   }
 
@@ -48,8 +48,8 @@ public final class CogroupAggregate {
   public void fold() {
     for (int row = 0; row < body.top; row++) {
       if (collect(row)) {
-        folds.rescan(0, body.cells, rows);
-        folds.make(0, body.cells, row * width, rows.size, body.cells);
+        folds.rescan(0, rows);
+        folds.make(0, body.cells, row * width, rows.size);
         head.derive(folds.made, 0);
       }
       if (group.length == 0) {

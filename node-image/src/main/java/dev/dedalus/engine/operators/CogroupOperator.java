@@ -363,7 +363,7 @@ public final class CogroupOperator implements Runnable, RuleScope, MemoryOwner {
 
   @Override
   public long usedBytes() {
-    return keys.usedBytes(0) + keys.size() * (2L * Integer.BYTES + 2) + rows.usedBytes();
+    return keys.usedBytes() + keys.size() * (2L * Integer.BYTES + 2) + rows.usedBytes();
   }
 
   @Override

@@ -3,12 +3,9 @@ package dev.dedalus.engine.operators;
 import dev.dedalus.engine.plan.PreloadPlan;
 import dev.dedalus.engine.storage.BatchQueue;
 import dev.dedalus.engine.storage.BlobColumns;
-import dev.dedalus.engine.storage.Capacity;
-import dev.dedalus.engine.storage.Growth;
 import dev.dedalus.engine.storage.Index;
 import dev.dedalus.engine.storage.IntList;
 import dev.dedalus.engine.storage.Table;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +43,6 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
 
   public final RetentionTracker retention = new RetentionTracker();
 
-  private final Growth growth;
   private final Index[] indexes;
   private final BlobColumns blobs;
   private final StageWorklist worklist;
@@ -59,9 +55,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   private final ForgetMatches forgettable = new ForgetMatches();
   private final IntConsumer withdrawForget = this::withdrawForget;
   private @Nullable RegisterRelation register;
-  private int[] support = new int[8];
-  private int[] next = new int[8];
-  public int[] flags = new int[8];
+  public final RowStates states = new RowStates();
   private int present;
   private boolean ends;
   private boolean limited = true;
@@ -80,7 +74,6 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
       int number,
       boolean persistent) {
     this.table = table;
-    this.growth = table.assignGrowth();
     this.indexes = indexes;
     this.blobs = blobs;
     this.worklist = worklist;
@@ -101,7 +94,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   /** Returns the number of the row in {@link #key} if it is present, or {@link Table#NONE}. */
   public int find() {
     int row = present == 0 ? Table.NONE : table.find();
-    return row != Table.NONE && (flags[row] & PRESENT) != 0 ? row : Table.NONE;
+    return row != Table.NONE && states.has(row, PRESENT) ? row : Table.NONE;
   }
 
   /** Returns the number of present rows. */
@@ -113,8 +106,8 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   public void derive() {
     worklist.budget.countDerivation();
     int row = row();
-    if ((flags[row] & TRANSIENT) == 0) {
-      flags[row] |= TRANSIENT;
+    if (!states.has(row, TRANSIENT)) {
+      states.set(row, TRANSIENT);
       transientRows.add(row);
       checkGain(transientRows.size - present);
       end();
@@ -134,7 +127,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   public void deriveNext() {
     worklist.budget.countDerivation();
     int row = row();
-    flags[row] |= TRANSIENT_NEXT;
+    states.set(row, TRANSIENT_NEXT);
     touchNext(row);
   }
 
@@ -148,7 +141,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
 
   /** Adds (1) or retracts (-1) an incremental derivation of a row for the next tick. */
   public void supportNext(int row, int sign) {
-    next[row] += sign;
+    states.addNextSupport(row, sign);
     touchNext(row);
   }
 
@@ -161,14 +154,14 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
 
   /** Adds (1) or removes (-1) one unit of support. */
   void hold(int row, int sign) {
-    support[row] += sign;
+    states.addSupport(row, sign);
     touch(row);
   }
 
   /** Marks the row in {@link #key} as retained from the previous tick. */
   void carryOver() {
     int row = row();
-    if ((flags[row] & CARRIED) == 0) {
+    if (!states.has(row, CARRIED)) {
       toggleRetained(row);
       touchNext(row);
     }
@@ -176,8 +169,8 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
 
   /** Flips whether a row is retained. */
   private void toggleRetained(int row) {
-    flags[row] ^= CARRIED;
-    retention.update(table, row, (flags[row] & CARRIED) != 0);
+    states.toggle(row, CARRIED);
+    retention.update(table, row, states.has(row, CARRIED));
     touch(row);
   }
 
@@ -186,28 +179,23 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     if (row < 0) {
       return ~row;
     }
-    if (row >= flags.length) {
-      int size = growth.capacityFor(row);
-      support = Arrays.copyOf(support, size);
-      next = Arrays.copyOf(next, size);
-      flags = Arrays.copyOf(flags, size);
-    }
+    states.makeRoom(row);
     blobs.retain(table, row);
-    worklist.budget.checkRoom(number, table, indexes.length);
+    worklist.budget.checkRoom(number, table);
     return row;
   }
 
   private void touch(int row) {
-    if ((flags[row] & TOUCHED) == 0) {
-      flags[row] |= TOUCHED;
+    if (!states.has(row, TOUCHED)) {
+      states.set(row, TOUCHED);
       touched.add(row);
       worklist.scheduleStore(number);
     }
   }
 
   private void touchNext(int row) {
-    if ((flags[row] & TOUCHED_NEXT) == 0) {
-      flags[row] |= TOUCHED_NEXT;
+    if (!states.has(row, TOUCHED_NEXT)) {
+      states.set(row, TOUCHED_NEXT);
       touchedNext.add(row);
       end();
     }
@@ -227,13 +215,13 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     int gained = 0;
     for (int i = 0; i < changed.size; i++) {
       int row = changed.items[i];
-      flags[row] &= ~TOUCHED;
-      boolean is = support[row] > 0 || (flags[row] & (TRANSIENT | CARRIED)) != 0;
-      if (is && persistent && (flags[row] & CARRIED) == 0) {
-        flags[row] |= CARRIED;
+      states.unset(row, TOUCHED);
+      boolean is = states.isSupported(row) || states.has(row, TRANSIENT | CARRIED);
+      if (is && persistent && !states.has(row, CARRIED)) {
+        states.set(row, CARRIED);
         retention.update(table, row, true);
       }
-      if (is != ((flags[row] & PRESENT) != 0)) {
+      if (is != states.has(row, PRESENT)) {
         change(row, is);
         if (is) {
           checkGain(++gained);
@@ -246,7 +234,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   /** Inserts the recovered row in {@link #key}. It is retained, and already in the log. */
   public void load() {
     int row = row();
-    if ((flags[row] & CARRIED) == 0) {
+    if (!states.has(row, CARRIED)) {
       toggleLoaded(row);
     }
   }
@@ -254,14 +242,14 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   /** Deletes the recovered row in {@link #key}, if it was loaded. */
   public void unload() {
     int row = table.find();
-    if (row != Table.NONE && (flags[row] & CARRIED) != 0) {
+    if (row != Table.NONE && states.has(row, CARRIED)) {
       toggleLoaded(row);
     }
   }
 
   private void toggleLoaded(int row) {
-    flags[row] ^= CARRIED;
-    retention.updateUnlogged((flags[row] & CARRIED) != 0);
+    states.toggle(row, CARRIED);
+    retention.updateUnlogged(states.has(row, CARRIED));
     touch(row);
     touchNext(row);
   }
@@ -271,11 +259,11 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     IntList changed = touched.take();
     for (int i = 0; i < changed.size; i++) {
       int row = changed.items[i];
-      flags[row] &= ~TOUCHED;
-      boolean loaded = (flags[row] & CARRIED) != 0;
-      boolean is = loaded || support[row] > 0;
+      states.unset(row, TOUCHED);
+      boolean loaded = states.has(row, CARRIED);
+      boolean is = loaded || states.isSupported(row);
       boolean visible = mode == PreloadPlan.Mode.ALL ? is : loaded;
-      if (visible != ((flags[row] & PRESENT) != 0)) {
+      if (visible != states.has(row, PRESENT)) {
         change(row, visible);
       }
       if (is != visible) {
@@ -290,9 +278,9 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     IntList ending = touchedNext.take();
     for (int i = 0; i < ending.size; i++) {
       int row = ending.items[i];
-      flags[row] &= ~TOUCHED_NEXT;
-      boolean loaded = (flags[row] & CARRIED) != 0;
-      if (loaded != (next[row] > 0 || (persistent && loaded))) {
+      states.unset(row, TOUCHED_NEXT);
+      boolean loaded = states.has(row, CARRIED);
+      if (loaded != (states.isSupportedNext(row) || (persistent && loaded))) {
         touchNext(row);
       }
       drop(row);
@@ -322,7 +310,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   private void change(int row, boolean comes) {
     if (comes) {
       present++;
-      flags[row] |= PRESENT;
+      states.set(row, PRESENT);
       for (Index index : indexes) {
         index.add(row);
       }
@@ -330,7 +318,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     } else {
       dispatcher.dispatch(row, -1);
       present--;
-      flags[row] &= ~PRESENT;
+      states.unset(row, PRESENT);
       for (Index index : indexes) {
         index.remove(row);
       }
@@ -339,7 +327,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
 
   /** Frees a row's number if the row has no flag and no support. */
   void drop(int row) {
-    if (flags[row] == 0 && support[row] == 0 && next[row] == 0) {
+    if (states.isUnused(row)) {
       blobs.release(table, row);
       table.remove(row);
       worklist.budget.countDeletion();
@@ -360,8 +348,8 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     }
     for (int i = 0; i < transientRows.size; i++) {
       int row = transientRows.items[i];
-      flags[row] &= ~TRANSIENT;
-      if (support[row] <= 0 && (flags[row] & CARRIED) == 0) {
+      states.unset(row, TRANSIENT);
+      if (!states.isSupported(row) && !states.has(row, CARRIED)) {
         touch(row);
       }
     }
@@ -370,10 +358,10 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   }
 
   private boolean carry(int row) {
-    boolean once = (flags[row] & TRANSIENT_NEXT) != 0;
-    boolean is = once || next[row] > 0 || (persistent && (flags[row] & PRESENT) != 0);
-    boolean was = (flags[row] & CARRIED) != 0;
-    flags[row] &= ~(TRANSIENT_NEXT | TOUCHED_NEXT);
+    boolean once = states.has(row, TRANSIENT_NEXT);
+    boolean is = once || states.isSupportedNext(row) || (persistent && states.has(row, PRESENT));
+    boolean was = states.has(row, CARRIED);
+    states.unset(row, TRANSIENT_NEXT | TOUCHED_NEXT);
     if (is != was) {
       toggleRetained(row);
     } else {
@@ -400,11 +388,11 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
 
   /** Allows (1) a row to be deleted after this step, or retracts (-1) that within the tick. */
   public void allowForget(int row, int sign) {
-    if (sign < 0 || (flags[row] & FORGETTABLE) != 0) {
+    if (sign < 0 || states.has(row, FORGETTABLE)) {
       forgettable.count(row, sign);
       return;
     }
-    flags[row] |= FORGETTABLE;
+    states.set(row, FORGETTABLE);
     if (forgettable.tentativeRows() == 0) {
       worklist.matching.add(number);
     }
@@ -426,7 +414,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   }
 
   private void withdrawForget(int row) {
-    flags[row] &= ~FORGETTABLE;
+    states.unset(row, FORGETTABLE);
     drop(row);
   }
 
@@ -439,8 +427,8 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     boolean any = false;
     for (int i = 0; i < forgettable.confirmed.size; i++) {
       int row = forgettable.confirmed.items[i];
-      flags[row] &= ~FORGETTABLE;
-      if (register != null && (flags[row] & PRESENT) != 0) {
+      states.unset(row, FORGETTABLE);
+      if (register != null && states.has(row, PRESENT)) {
         register.release(row);
         any = true;
       } else {
@@ -453,7 +441,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
 
   /** Stops retaining a row, and returns whether it was retained. */
   private boolean stopRetaining(int row) {
-    if ((flags[row] & CARRIED) == 0) {
+    if (!states.has(row, CARRIED)) {
       drop(row);
       return false;
     }
@@ -464,15 +452,18 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
 
   @Override
   public long usedBytes() {
-    return table.usedBytes(indexes.length) + 3L * Integer.BYTES * table.size();
+    return table.usedBytes(indexes) + RowStates.ROW_BYTES * table.size();
+  }
+
+  /** Like {@link #usedBytes}, but with the space of deleted rows and the spare capacity. */
+  long allocatedBytes() {
+    return table.allocatedBytes(indexes) + states.allocatedBytes() + forgettable.allocatedBytes();
   }
 
   @Override
   public void trim() {
     table.trim(indexes);
-    support = Capacity.trim(support, table.top);
-    next = Capacity.trim(next, table.top);
-    flags = Capacity.trim(flags, table.top);
+    states.trim(table.top);
     transientRows.trim();
     touched.trim();
     touchedNext.trim();

@@ -89,7 +89,7 @@ public final class DeltaWiring {
     if (register != null) {
       by.add((row, sign) -> {
         if (sign > 0) {
-          register.offer(rows.table.cells, row * rows.table.width);
+          register.offer(rows.table.page(row), rows.table.offset(row));
         }
       });
     }
@@ -123,7 +123,7 @@ public final class DeltaWiring {
   private Row row(int store, int row) {
     RowLayout columns = stores.columns(store);
     Table table = stores.table(store);
-    return codec.row(columns, 0, columns.types().size(), table.cells, row * table.width);
+    return codec.row(columns, 0, columns.types().size(), table.page(row), table.offset(row));
   }
 
   /** Derives each inserted row as {@code new}, except the rows that the node started with. */
@@ -133,9 +133,10 @@ public final class DeltaWiring {
     seen.put(first.seen(), known);
     return (row, sign) -> {
       if (sign > 0 && !worklist.isPreloading()) {
-        int from = row * table.width;
-        if (!worklist.isFirst() || known.find(table.cells, from) == Table.NONE) {
-          fresh.derive(table.cells, from);
+        long[] cells = table.page(row);
+        int from = table.offset(row);
+        if (!worklist.isFirst() || known.find(cells, from) == Table.NONE) {
+          fresh.derive(cells, from);
         }
       }
     };

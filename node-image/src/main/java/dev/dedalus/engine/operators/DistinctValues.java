@@ -6,13 +6,13 @@ import dev.dedalus.engine.storage.RowComparator;
 import dev.dedalus.engine.storage.RowLayout;
 import dev.dedalus.engine.storage.RowMergeSort;
 import dev.dedalus.engine.storage.SetEncoding;
+import dev.dedalus.engine.storage.StoredRows;
 import dev.dedalus.engine.storage.Table;
 import java.util.List;
 
 /** Computes the count, sum or set of the distinct values of some columns within a group. */
 final class DistinctValues {
   private final int[] leaves;
-  private final int width;
   private final Table values;
   private final RowMergeSort sort;
   private final SetEncoding.Builder set;
@@ -21,18 +21,19 @@ final class DistinctValues {
   DistinctValues(RowLayout body, List<Integer> over, LeafCodec codec) {
     RowLayout columns = RowLayout.of(over.stream().map(body.types()::get).toList());
     this.leaves = body.leavesOf(over);
-    this.width = body.width();
     this.values = new Table(leaves.length);
     this.sort = new RowMergeSort(values, RowComparator.of(columns, codec));
     this.set = new SetEncoding.Builder(columns.leaves(), codec.blobs());
   }
 
   /** Collects the distinct values of the given rows. */
-  DistinctValues collect(long[] body, IntList rows) {
+  DistinctValues collect(StoredRows body, IntList rows) {
     values.clear();
     for (int i = 0; i < rows.size; i++) {
+      long[] cells = body.page(rows.items[i]);
+      int from = body.offset(rows.items[i]);
       for (int leaf = 0; leaf < leaves.length; leaf++) {
-        values.key[leaf] = body[rows.items[i] * width + leaves[leaf]];
+        values.key[leaf] = cells[from + leaves[leaf]];
       }
       values.add();
     }
@@ -48,7 +49,7 @@ final class DistinctValues {
   long sum() {
     long sum = 0;
     for (int row = 0; row < values.top; row++) {
-      sum += values.cells[row * values.width];
+      sum += values.cell(row, 0);
     }
     return sum;
   }
@@ -62,7 +63,7 @@ final class DistinctValues {
     sort.sort(sorted);
     set.clear();
     for (int i = 0; i < sorted.size; i++) {
-      set.add(values.cells, sorted.items[i] * values.width);
+      set.add(values.page(sorted.items[i]), values.offset(sorted.items[i]));
     }
     return set.handle();
   }

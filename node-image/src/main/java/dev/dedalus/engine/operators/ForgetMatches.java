@@ -1,8 +1,7 @@
 package dev.dedalus.engine.operators;
 
-import dev.dedalus.engine.storage.Capacity;
 import dev.dedalus.engine.storage.IntList;
-import java.util.Arrays;
+import dev.dedalus.engine.storage.Pages;
 import java.util.function.IntConsumer;
 
 /**
@@ -19,21 +18,23 @@ final class ForgetMatches {
   private final IntList tentative = new IntList();
 
   /** For a tentative row, one more than the number of its derivations; 0 for any other row. */
-  private int[] counts = {};
+  private int[][] counts = {new int[Pages.FIRST_ENTRIES]};
+
+  private int capacity = Pages.FIRST_ENTRIES;
 
   /** Adds a row that is neither tentative nor confirmed, with one derivation. */
   void add(int row) {
-    if (row >= counts.length) {
-      counts = Arrays.copyOf(counts, Math.max(row + 1, 2 * counts.length));
+    if (row >= capacity) {
+      resize(Pages.capacityFor(row));
     }
-    counts[row] = 2;
+    setCount(row, 2);
     tentative.add(row);
   }
 
   /** Adds (1) or retracts (-1) a derivation of a row, if the row is tentative. */
   void count(int row, int sign) {
-    if (row < counts.length && counts[row] > 0) {
-      counts[row] = Math.max(1, counts[row] + sign);
+    if (row < capacity && countOf(row) > 0) {
+      setCount(row, Math.max(1, countOf(row) + sign));
     }
   }
 
@@ -46,10 +47,10 @@ final class ForgetMatches {
     int kept = 0;
     for (int i = 0; i < tentative.size; i++) {
       int row = tentative.items[i];
-      if (counts[row] > 1) {
+      if (countOf(row) > 1) {
         tentative.items[kept++] = row;
       } else {
-        counts[row] = 0;
+        setCount(row, 0);
         withdrawn.accept(row);
       }
     }
@@ -59,7 +60,7 @@ final class ForgetMatches {
   /** Confirms all tentative rows. */
   void confirm() {
     for (int i = 0; i < tentative.size; i++) {
-      counts[tentative.items[i]] = 0;
+      setCount(tentative.items[i], 0);
       confirmed.add(tentative.items[i]);
     }
     tentative.clear();
@@ -67,8 +68,25 @@ final class ForgetMatches {
 
   /** Releases the capacity that a table whose row numbers are below {@code top} does not need. */
   void trim(int top) {
-    counts = Capacity.trim(counts, top);
+    resize(Pages.trimmedCapacity(capacity, top));
     tentative.trim();
     confirmed.trim();
+  }
+
+  long allocatedBytes() {
+    return (long) Integer.BYTES * capacity;
+  }
+
+  private int countOf(int row) {
+    return counts[row >>> Pages.SHIFT][row & Pages.MASK];
+  }
+
+  private void setCount(int row, int count) {
+    counts[row >>> Pages.SHIFT][row & Pages.MASK] = count;
+  }
+
+  private void resize(int rows) {
+    counts = Pages.resize(counts, capacity, rows, 1, int[]::new);
+    capacity = rows;
   }
 }

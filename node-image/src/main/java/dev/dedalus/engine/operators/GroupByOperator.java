@@ -58,7 +58,7 @@ final class GroupByOperator implements MemoryOwner {
     this.head = head;
     this.headRows = head instanceof CountedRelation rows ? rows : null;
     this.groups = new Table(columns.offsets().get(rule.groupSize()));
-    this.folds = new AggregateFunctions(rule, columns, made, codec);
+    this.folds = new AggregateFunctions(rule, body, columns, made, codec);
     this.made = folds.made;
     this.heads = new long[8 * made.width()];
   }
@@ -70,11 +70,15 @@ final class GroupByOperator implements MemoryOwner {
 
   /** Applies an insertion (1) or a deletion (-1) in the body. */
   void mark(int row, int sign) {
-    mark(body.cells, row * body.width, sign);
+    mark(row, body.page(row), body.offset(row), sign);
   }
 
-  /** Applies a change given by its cells. A row outside the table suffices for counts and sums. */
+  /** Applies the change of a row outside the table, which suffices for counts and sums. */
   void mark(long[] cells, int from, int sign) {
+    mark(Table.NONE, cells, from, sign);
+  }
+
+  private void mark(int row, long[] cells, int from, int sign) {
     int group = groups.add(cells, from);
     if (group < 0) {
       group = ~group;
@@ -82,7 +86,7 @@ final class GroupByOperator implements MemoryOwner {
       add(group);
     }
     counts[group] += sign;
-    folds.follow(group, cells, from, sign);
+    folds.follow(group, row, cells, from, sign);
     if (!marked[group]) {
       marked[group] = true;
       touched.add(group);
@@ -90,7 +94,7 @@ final class GroupByOperator implements MemoryOwner {
   }
 
   private void add(int group) {
-    if (group >= Capacity.RETAINED && groups.isFull()) {
+    if (group >= Capacity.RETAINED && group == counts.length - 1) {
       budget.checkRoom(store, usedBytes());
     }
     if (group >= counts.length) {
@@ -164,23 +168,22 @@ final class GroupByOperator implements MemoryOwner {
   }
 
   private void make(int group) {
-    int from = group * groups.width;
     if (folds.needsRows(group)) {
-      System.arraycopy(groups.cells, from, byGroup.key, 0, groups.width);
+      groups.copy(group, byGroup.key);
       if (!folds.tryReplaceLost(group)) {
         rows.clear();
         for (int row = byGroup.first(); row != Table.NONE; row = byGroup.next(row)) {
           rows.add(row);
         }
-        folds.rescan(group, body.cells, rows);
+        folds.rescan(group, rows);
       }
     }
-    folds.make(group, groups.cells, from, counts[group], body.cells);
+    folds.make(group, groups.page(group), groups.offset(group), counts[group]);
   }
 
   @Override
   public long usedBytes() {
-    return groups.usedBytes(0) + groups.size() * (made.length + 2L) * Long.BYTES;
+    return groups.usedBytes() + groups.size() * (made.length + 2L) * Long.BYTES;
   }
 
   @Override

@@ -27,16 +27,15 @@ final class IncrementalOutput implements DeltaListener {
 
   @Override
   public void onDelta(int row, int sign) {
-    int flags = rows.flags[row];
     if (sign > 0
-        && (flags & (SENT | STOOD)) == 0
+        && !rows.states.has(row, SENT | STOOD)
         && !OutgoingMessages.isAddressedToNobody(
-            rows.table.cells, row * rows.table.width, toClients)) {
+            rows.table.page(row), rows.table.offset(row), toClients)) {
       outgoing.add(number, row);
-      rows.flags[row] |= SENT;
+      rows.states.set(row, SENT);
     }
-    if ((flags & LISTED) == 0) {
-      rows.flags[row] |= LISTED;
+    if (!rows.states.has(row, LISTED)) {
+      rows.states.set(row, LISTED);
       changed.add(row);
     }
   }
@@ -45,9 +44,9 @@ final class IncrementalOutput implements DeltaListener {
   void endStep() {
     for (int i = 0; i < changed.size; i++) {
       int row = changed.items[i];
-      rows.flags[row] &= ~(LISTED | SENT | STOOD);
-      if ((rows.flags[row] & CountedRelation.PRESENT) != 0) {
-        rows.flags[row] |= STOOD;
+      rows.states.unset(row, LISTED | SENT | STOOD);
+      if (rows.states.has(row, CountedRelation.PRESENT)) {
+        rows.states.set(row, STOOD);
       } else {
         rows.drop(row);
       }

@@ -8,11 +8,20 @@ import java.util.List;
 /** Measures the heap space of a node's rows, and releases the capacity that they no longer need. */
 public final class NodeMemory {
 
+  /** The space for a row in the lists of changes, when one step loads or deletes all rows. */
+  private static final long LISTED_ROW_BYTES = 12;
+
+  /** The space for a derived row that names a row to delete, as in {@code until stale(key)}. */
+  private static final long DELETION_ROW_BYTES = 44;
+
   private final BlobPool blobs;
   private final List<MemoryOwner> owners = new ArrayList<>();
 
   /** The owners that can hold rows between steps. Most relations of a program cannot. */
   private final List<MemoryOwner> lasting = new ArrayList<>();
+
+  /** The relations into which recovery loads rows in place. They are not in {@link #lasting}. */
+  private final List<CountedRelation> preloaded = new ArrayList<>();
 
   private List<NodeMemory> sharing = List.of(this);
   private long changesSinceTrim;
@@ -26,6 +35,12 @@ public final class NodeMemory {
     if (!(owner instanceof TransientRelation || owner instanceof TransientOutput)) {
       lasting.add(owner);
     }
+  }
+
+  /** Declares that recovery loads a relation in place, so that its rows never exist twice. */
+  public void markPreloaded(CountedRelation relation) {
+    lasting.remove(relation);
+    preloaded.add(relation);
   }
 
   /** Returns the heap space of all rows, indexes and blobs, without spare capacity. */
@@ -53,10 +68,28 @@ public final class NodeMemory {
 
   /**
    * Returns an upper estimate of the heap space that the rows need at any time: with spare
-   * capacity, while a table doubles, and during recovery. Like {@link #usedBytes}, it depends only
-   * on the rows. Call this between steps.
+   * capacity, during recovery, and in a step that deletes them. Call this between steps.
    */
   public long peakBytes() {
+    long used = blobs.usedBytes();
+    long allocated = blobs.allocatedBytes();
+    long rows = 0;
+    long rowsMax = 0;
+    for (CountedRelation relation : preloaded) {
+      used += relation.usedBytes();
+      allocated += relation.allocatedBytes();
+      rows += relation.table.size();
+      rowsMax = Math.max(rowsMax, relation.table.size());
+    }
+    // Some spare capacity always counts, so that the first deletions lower the estimate.
+    long usual = used + (used + blobs.blockBytes()) / 16;
+    // The margin between the quota and the heap covers a part of what only one step needs.
+    long forOneStep = LISTED_ROW_BYTES * rows + DELETION_ROW_BYTES * rowsMax - used / 8;
+    return Math.max(usual, allocated) + Math.max(0, forOneStep) + peakOfOtherRows();
+  }
+
+  /** These rows may be in arrays that double, or exist twice during recovery. */
+  private long peakOfOtherRows() {
     long rows = 0;
     long largest = 0;
     for (MemoryOwner owner : lasting) {
@@ -64,7 +97,7 @@ public final class NodeMemory {
       rows += bytes;
       largest = Math.max(largest, bytes);
     }
-    return blobs.usedBytes() * 5 / 4 + 2 * rows + largest;
+    return 2 * rows + largest;
   }
 
   /**

@@ -63,7 +63,6 @@ public final class NodeStores {
     this.outgoing = outgoing;
     this.memory = memory;
     this.ordered = new OrderedIndexes(codec);
-    memory.add(ordered);
     this.tables = new Table[columns.size()];
     this.indexes = new Index[columns.size()][];
     this.heads = new HeadSink[columns.size()];
@@ -339,7 +338,7 @@ public final class NodeStores {
     return tables.length;
   }
 
-  NodeMemory memory() {
+  public NodeMemory memory() {
     return memory;
   }
 }

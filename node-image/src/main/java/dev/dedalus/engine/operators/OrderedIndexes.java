@@ -9,8 +9,8 @@ import dev.dedalus.engine.storage.RowOrder;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Creates the ordered indexes of a node, and accounts for their memory. */
-public final class OrderedIndexes implements MemoryOwner {
+/** Creates the ordered indexes of a node. */
+public final class OrderedIndexes {
   private final LeafCodec codec;
   private final List<OrderedIndex> all = new ArrayList<>();
 
@@ -36,19 +36,5 @@ public final class OrderedIndexes implements MemoryOwner {
   /** Returns the number of rows that all scans which could use an order have read. */
   public long visited() {
     return all.stream().mapToLong(OrderedIndex::visited).sum();
-  }
-
-  @Override
-  public long usedBytes() {
-    long bytes = 0;
-    for (int i = 0; i < all.size(); i++) {
-      bytes += all.get(i).usedBytes();
-    }
-    return bytes;
-  }
-
-  @Override
-  public void trim() {
-    all.forEach(OrderedIndex::trim);
   }
 }

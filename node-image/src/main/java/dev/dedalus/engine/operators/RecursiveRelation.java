@@ -51,7 +51,7 @@ public final class RecursiveRelation implements HeadSink, MemoryOwner {
     if (row >= 0) {
       // A recomputation adds the published rows again, and those are no gain.
       worklist.budget.checkGain(store, table.top - published.size());
-      worklist.budget.checkRoom(store, table, indexes.length);
+      worklist.budget.checkRoom(store, table);
       for (Index index : indexes) {
         index.add(row);
       }
@@ -88,14 +88,14 @@ public final class RecursiveRelation implements HeadSink, MemoryOwner {
     heldBefore = held;
     held = before;
     for (int row : input.table.rows()) {
-      if ((input.flags[row] & CountedRelation.PRESENT) != 0) {
+      if (input.states.has(row, CountedRelation.PRESENT)) {
         take(row);
       }
     }
   }
 
   private void take(int row) {
-    System.arraycopy(input.table.cells, row * table.width, table.key, 0, table.width);
+    input.table.copy(row, table.key);
     derive();
   }
 
@@ -107,7 +107,7 @@ public final class RecursiveRelation implements HeadSink, MemoryOwner {
   /** Publishes the new rows, and retracts the rows from before a restart. */
   void publish() {
     for (int row = held.size; row < table.top; row++) {
-      System.arraycopy(table.cells, row * table.width, published.key(), 0, table.width);
+      table.copy(row, published.key());
       held.add(published.hold());
     }
     for (int i = 0; i < heldBefore.size; i++) {
@@ -118,7 +118,7 @@ public final class RecursiveRelation implements HeadSink, MemoryOwner {
 
   @Override
   public long usedBytes() {
-    return table.usedBytes(indexes.length) + (long) Integer.BYTES * held.size;
+    return table.usedBytes(indexes) + (long) Integer.BYTES * held.size;
   }
 
   @Override

@@ -177,8 +177,8 @@ public final class RegisterRelation implements HeadSinks.NextTickSink, MemoryOwn
   }
 
   private boolean isBetter(long[] row, int at, int than) {
-    long[] cells = top.table.cells;
-    int from = than * top.table.width;
+    long[] cells = top.table.page(than);
+    int from = top.table.offset(than);
     int order = sign * value.compare(row, at, cells, from);
     return order > 0 || (order == 0 && others.compare(row, at, cells, from) < 0);
   }
@@ -198,12 +198,11 @@ public final class RegisterRelation implements HeadSinks.NextTickSink, MemoryOwn
   /** Replaces each forgotten row by the best remaining candidate. */
   void refill() {
     for (int i = 0; i < released.size; i++) {
-      int from = released.items[i] * top.table.width;
       for (int column = 0; column < keyColumns.length; column++) {
-        candidatesByKey.key[column] = top.table.cells[from + keyColumns[column]];
+        candidatesByKey.key[column] = top.table.cell(released.items[i], keyColumns[column]);
       }
       for (int row = candidatesByKey.first(); row != Table.NONE; row = candidatesByKey.next(row)) {
-        offer(candidates.table.cells, row * candidates.table.width);
+        offer(candidates.table.page(row), candidates.table.offset(row));
       }
     }
     released.clear();
@@ -211,7 +210,7 @@ public final class RegisterRelation implements HeadSinks.NextTickSink, MemoryOwn
 
   @Override
   public long usedBytes() {
-    return top.size() * Index.ROW_BYTES + (long) Long.BYTES * laterSize;
+    return top.size() * held.rowBytes() + (long) Long.BYTES * laterSize;
   }
 
   @Override

@@ -134,20 +134,21 @@ final class RowNumberOperator implements MemoryOwner {
     for (Numbered column : numbered) {
       switch (column) {
         case Numbered.Copied(int first, int count) -> {
-          System.arraycopy(body.cells, row * body.width + first, heads, at, count);
+          System.arraycopy(body.page(row), body.offset(row) + first, heads, at, count);
           at += count;
         }
         case Numbered.OfAll() -> heads[at++] = different;
         case Numbered.OfKey(KeyedNumbers numbers) ->
-            heads[at++] = numbers.of(body.cells, row * body.width, different);
+            heads[at++] = numbers.of(body.page(row), body.offset(row), different);
       }
     }
   }
 
   private boolean isSame(int row, int other) {
-    int from = row * body.width;
-    int to = other * body.width;
-    return Arrays.equals(body.cells, from, from + othersWidth, body.cells, to, to + othersWidth);
+    int from = body.offset(row);
+    int to = body.offset(other);
+    return Arrays.equals(
+        body.page(row), from, from + othersWidth, body.page(other), to, to + othersWidth);
   }
 
   /** Numbers rows from 0 for each key: {@code index(; g)}. */

@@ -1,5 +1,6 @@
 package dev.dedalus.engine.operators;
 
+import dev.dedalus.engine.storage.StoredRows;
 import dev.dedalus.engine.storage.Table;
 import java.util.Arrays;
 
@@ -7,7 +8,7 @@ import java.util.Arrays;
  * The rows of one store in the cogroup that is being computed. There are so few that lookups scan
  * them.
  */
-public final class SmallRowSet implements HeadSink {
+public final class SmallRowSet implements HeadSink, StoredRows {
   /** The buffer for the row to add. */
   public final long[] key;
 
@@ -109,5 +110,15 @@ public final class SmallRowSet implements HeadSink {
   @Override
   public void support(int sign) {
     throw new IllegalStateException("cogroup rows are recomputed, never retracted");
+  }
+
+  @Override
+  public long[] page(int row) {
+    return cells;
+  }
+
+  @Override
+  public int offset(int row) {
+    return row * width;
   }
 }

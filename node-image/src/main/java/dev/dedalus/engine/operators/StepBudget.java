@@ -19,6 +19,9 @@ import java.util.List;
  */
 public final class StepBudget {
 
+  /** The space for a row in the lists of a step's changes, while one of these lists grows. */
+  private static final long LISTED_ROW_BYTES = 24;
+
   private final Catalog catalog;
   private final LimitErrors errors;
   private final NodeMemory memory;
@@ -112,10 +115,16 @@ public final class StepBudget {
     }
   }
 
-  /** Checks, after a row was added to a table, that the heap has room for the table to grow. */
-  void checkRoom(int store, Table table, int indexes) {
-    if (table.top >= Capacity.RETAINED && table.isFull()) {
-      checkRoom(store, table.usedBytes(indexes));
+  /**
+   * Checks, after a row was added to a table, that the heap has room for another page. Pages need
+   * no contiguous space, so they may exceed the allowance by a quarter, in the young generation.
+   */
+  void checkRoom(int store, Table table) {
+    if (table.top >= Capacity.RETAINED
+        && table.isFull()
+        && derived > allowance.unwatchedRows()
+        && (memory.processBytes() + LISTED_ROW_BYTES * table.top) / 5 * 4 > allowance.heapBytes()) {
+      throw errors.memory(relation(store));
     }
   }
 

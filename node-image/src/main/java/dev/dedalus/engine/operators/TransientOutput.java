@@ -60,7 +60,7 @@ final class TransientOutput implements HeadSink, MemoryOwner {
       earlier = row;
     }
     budget.checkGain(number, table.top - earlier);
-    budget.checkRoom(number, table, 0);
+    budget.checkRoom(number, table);
   }
 
   @Override
@@ -75,7 +75,7 @@ final class TransientOutput implements HeadSink, MemoryOwner {
 
   @Override
   public long usedBytes() {
-    return table.usedBytes(0);
+    return table.usedBytes();
   }
 
   @Override

@@ -82,7 +82,7 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
     if (!laterHashed) {
       later.append(table.key, 0);
     } else if (later.add(table.key, 0) >= 0) {
-      checkLimits(later, laterSizeBefore, 0);
+      checkLimits(later, laterSizeBefore);
     }
     end();
   }
@@ -108,7 +108,7 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
       begin();
     }
     if (hashed && row >= 0) {
-      checkLimits(table, sizeBefore, indexes.length);
+      checkLimits(table, sizeBefore);
     }
   }
 
@@ -121,10 +121,10 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
     }
   }
 
-  private void checkLimits(Table rows, int before, int indexCount) {
+  private void checkLimits(Table rows, int before) {
     StepBudget budget = worklist.budget;
     budget.checkGain(number, rows.top - (tickAfter == budget.tick() ? before : 0));
-    budget.checkRoom(number, rows, indexCount);
+    budget.checkRoom(number, rows);
   }
 
   @Override
@@ -157,7 +157,7 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
       return false;
     }
     for (int row = 0; row < later.top; row++) {
-      add(later.cells, row * later.width);
+      add(later.page(row), later.offset(row));
     }
     later.clear();
     return true;
@@ -165,7 +165,7 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
 
   @Override
   public long usedBytes() {
-    return table.usedBytes(indexes.length) + later.usedBytes(0);
+    return table.usedBytes(indexes) + later.usedBytes();
   }
 
   @Override

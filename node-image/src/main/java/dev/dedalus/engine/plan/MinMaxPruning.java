@@ -29,7 +29,9 @@ public record MinMaxPruning(int column, int sign) {
     public int row() {
       int best = table.top - 1;
       for (int row = 0; row < table.top - 1; row++) {
-        if (sign * order.compare(table.cells, row * table.width, table.cells, best * table.width)
+        if (sign
+                * order.compare(
+                    table.page(row), table.offset(row), table.page(best), table.offset(best))
             > 0) {
           best = row;
         }

@@ -8,6 +8,7 @@ import java.util.BitSet;
  * identifies a row, as a slot number or request id does, that leaf itself is the hash. The buckets
  * then act as a ring, in which rows that are inserted and deleted together are adjacent in memory.
  * As soon as a chain grows long, all leaves are hashed, so no choice of values makes lookups slow.
+ * The same applies before a table becomes so large that changing its hash would pause the node.
  */
 final class AdaptiveHash {
   /** The maximum length of a chain while a single leaf is the hash. */
@@ -26,8 +27,8 @@ final class AdaptiveHash {
    */
   private static final int RETRY_FACTOR = 8;
 
-  /** A larger table retries only when it doubles, which pauses the node anyway. */
-  private static final int RETRIED_CHAINS_MAX = 1 << 17;
+  /** A table with more rows hashes all leaves. */
+  static final int RING_ROWS_MAX = HashChains.DOUBLED_BUCKETS_MAX / 2;
 
   private final Table table;
   private final int[] leaves;
@@ -58,17 +59,18 @@ final class AdaptiveHash {
 
   /** The hash of a row of the table. */
   int ofRow(int row) {
-    int from = row * table.width;
     return isRing()
-        ? (int) table.cells[from + leaves[ring]]
-        : RowHash.of(table.cells, from, leaves);
+        ? (int) table.cell(row, leaves[ring])
+        : RowHash.of(table.page(row), table.offset(row), leaves);
   }
 
   /** Adds a row to a chain of {@code others} rows. This may change the hash of every row. */
   void add(int row, int hash, int others) {
     chains.add(row, hash);
     if (chains.isFull()
-        || (isRing() ? others >= CHAIN_MAX : ++hashed > retryFactor * chains.capacity())) {
+        || (isRing()
+            ? others >= CHAIN_MAX || chains.size() > RING_ROWS_MAX
+            : ++hashed > retryFactor * chains.buckets())) {
       rehash();
     }
   }
@@ -76,7 +78,9 @@ final class AdaptiveHash {
   private void rehash() {
     boolean tries = chains.isFull() || !isRing();
     if (!chains.isFull() && !isRing()) {
-      if (chains.size() <= 2 * CHAIN_MAX || chains.capacity() > RETRIED_CHAINS_MAX) {
+      if (chains.size() <= 2 * CHAIN_MAX
+          || chains.size() > RING_ROWS_MAX
+          || chains.buckets() > HashChains.DOUBLED_BUCKETS_MAX) {
         return;
       }
       retryFactor *= 2;
@@ -116,8 +120,8 @@ final class AdaptiveHash {
     int near = 0;
     long before = 0;
     for (int row : rows) {
-      long value = table.cells[row * table.width + leaf];
-      used.set((int) value & (chains.capacity() - 1));
+      long value = table.cell(row, leaf);
+      used.set((int) value & (chains.buckets() - 1));
       near += value >= before - NEAR && value <= before + NEAR ? 1 : 0;
       before = value;
     }

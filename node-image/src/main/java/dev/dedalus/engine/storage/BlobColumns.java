@@ -14,7 +14,7 @@ public final class BlobColumns {
   /** Adds a reference to each blob of a row. */
   public void retain(Table table, int row) {
     for (int column : columns) {
-      int handle = (int) table.cells[row * table.width + column];
+      int handle = (int) table.cell(row, column);
       bytes += blobs.length(handle);
       blobs.retain(handle);
     }
@@ -23,7 +23,7 @@ public final class BlobColumns {
   /** Removes a reference from each blob of a row. */
   public void release(Table table, int row) {
     for (int column : columns) {
-      int handle = (int) table.cells[row * table.width + column];
+      int handle = (int) table.cell(row, column);
       bytes -= blobs.length(handle);
       blobs.release(handle);
     }

@@ -1,5 +1,9 @@
 package dev.dedalus.engine.storage;
 
+import static dev.dedalus.engine.storage.Pages.ENTRIES;
+import static dev.dedalus.engine.storage.Pages.MASK;
+import static dev.dedalus.engine.storage.Pages.SHIFT;
+
 import dev.dedalus.frame.Bytes;
 import dev.dedalus.transport.RowBytes;
 import java.util.Arrays;
@@ -13,18 +17,29 @@ public final class BlobPool {
   /** The free blocks that are tolerated in addition to a quarter of the used bytes. */
   static final int FREE_BYTES_TOLERATED = 2 * 1024 * 1024;
 
-  /** The address, length and reference count of a blob, and its entry in the hash table. */
-  private static final int HANDLE_BYTES = Long.BYTES + 2 * Integer.BYTES + HashChains.ENTRY_BYTES;
+  /** The page of a blob's block. A free handle has the next free handle instead. */
+  private static final int PAGE = 0;
+
+  private static final int OFFSET = 1;
+
+  /** The length of a blob, or -1 for a free handle. */
+  private static final int LENGTH = 2;
+
+  private static final int REFERENCES = 3;
+  private static final int FIELDS = 4;
+
+  /** The fields of a blob, and its entry in the hash table. */
+  private static final int HANDLE_BYTES = FIELDS * Integer.BYTES + HashChains.ENTRY_BYTES;
 
   /** The handle of the empty blob, which is never freed. */
   static final int EMPTY = 0;
 
   private BlockAllocator allocator = new BlockAllocator();
-  private long[] address = new long[64];
-  private int[] length = new int[64];
+  private int capacity = 64;
+  private int[][] fields = {new int[FIELDS * capacity]};
 
-  private int[] references = new int[64];
-  private final HashChains chains = new HashChains(Growth.BLOB_LINKS, Growth.BLOB_BUCKETS);
+  private int[] firstFields = fields[0];
+  private final HashChains chains = new HashChains();
   private final IntList unreferenced = new IntList();
   private int top = 1;
   private int free;
@@ -47,8 +62,8 @@ public final class BlobPool {
     int handle = newHandle();
     long block = allocator.allocate(size);
     Bytes.copy(bytes, from, allocator.page(block), BlockAllocator.offset(block), size);
-    address[handle] = block;
-    length[handle] = size;
+    setAddress(handle, block);
+    set(handle, LENGTH, size);
     chains.add(handle, hash);
     if (chains.isFull()) {
       chains.rehash(chains.all(), chains::hash);
@@ -64,12 +79,12 @@ public final class BlobPool {
 
   /** Adds a reference to a blob. */
   public void retain(int handle) {
-    references[handle]++;
+    fieldsOf(handle)[FIELDS * (handle & MASK) + REFERENCES]++;
   }
 
   /** Removes a reference from a blob. */
   public void release(int handle) {
-    if (--references[handle] == 0) {
+    if (--fieldsOf(handle)[FIELDS * (handle & MASK) + REFERENCES] == 0) {
       unreferenced.add(handle);
     }
   }
@@ -78,7 +93,7 @@ public final class BlobPool {
   public void sweep() {
     for (int i = 0; i < unreferenced.size; i++) {
       int handle = unreferenced.items[i];
-      if (references[handle] == 0 && length[handle] > 0) {
+      if (get(handle, REFERENCES) == 0 && length(handle) > 0) {
         free(handle);
       }
     }
@@ -97,8 +112,8 @@ public final class BlobPool {
     int[] firstOfPage = new int[allocator.pageCount()];
     int[] nextOfPage = new int[top];
     for (int handle = top - 1; handle > EMPTY; handle--) {
-      if (length[handle] > 0) {
-        int page = BlockAllocator.pageNumber(address[handle]);
+      if (length(handle) > 0) {
+        int page = get(handle, PAGE);
         nextOfPage[handle] = firstOfPage[page];
         firstOfPage[page] = handle;
       }
@@ -106,7 +121,7 @@ public final class BlobPool {
     BlockAllocator compacted = new BlockAllocator();
     for (int page = 0; page < firstOfPage.length; page++) {
       for (int handle = firstOfPage[page]; handle != EMPTY; handle = nextOfPage[handle]) {
-        address[handle] = compacted.moveFrom(allocator, address[handle], length[handle]);
+        setAddress(handle, compacted.moveFrom(allocator, address(handle), length(handle)));
       }
       allocator.releasePage(page);
     }
@@ -116,23 +131,24 @@ public final class BlobPool {
 
   /** Drops the free handles at the end, and makes the lowest of the others the next to be used. */
   private void trimHandles() {
-    while (top > 1 && length[top - 1] < 0) {
+    while (top > 1 && length(top - 1) < 0) {
       top--;
     }
     free = 0;
     for (int handle = top - 1; handle > EMPTY; handle--) {
-      if (length[handle] < 0) {
-        address[handle] = free;
+      if (length(handle) < 0) {
+        set(handle, PAGE, free);
         free = handle;
       }
     }
-    if (Capacity.isExcessive(address.length, top)) {
-      int capacity = Capacity.of(top);
-      address = Arrays.copyOf(address, capacity);
-      length = Arrays.copyOf(length, capacity);
-      references = Arrays.copyOf(references, capacity);
-      chains.trim(top);
-    }
+    resize(Pages.trimmedCapacity(capacity, top));
+    chains.trim(top);
+  }
+
+  private void resize(int handles) {
+    fields = Pages.resize(fields, capacity, handles, FIELDS, int[]::new);
+    firstFields = fields[0];
+    capacity = handles;
   }
 
   /** Returns the heap space that the blobs occupy. */
@@ -140,35 +156,60 @@ public final class BlobPool {
     return allocator.usedBytes() + (long) size() * HANDLE_BYTES;
   }
 
-  /** Returns the heap space that the blobs and the free blocks occupy. */
+  /** Returns the part of {@link #usedBytes} that holds the bytes of the blobs. */
+  public long blockBytes() {
+    return allocator.usedBytes();
+  }
+
+  /** Like {@link #usedBytes}, but with the free blocks and handles. */
   public long allocatedBytes() {
-    return usedBytes() + allocator.freeBytes();
+    return allocator.usedBytes()
+        + allocator.freeBytes()
+        + (long) capacity * FIELDS * Integer.BYTES
+        + chains.allocatedBytes();
   }
 
   /** Returns the array that holds a blob's bytes, starting at {@link #offset}, until a sweep. */
   public byte[] page(int handle) {
-    return allocator.page(address[handle]);
+    return allocator.pageAt(get(handle, PAGE));
   }
 
   /** Returns the offset of a blob in its page. */
   public int offset(int handle) {
-    return BlockAllocator.offset(address[handle]);
+    return get(handle, OFFSET);
   }
 
   /** Returns a blob's length in bytes. */
   public int length(int handle) {
-    return length[handle];
+    return get(handle, LENGTH);
+  }
+
+  private int get(int handle, int field) {
+    return fieldsOf(handle)[FIELDS * (handle & MASK) + field];
+  }
+
+  private void set(int handle, int field, int value) {
+    fieldsOf(handle)[FIELDS * (handle & MASK) + field] = value;
+  }
+
+  private long address(int handle) {
+    return BlockAllocator.address(get(handle, PAGE), get(handle, OFFSET));
+  }
+
+  private void setAddress(int handle, long address) {
+    set(handle, PAGE, BlockAllocator.pageNumber(address));
+    set(handle, OFFSET, BlockAllocator.offset(address));
   }
 
   /** Appends a blob's bytes. */
   void write(int handle, RowBytes out) {
-    out.writeBytes(page(handle), offset(handle), length[handle]);
+    out.writeBytes(page(handle), offset(handle), length(handle));
   }
 
   /** Returns a copy of a blob's bytes. */
   byte[] bytes(int handle) {
     int from = offset(handle);
-    return Arrays.copyOfRange(page(handle), from, from + length[handle]);
+    return Arrays.copyOfRange(page(handle), from, from + length(handle));
   }
 
   /** Compares two blobs lexicographically, as unsigned bytes. */
@@ -178,16 +219,16 @@ public final class BlobPool {
         : Arrays.compareUnsigned(
             page(left),
             offset(left),
-            offset(left) + length[left],
+            offset(left) + length(left),
             page(right),
             offset(right),
-            offset(right) + length[right]);
+            offset(right) + length(right));
   }
 
   /** Whether a blob begins with the bytes of another. */
   boolean startsWith(int handle, int prefix) {
-    int size = length[prefix];
-    return size <= length[handle]
+    int size = length(prefix);
+    return size <= length(handle)
         && Arrays.equals(
             page(handle),
             offset(handle),
@@ -204,7 +245,7 @@ public final class BlobPool {
 
   /** Whether a blob consists of these bytes. */
   boolean isEqual(int handle, byte[] bytes, int from, int size) {
-    return length[handle] == size && Bytes.same(page(handle), offset(handle), bytes, from, size);
+    return length(handle) == size && Bytes.same(page(handle), offset(handle), bytes, from, size);
   }
 
   private static int hash(byte[] bytes, int from, int size) {
@@ -230,24 +271,24 @@ public final class BlobPool {
   private int newHandle() {
     if (free != 0) {
       int handle = free;
-      free = (int) address[handle];
+      free = get(handle, PAGE);
       return handle;
     }
-    if (top == address.length) {
-      int size = Growth.BLOB_FIELDS.capacityFor(top);
-      address = Arrays.copyOf(address, size);
-      length = Arrays.copyOf(length, size);
-
-      references = Arrays.copyOf(references, size);
+    if (top == capacity) {
+      resize(Pages.capacityFor(top));
     }
     return top++;
   }
 
   private void free(int handle) {
     chains.remove(handle);
-    allocator.release(address[handle], length[handle]);
-    length[handle] = -1;
-    address[handle] = free;
+    allocator.release(address(handle), length(handle));
+    set(handle, LENGTH, -1);
+    set(handle, PAGE, free);
     free = handle;
+  }
+
+  private int[] fieldsOf(int handle) {
+    return handle < ENTRIES ? firstFields : fields[handle >>> SHIFT];
   }
 }

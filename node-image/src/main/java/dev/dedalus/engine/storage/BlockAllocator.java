@@ -17,7 +17,11 @@ final class BlockAllocator {
   /** The size of the largest block that shares a page. */
   static final int SMALL_BYTES_MAX = 16 * 1024;
 
-  private static final int UNIT_SHIFT = 4;
+  private static final int UNIT_SHIFT = 3;
+
+  /** The number of size classes from one power of two to the next. */
+  private static final int STEPS = 8;
+
   private static final int PAGE_BYTES = 256 * 1024;
   private static final long NONE = -1;
   private static final byte[] RELEASED = {};
@@ -41,6 +45,14 @@ final class BlockAllocator {
   /** Returns the page of an address. */
   byte[] page(long address) {
     return pages[pageNumber(address)];
+  }
+
+  byte[] pageAt(int number) {
+    return pages[number];
+  }
+
+  static long address(int pageNumber, int offset) {
+    return (long) pageNumber << Integer.SIZE | offset;
   }
 
   static int pageNumber(long address) {
@@ -116,7 +128,7 @@ final class BlockAllocator {
 
   private long adopt(byte[] block) {
     usedBytes += block.length;
-    return (long) addPage(block) << Integer.SIZE;
+    return address(addPage(block), 0);
   }
 
   private long append(int blockBytes) {
@@ -124,7 +136,7 @@ final class BlockAllocator {
       currentPage = addPage(new byte[Math.min(PAGE_BYTES, 2 * pages[currentPage].length)]);
       currentOffset = 0;
     }
-    long address = (long) currentPage << Integer.SIZE | currentOffset;
+    long address = address(currentPage, currentOffset);
     currentOffset += blockBytes;
     return address;
   }
@@ -138,18 +150,21 @@ final class BlockAllocator {
     return number;
   }
 
-  /** Sizes double in four steps: 1, 2, 3, 4, 5, 6, 7, 8, 10, 12, 14, 16, 20, .. times 16 bytes. */
+  /** The sizes are 1 to 16, then 18, 20, .. 32, then 36, 40 and so on, times 8 bytes. */
   private static int sizeClass(int bytes) {
     int units = Math.max(1, (bytes + (1 << UNIT_SHIFT) - 1) >>> UNIT_SHIFT);
-    if (units <= 4) {
+    if (units <= STEPS) {
       return units - 1;
     }
-    int shift = 29 - Integer.numberOfLeadingZeros(units - 1);
-    return 4 * shift + ((units - 1) >>> shift);
+    int shift = Integer.numberOfLeadingZeros(STEPS) - Integer.numberOfLeadingZeros(units - 1);
+    return STEPS * shift + ((units - 1) >>> shift);
   }
 
   private static int blockBytes(int sizeClass) {
-    int units = sizeClass < 4 ? sizeClass + 1 : (sizeClass % 4 + 4 + 1) << (sizeClass / 4 - 1);
+    int units =
+        sizeClass < STEPS
+            ? sizeClass + 1
+            : (sizeClass % STEPS + STEPS + 1) << (sizeClass / STEPS - 1);
     return units << UNIT_SHIFT;
   }
 }

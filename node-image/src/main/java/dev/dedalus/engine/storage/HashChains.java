@@ -1,5 +1,9 @@
 package dev.dedalus.engine.storage;
 
+import static dev.dedalus.engine.storage.Pages.ENTRIES;
+import static dev.dedalus.engine.storage.Pages.MASK;
+import static dev.dedalus.engine.storage.Pages.SHIFT;
+
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.IntUnaryOperator;
@@ -7,41 +11,75 @@ import java.util.function.IntUnaryOperator;
 /**
  * The buckets of a chained hash table whose entries are row numbers or blob handles. The caller
  * stores the values and compares them.
+ *
+ * <p>A small table doubles its buckets in a {@link #rehash}. A large one grows without a pause, by
+ * linear hashing (Litwin, 1980): each entry beyond the number of buckets splits one bucket.
  */
 final class HashChains {
-  /** The size of an entry's hash and link, and of its two buckets. */
-  static final int ENTRY_BYTES = 4 * Integer.BYTES;
+  /** The size of an entry's hash and link, and of its bucket in a large table. */
+  static final int ENTRY_BYTES = 3 * Integer.BYTES;
+
+  /** The number of buckets from which they are split instead of doubled. */
+  static final int DOUBLED_BUCKETS_MAX = 1 << 17;
 
   private static final int FIRST = 16;
 
+  /** A table has up to four buckets for each entry, so both outgrow their first page together. */
+  private static final int BUCKETS_PER_ENTRY = 4;
+
+  private static final int PAGE_BUCKETS = BUCKETS_PER_ENTRY * ENTRIES;
+
   /** For each bucket, its first entry plus 1, or 0 if it is empty. */
-  private int[] heads = new int[2 * FIRST];
+  private int[][] heads = {new int[2 * FIRST]};
+
+  private int[] firstHeads = heads[0];
 
   /** For each entry, its hash followed by the next entry of its chain. */
-  private int[] links = new int[2 * FIRST];
+  private int[][] links = {new int[2 * FIRST]};
+
+  private int[] firstLinks = links[0];
+
+  private int capacity = FIRST;
+  private int buckets = 2 * FIRST;
+
+  /** Selects the bits of a hash that number the buckets, including those not yet split off. */
+  private int mask = buckets - 1;
 
   private int size;
 
-  private final Growth linkGrowth;
-  private final Growth bucketGrowth;
-
-  HashChains(Growth linkGrowth, Growth bucketGrowth) {
-    this.linkGrowth = linkGrowth;
-    this.bucketGrowth = bucketGrowth;
-  }
-
   /** Returns the first entry in the bucket of a hash, or {@link Table#NONE}. */
   int first(int hash) {
-    return heads[hash & (heads.length - 1)] - 1;
+    return head(bucket(hash));
+  }
+
+  private int bucket(int hash) {
+    int bucket = hash & mask;
+    return bucket < buckets ? bucket : hash & mask >>> 1;
+  }
+
+  private int head(int bucket) {
+    return headsOf(bucket)[bucket & PAGE_BUCKETS - 1] - 1;
+  }
+
+  private void setHead(int bucket, int number) {
+    headsOf(bucket)[bucket & PAGE_BUCKETS - 1] = number + 1;
+  }
+
+  private int[] headsOf(int bucket) {
+    return bucket < PAGE_BUCKETS ? firstHeads : heads[bucket / PAGE_BUCKETS];
   }
 
   /** Returns the next entry of the same chain, or {@link Table#NONE}. */
   int next(int number) {
-    return links[2 * number + 1];
+    return linksOf(number)[2 * (number & MASK) + 1];
+  }
+
+  private void setNext(int number, int next) {
+    linksOf(number)[2 * (number & MASK) + 1] = next;
   }
 
   int hash(int number) {
-    return links[2 * number];
+    return linksOf(number)[2 * (number & MASK)];
   }
 
   /** Returns the number of entries. */
@@ -49,41 +87,71 @@ final class HashChains {
     return size;
   }
 
-  /** Returns the number of buckets, which is a power of two. */
-  int capacity() {
-    return heads.length;
+  int buckets() {
+    return buckets;
   }
 
   /** Whether the load factor calls for a {@link #rehash}. */
   boolean isFull() {
-    return 2 * size > heads.length && size > bucketGrowth.limit(heads.length / 2);
+    return 2 * size > buckets && buckets < DOUBLED_BUCKETS_MAX;
   }
 
   void add(int number, int hash) {
-    if (2 * number >= links.length) {
-      makeRoom(number);
+    if (number >= capacity) {
+      resize(Pages.capacityFor(number));
     }
-    int at = hash & (heads.length - 1);
-    links[2 * number] = hash;
-    links[2 * number + 1] = heads[at] - 1;
-    heads[at] = number + 1;
-    size++;
+    int bucket = bucket(hash);
+
+    int[] ofEntry = linksOf(number);
+    ofEntry[2 * (number & MASK)] = hash;
+    ofEntry[2 * (number & MASK) + 1] = head(bucket);
+    setHead(bucket, number);
+    if (++size > buckets) {
+      split();
+    }
   }
 
-  private void makeRoom(int number) {
-    links = Arrays.copyOf(links, 2 * linkGrowth.capacityFor(number));
+  private void resize(int entries) {
+    links = Pages.resize(links, capacity, entries, 2, int[]::new);
+    firstLinks = links[0];
+    capacity = entries;
+  }
+
+  private void resizeBuckets(int count) {
+    int before = Pages.capacityFor((buckets - 1) / BUCKETS_PER_ENTRY);
+    int after = Pages.capacityFor((count - 1) / BUCKETS_PER_ENTRY);
+    heads = Pages.resize(heads, before, after, BUCKETS_PER_ENTRY, int[]::new);
+    firstHeads = heads[0];
+    buckets = count;
+    mask = 2 * Integer.highestOneBit(count - 1) - 1;
+  }
+
+  /** Adds one bucket, and moves its entries out of the bucket that has held them so far. */
+  private void split() {
+    int added = buckets;
+    resizeBuckets(buckets + 1);
+    int divided = added & mask >>> 1;
+    int number = head(divided);
+    setHead(divided, Table.NONE);
+    while (number >= 0) {
+      int following = next(number);
+      int bucket = hash(number) & mask;
+      setNext(number, head(bucket));
+      setHead(bucket, number);
+      number = following;
+    }
   }
 
   void remove(int number) {
-    int at = hash(number) & (heads.length - 1);
-    int before = heads[at] - 1;
+    int bucket = bucket(hash(number));
+    int before = head(bucket);
     if (before == number) {
-      heads[at] = next(number) + 1;
+      setHead(bucket, next(number));
     } else {
       while (next(before) != number) {
         before = next(before);
       }
-      links[2 * before + 1] = next(number);
+      setNext(before, next(number));
     }
     size--;
   }
@@ -95,21 +163,28 @@ final class HashChains {
     if (size == 0) {
       return;
     }
-    if (top > heads.length / FIRST + 2) {
-      Arrays.fill(heads, 0);
+    if (top > buckets / FIRST + 2) {
+      clearBuckets();
     } else {
-      for (int number = 0; number < top && 2 * number < links.length; number++) {
-        heads[hash(number) & (heads.length - 1)] = 0;
+      for (int number = 0; number < top && number < capacity; number++) {
+        setHead(bucket(hash(number)), Table.NONE);
       }
     }
     size = 0;
   }
 
+  private void clearBuckets() {
+    Arrays.fill(firstHeads, 0);
+    for (int page = 1; page * PAGE_BUCKETS < buckets; page++) {
+      Arrays.fill(heads[page], 0);
+    }
+  }
+
   /** Returns all entries in ascending order. */
   int[] all() {
     BitSet present = new BitSet();
-    for (int head : heads) {
-      for (int number = head - 1; number >= 0; number = next(number)) {
+    for (int bucket = 0; bucket < buckets; bucket++) {
+      for (int number = head(bucket); number >= 0; number = next(number)) {
         present.set(number);
       }
     }
@@ -123,7 +198,12 @@ final class HashChains {
 
   /** Reinserts {@link #all} entries with new hashes, doubling the buckets if they are full. */
   void rehash(int[] all, IntUnaryOperator hashes) {
-    heads = new int[isFull() ? 2 * heads.length : heads.length];
+    rehash(all, hashes, isFull() ? 2 * buckets : buckets);
+  }
+
+  private void rehash(int[] all, IntUnaryOperator hashes, int count) {
+    resizeBuckets(count);
+    clearBuckets();
     size = 0;
     for (int number : all) {
       add(number, hashes.applyAsInt(number));
@@ -133,9 +213,9 @@ final class HashChains {
   /** Returns the length of the longest chain. */
   int longest() {
     int longest = 0;
-    for (int head : heads) {
+    for (int bucket = 0; bucket < buckets; bucket++) {
       int length = 0;
-      for (int number = head - 1; number >= 0; number = next(number)) {
+      for (int number = head(bucket); number >= 0; number = next(number)) {
         length++;
       }
       longest = Math.max(longest, length);
@@ -143,13 +223,20 @@ final class HashChains {
     return longest;
   }
 
+  /** Returns the heap space of the arrays, with their spare capacity. */
+  long allocatedBytes() {
+    return Integer.BYTES * (2L * capacity + buckets);
+  }
+
   /** Releases excessive capacity. All entries must be less than {@code top}. */
   void trim(int top) {
-    if (Capacity.isExcessive(heads.length / 2, size)) {
-      int[] all = all();
-      heads = new int[2 * Capacity.of(size)];
-      rehash(all, this::hash);
+    if (Capacity.isExcessive(buckets / 2, size)) {
+      rehash(all(), this::hash, 2 * Capacity.of(size));
     }
-    links = Capacity.trim(links, 2 * top);
+    resize(Pages.trimmedCapacity(capacity, top));
+  }
+
+  private int[] linksOf(int number) {
+    return number < ENTRIES ? firstLinks : links[number >>> SHIFT];
   }
 }

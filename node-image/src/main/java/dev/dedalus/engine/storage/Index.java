@@ -1,5 +1,9 @@
 package dev.dedalus.engine.storage;
 
+import static dev.dedalus.engine.storage.Pages.ENTRIES;
+import static dev.dedalus.engine.storage.Pages.MASK;
+import static dev.dedalus.engine.storage.Pages.SHIFT;
+
 import java.util.Arrays;
 import java.util.List;
 
@@ -19,10 +23,7 @@ public final class Index {
   /** The index is suspended after this many times its capacity in removals without a lookup. */
   private static final int REPLACEMENTS = 4;
 
-  private static final int ROWS_FIRST = 8;
-
-  /** The size of a row's links and flag, and of a hash entry, which only some rows have. */
-  public static final long ROW_BYTES = 2 * Integer.BYTES + 1 + HashChains.ENTRY_BYTES;
+  private static final long LINK_BYTES = 2 * Integer.BYTES;
 
   /** The buffer for the key to look up. */
   public final long[] key;
@@ -31,21 +32,23 @@ public final class Index {
   private final int[] columns;
 
   /** The first row of each list, unless the key is empty. */
-  private final HashChains firsts;
+  private final HashChains firsts = new HashChains();
 
   private final AdaptiveHash hasher;
-  private final Growth growth;
 
   /** The first row of the only list if the key is empty. */
   private int firstOfAll = Table.NONE;
 
   /**
    * For each row, the next and then the previous row of its list. The last row has the complement
-   * of the first as its next, and the first row has the last as its previous.
+   * of the first as its next, and the first row has the last as its previous. The previous row is
+   * stored plus 1, and 0 marks a row that is not in the index.
    */
-  private int[] links = new int[2 * ROWS_FIRST];
+  private int[][] links = {new int[2 * Pages.FIRST_ENTRIES]};
 
-  private boolean[] present = new boolean[ROWS_FIRST];
+  private int[] firstLinks = links[0];
+
+  private int capacity = Pages.FIRST_ENTRIES;
   private OrderedIndex[] orders = {};
   private int removalsSinceLookup;
   private boolean suspended;
@@ -60,8 +63,6 @@ public final class Index {
     this.table = table;
     this.columns = columns;
     this.key = new long[columns.length];
-    this.growth = table.assignGrowth();
-    this.firsts = new HashChains(table.assignGrowth(), table.assignGrowth());
     this.hasher = new AdaptiveHash(table, columns, firsts);
   }
 
@@ -97,13 +98,30 @@ public final class Index {
    * since {@link #first}.
    */
   public int next(int row) {
-    return Math.max(links[2 * row], Table.NONE);
+    return Math.max(after(row), Table.NONE);
+  }
+
+  private int after(int row) {
+    return linksOf(row)[2 * (row & MASK)];
+  }
+
+  private void setAfter(int row, int after) {
+    linksOf(row)[2 * (row & MASK)] = after;
+  }
+
+  private int before(int row) {
+    return linksOf(row)[2 * (row & MASK) + 1] - 1;
+  }
+
+  private void setBefore(int row, int before) {
+    linksOf(row)[2 * (row & MASK) + 1] = before + 1;
   }
 
   private boolean isKey(int row) {
-    int from = row * table.width;
+    long[] cells = table.page(row);
+    int from = table.offset(row);
     for (int i = 0; i < columns.length; i++) {
-      if (table.cells[from + columns[i]] != key[i]) {
+      if (cells[from + columns[i]] != key[i]) {
         return false;
       }
     }
@@ -112,7 +130,7 @@ public final class Index {
 
   private boolean isSame(int row, int other) {
     for (int column : columns) {
-      if (table.cells[row * table.width + column] != table.cells[other * table.width + column]) {
+      if (table.cell(row, column) != table.cell(other, column)) {
         return false;
       }
     }
@@ -129,12 +147,13 @@ public final class Index {
 
   /** Indexes a row that was added to the table. */
   public void add(int row) {
-    if (row >= present.length) {
+    if (row >= capacity) {
       makeRoom(row);
     }
-    present[row] = true;
     clear = false;
-    if (!suspended) {
+    if (suspended) {
+      setBefore(row, row);
+    } else {
       link(row);
     }
     for (OrderedIndex order : orders) {
@@ -143,12 +162,16 @@ public final class Index {
   }
 
   private void makeRoom(int row) {
-    int size = growth.capacityFor(row);
-    links = Arrays.copyOf(links, 2 * size);
-    present = Arrays.copyOf(present, size);
-    if (suspended && size > SUSPENDED_ROWS_MAX) {
+    resize(Pages.capacityFor(row));
+    if (suspended && capacity > SUSPENDED_ROWS_MAX) {
       rebuild();
     }
+  }
+
+  private void resize(int rows) {
+    links = Pages.resize(links, capacity, rows, 2, int[]::new);
+    firstLinks = links[0];
+    capacity = rows;
   }
 
   private void link(int row) {
@@ -169,48 +192,46 @@ public final class Index {
   }
 
   private int startList(int row) {
-    links[2 * row] = ~row;
-    links[2 * row + 1] = row;
+    setAfter(row, ~row);
+    setBefore(row, row);
     return row;
   }
 
   /** Appends a row to a list, and returns the first row of that list. */
   private int append(int first, int row) {
-    int last = links[2 * first + 1];
-    links[2 * last] = row;
-    links[2 * row] = ~first;
-    links[2 * row + 1] = last;
-    links[2 * first + 1] = row;
+    int last = before(first);
+    setAfter(last, row);
+    setAfter(row, ~first);
+    setBefore(row, last);
+    setBefore(first, row);
     return first;
   }
 
   /** Removes a row from the index. */
   public void remove(int row) {
-    present[row] = false;
     if (!suspended) {
       unlink(row);
     }
+    setBefore(row, Table.NONE);
     for (OrderedIndex order : orders) {
       order.remove(row);
     }
   }
 
   private void unlink(int row) {
-    int after = links[2 * row];
-    int before = links[2 * row + 1];
-    if (links[2 * before] >= 0) {
-      links[2 * before] = after;
-      links[2 * (after < 0 ? ~after : after) + 1] = before;
+    int after = after(row);
+    int before = before(row);
+    if (after(before) >= 0) {
+      setAfter(before, after);
+      setBefore(after < 0 ? ~after : after, before);
     } else {
       replaceFirst(row, after);
       if (after >= 0) {
-        links[2 * after + 1] = before;
-        links[2 * before] = ~after;
+        setBefore(after, before);
+        setAfter(before, ~after);
       }
     }
-    suspended =
-        present.length <= SUSPENDED_ROWS_MAX
-            && ++removalsSinceLookup > REPLACEMENTS * present.length;
+    suspended = capacity <= SUSPENDED_ROWS_MAX && ++removalsSinceLookup > REPLACEMENTS * capacity;
   }
 
   /** Replaces the first row of a list by its successor, which is negative if there is none. */
@@ -235,9 +256,9 @@ public final class Index {
     }
     suspended = false;
     firstOfAll = Table.NONE;
-    firsts.clear(present.length);
-    for (int row = 0; row < present.length; row++) {
-      if (present[row]) {
+    firsts.clear(capacity);
+    for (int row = 0; row < capacity; row++) {
+      if (has(row)) {
         link(row);
       }
     }
@@ -261,7 +282,7 @@ public final class Index {
 
   /** Whether a row is in the index. */
   boolean has(int row) {
-    return row < present.length && present[row];
+    return row < capacity && before(row) >= 0;
   }
 
   /** Returns the number of distinct keys, as of the last time that it was not suspended. */
@@ -281,21 +302,46 @@ public final class Index {
       clear = true;
       firstOfAll = Table.NONE;
       firsts.clear(table.top);
-      Arrays.fill(present, 0, Math.min(table.top, present.length), false);
+      for (int row = Math.min(table.top, capacity) - 1; row >= 0; row--) {
+        setBefore(row, Table.NONE);
+      }
     }
+  }
+
+  /** Returns the most heap space that a row takes in this index and in its ordered indexes. */
+  public long rowBytes() {
+    return LINK_BYTES
+        + (columns.length == 0 ? 0 : HashChains.ENTRY_BYTES)
+        + orders.length * OrderedIndex.ROW_BYTES;
+  }
+
+  /** Returns the heap space of the arrays, with their spare capacity. */
+  long allocatedBytes() {
+    long bytes = capacity * LINK_BYTES + firsts.allocatedBytes();
+    for (OrderedIndex order : orders) {
+      bytes += order.allocatedBytes();
+    }
+    return bytes;
   }
 
   /** Releases the capacity that the table no longer needs. */
   void trim() {
-    if (!Capacity.isExcessive(present.length, table.top)) {
+    for (OrderedIndex order : orders) {
+      order.trim();
+    }
+    int trimmed = Pages.trimmedCapacity(capacity, table.top);
+    if (trimmed == capacity) {
       return;
     }
     if (suspended) {
       // The chains still hold rows that were removed since the suspension.
       rebuild();
     }
-    present = Capacity.trim(present, table.top);
-    links = Arrays.copyOf(links, 2 * present.length);
+    resize(trimmed);
     firsts.trim(table.top);
+  }
+
+  private int[] linksOf(int row) {
+    return row < ENTRIES ? firstLinks : links[row >>> SHIFT];
   }
 }

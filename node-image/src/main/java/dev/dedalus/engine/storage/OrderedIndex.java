@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrderedIndex {
   /** The size of a row's pointer to its block, and of its entry in a block that is half full. */
-  private static final long ROW_BYTES = 3 * Integer.BYTES;
+  static final long ROW_BYTES = 3 * Integer.BYTES;
 
   /** The number of rows that a scan may read without counting as long. */
   public static final int SHORT_SCAN_ROWS = 32;
@@ -32,7 +32,6 @@ public final class OrderedIndex {
 
   private final Table table;
   private final Index hashed;
-  private final Growth growth;
   private RowOrder order;
   private long[] least;
   private boolean eager;
@@ -52,7 +51,6 @@ public final class OrderedIndex {
     this.hashed = hashed;
     this.order = order;
     this.least = new long[order.width()];
-    this.growth = table.assignGrowth();
   }
 
   /** Makes this index serve another order too, if one of the two starts with the other. */
@@ -124,7 +122,7 @@ public final class OrderedIndex {
       return;
     }
     if (rows == null) {
-      rows = new SortedRows(order, growth);
+      rows = new SortedRows(order);
     }
     for (int added = 0; added < count && covered < table.top; covered++) {
       if (hashed.has(covered)) {
@@ -175,9 +173,9 @@ public final class OrderedIndex {
     covered = 0;
   }
 
-  /** Returns the heap space of the complete index, so that it depends only on the rows. */
-  public long usedBytes() {
-    return table.size() * ROW_BYTES;
+  /** Returns the heap space of the rows that have been sorted, with the spare capacity. */
+  long allocatedBytes() {
+    return rows == null ? 0 : rows.allocatedBytes();
   }
 
   /** Returns the number of rows that scans have read, without those of binary searches. */
@@ -186,7 +184,7 @@ public final class OrderedIndex {
   }
 
   /** Releases the capacity that the table no longer needs. */
-  public void trim() {
+  void trim() {
     if (rows != null) {
       rows.trim(table.top);
     }

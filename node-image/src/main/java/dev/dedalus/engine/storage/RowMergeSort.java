@@ -46,7 +46,8 @@ public final class RowMergeSort {
   }
 
   private int compare(int left, int right) {
-    return order.compare(table.cells, left * table.width, table.cells, right * table.width);
+    return order.compare(
+        table.page(left), table.offset(left), table.page(right), table.offset(right));
   }
 
   /** Releases excessive capacity. */

@@ -61,7 +61,7 @@ public final class RowOrder {
 
   /** Returns the value that a row has at a position of a probe. */
   long value(int row, int at) {
-    long cell = table.cells[row * table.width + leaves[at]];
+    long cell = table.cell(row, leaves[at]);
     return at >= keyWidth && directions[at - keyWidth] == Direction.NEGATED ? -cell : cell;
   }
 
@@ -74,16 +74,16 @@ public final class RowOrder {
   long prefetch(int[] rows, int from, int to, int step) {
     long sum = 0;
     for (int i = from; i < to; i += step) {
-      sum += table.cells[rows[i] * table.width + leaves[keyWidth]];
+      sum += table.cell(rows[i], leaves[keyWidth]);
     }
     if (columns[0].kind() == LeafColumn.Kind.TEXT) {
       BlobPool blobs = codec.blobs();
       for (int i = from; i < to; i += step) {
-        int handle = (int) table.cells[rows[i] * table.width + leaves[keyWidth]];
+        int handle = (int) table.cell(rows[i], leaves[keyWidth]);
         sum += blobs.offset(handle) + blobs.length(handle);
       }
       for (int i = from; i < to; i += step) {
-        int handle = (int) table.cells[rows[i] * table.width + leaves[keyWidth]];
+        int handle = (int) table.cell(rows[i], leaves[keyWidth]);
         sum += blobs.length(handle) == 0 ? 0 : blobs.page(handle)[blobs.offset(handle)];
       }
     }

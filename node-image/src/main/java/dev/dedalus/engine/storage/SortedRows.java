@@ -26,7 +26,6 @@ final class SortedRows {
   long prefetched;
 
   private final RowOrder order;
-  private final Growth growth;
   private final long[] probe;
   private final Cursor place = new Cursor();
   private final List<Block> blocks = new ArrayList<>();
@@ -34,7 +33,9 @@ final class SortedRows {
   /** The first row of each block. */
   private int[] firstRows = new int[1];
 
-  private @Nullable Block[] blockOfRow = new Block[0];
+  private @Nullable Block[][] blockOfRow = {new Block[Pages.FIRST_ENTRIES]};
+
+  private int capacity = Pages.FIRST_ENTRIES;
 
   /** The block that was removed last, so that a queue of constant length does not allocate. */
   private @Nullable Block spare;
@@ -66,9 +67,8 @@ final class SortedRows {
     }
   }
 
-  SortedRows(RowOrder order, Growth growth) {
+  SortedRows(RowOrder order) {
     this.order = order;
-    this.growth = growth;
     this.probe = new long[order.width()];
   }
 
@@ -134,8 +134,8 @@ final class SortedRows {
 
   /** Inserts a row after those that equal it. */
   void add(int row) {
-    if (row >= blockOfRow.length) {
-      blockOfRow = Arrays.copyOf(blockOfRow, growth.capacityFor(Math.max(row, BLOCK_ROWS)));
+    if (row >= capacity) {
+      resize(Pages.capacityFor(row));
     }
     order.read(row, probe);
     Block last = blocks.isEmpty() ? null : blocks.getLast();
@@ -162,13 +162,22 @@ final class SortedRows {
     System.arraycopy(block.rows, at, block.rows, at + 1, block.size - at);
     block.rows[at] = row;
     block.size++;
-    blockOfRow[row] = block;
+    setBlock(row, block);
+  }
+
+  private void setBlock(int row, @Nullable Block block) {
+    blockOfRow[row >>> Pages.SHIFT][row & Pages.MASK] = block;
+  }
+
+  private void resize(int rows) {
+    blockOfRow = Pages.resize(blockOfRow, capacity, rows, 1, Block[]::new);
+    capacity = rows;
   }
 
   /** Removes a row. Its cells must still be in the table. */
   void remove(int row) {
-    Block block = Objects.requireNonNull(blockOfRow[row]);
-    blockOfRow[row] = null;
+    Block block = Objects.requireNonNull(blockOfRow[row >>> Pages.SHIFT][row & Pages.MASK]);
+    setBlock(row, null);
     if (block.size == 1) {
       removeBlock(numberOf(block));
       return;
@@ -197,7 +206,7 @@ final class SortedRows {
   private void move(Block from, int first, Block to) {
     for (int at = first; at < from.size; at++) {
       to.rows[to.size++] = from.rows[at];
-      blockOfRow[from.rows[at]] = to;
+      setBlock(from.rows[at], to);
     }
     from.size = first;
   }
@@ -246,8 +255,11 @@ final class SortedRows {
 
   /** Releases excessive capacity. All rows must have numbers less than {@code top}. */
   void trim(int top) {
-    if (Capacity.isExcessive(blockOfRow.length, top)) {
-      blockOfRow = Arrays.copyOf(blockOfRow, Capacity.of(top));
-    }
+    resize(Pages.trimmedCapacity(capacity, top));
+  }
+
+  /** Returns the heap space of the blocks, and of the rows' pointers to them. */
+  long allocatedBytes() {
+    return Integer.BYTES * ((long) blocks.size() * BLOCK_ROWS + capacity);
   }
 }

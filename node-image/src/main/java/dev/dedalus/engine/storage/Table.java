@@ -1,33 +1,33 @@
 package dev.dedalus.engine.storage;
 
-import java.util.Arrays;
+import static dev.dedalus.engine.storage.Pages.ENTRIES;
+import static dev.dedalus.engine.storage.Pages.MASK;
+import static dev.dedalus.engine.storage.Pages.SHIFT;
+
 import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /**
- * A hash set of rows, each a fixed number of 64-bit columns in one flat array. A row is identified
+ * A hash set of rows, each a fixed number of 64-bit columns in {@link Pages}. A row is identified
  * by a number, which is reused after the row is removed. To find or add a row, write it to {@link
  * #key} first.
  */
-public final class Table {
+public final class Table implements StoredRows {
   /** The row number that means no row. */
   public static final int NONE = -1;
-
-  private static final int ROWS_FIRST = 8;
 
   /** The buffer for the row to find or add. */
   public final long[] key;
 
   public final int width;
 
-  /** All rows, one after the other. */
-  public long[] cells;
-
   /** All row numbers in use are less than this. */
   public int top;
 
-  private int growthsAssigned;
-  private final HashChains chains = new HashChains(assignGrowth(), assignGrowth());
+  private long[][] pages;
+  private long[] firstPage;
+  private int capacity = Pages.FIRST_ENTRIES;
+  private final HashChains chains = new HashChains();
   private final AdaptiveHash hasher;
   private final IntList free = new IntList();
 
@@ -40,13 +40,29 @@ public final class Table {
   public Table(int width) {
     this.width = width;
     this.key = new long[width];
-    this.cells = new long[width * ROWS_FIRST];
+    this.firstPage = new long[width * capacity];
+    this.pages = new long[][] {firstPage};
     this.hasher = new AdaptiveHash(this, IntStream.range(0, width).toArray(), chains);
   }
 
-  /** Returns the growth for another array that has an entry for each row of this table. */
-  public Growth assignGrowth() {
-    return Growth.ofTableArray(growthsAssigned++);
+  @Override
+  public long[] page(int row) {
+    return row < ENTRIES ? firstPage : pages[row >>> SHIFT];
+  }
+
+  @Override
+  public int offset(int row) {
+    return (row & MASK) * width;
+  }
+
+  /** Returns one leaf of a row. */
+  public long cell(int row, int leaf) {
+    return page(row)[offset(row) + leaf];
+  }
+
+  /** Copies a row to the start of an array, such as the key of another table. */
+  public void copy(int row, long[] to) {
+    System.arraycopy(page(row), offset(row), to, 0, width);
   }
 
   /** The number of the row that {@link #key} holds, or {@link #NONE}. */
@@ -65,7 +81,8 @@ public final class Table {
   }
 
   private boolean isSame(int row, long[] other, int from) {
-    int at = row * width;
+    long[] cells = page(row);
+    int at = offset(row);
     for (int i = 0; i < width; i++) {
       if (cells[at + i] != other[from + i]) {
         return false;
@@ -103,20 +120,17 @@ public final class Table {
    */
   public int append(long[] other, int from) {
     int row = free.size > 0 ? free.items[--free.size] : top++;
-    if (row * width == cells.length) {
-      makeRoom();
+    if (row == capacity) {
+      resize(Pages.capacityFor(row));
     }
-    System.arraycopy(other, from, cells, row * width, width);
+    System.arraycopy(other, from, page(row), offset(row), width);
     return row;
   }
 
-  private void makeRoom() {
-    if (2L * cells.length > Integer.MAX_VALUE - Long.BYTES) {
-      throw new IllegalStateException("more than " + (top - 1) + " rows of " + width + " columns");
-    }
-    if (width > 0) {
-      cells = Arrays.copyOf(cells, 2 * cells.length);
-    }
+  private void resize(int rows) {
+    pages = Pages.resize(pages, capacity, rows, width, long[]::new);
+    firstPage = pages[0];
+    capacity = rows;
   }
 
   /** Removes a row. */
@@ -140,7 +154,7 @@ public final class Table {
 
   /** Whether the next row makes the table grow. */
   public boolean isFull() {
-    return top * width == cells.length && free.size == 0;
+    return top == capacity && free.size == 0;
   }
 
   /** Hashes the appended rows and drops their duplicates. The remaining rows get new numbers. */
@@ -148,7 +162,7 @@ public final class Table {
     int appended = top;
     clear();
     for (int row = 0; row < appended; row++) {
-      add(cells, row * width);
+      add(page(row), offset(row));
     }
   }
 
@@ -158,9 +172,22 @@ public final class Table {
   }
 
   /** Returns the heap space that the rows occupy, with their entries in the given indexes. */
-  public long usedBytes(int indexes) {
-    return size()
-        * ((long) width * Long.BYTES + HashChains.ENTRY_BYTES + indexes * Index.ROW_BYTES);
+  public long usedBytes(Index... indexes) {
+    long rowBytes = (long) width * Long.BYTES + HashChains.ENTRY_BYTES;
+    for (Index index : indexes) {
+      rowBytes += index.rowBytes();
+    }
+    return size() * rowBytes;
+  }
+
+  /** Like {@link #usedBytes}, but with the space of deleted rows and the spare capacity. */
+  public long allocatedBytes(Index... indexes) {
+    long bytes =
+        (long) capacity * width * Long.BYTES + chains.allocatedBytes() + free.allocatedBytes();
+    for (Index index : indexes) {
+      bytes += index.allocatedBytes();
+    }
+    return bytes;
   }
 
   /**
@@ -173,9 +200,7 @@ public final class Table {
         && (size() <= sizeAtTrim / 2 || removalsSinceTrim >= top / 2)) {
       lowerTop();
     }
-    if (width > 0 && Capacity.isExcessive(cells.length / width, top)) {
-      cells = Arrays.copyOf(cells, Capacity.of(top) * width);
-    }
+    resize(Pages.trimmedCapacity(capacity, top));
     chains.trim(top);
     free.trim();
     for (Index index : indexes) {

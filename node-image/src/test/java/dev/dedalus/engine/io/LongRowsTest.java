@@ -175,7 +175,7 @@ class LongRowsTest {
       for (int i = 0; i < 2; i++, taken++) {
         assertEquals(
             row(taken, taken),
-            codec.row(types, 0, types.types().size(), table.cells, i * table.width));
+            codec.row(types, 0, types.types().size(), table.page(i), table.offset(i)));
       }
       var _ = arrivals.endTick();
       inbox.retainBlobs();

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class AdaptiveHashTest {
   private final Table table = new Table(3);
-  private final HashChains chains = new HashChains(new Growth(0), new Growth(0));
+  private final HashChains chains = new HashChains();
   private final AdaptiveHash hasher = new AdaptiveHash(table, new int[] {0, 1, 2}, chains);
 
   @Test
@@ -60,6 +60,16 @@ class AdaptiveHashTest {
       rows.add(add(0, slot, 0));
     }
     assertTrue(hasher.isRing());
+  }
+
+  @Test
+  void aLargeTableHashesAllLeaves() {
+    for (long slot = 0; slot < AdaptiveHash.RING_ROWS_MAX; slot++) {
+      add(0, slot, 0);
+    }
+    assertTrue(hasher.isRing());
+    add(0, AdaptiveHash.RING_ROWS_MAX, 0);
+    assertFalse(hasher.isRing());
   }
 
   private int add(long... leaves) {

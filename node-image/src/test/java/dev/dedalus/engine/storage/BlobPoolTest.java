@@ -40,12 +40,23 @@ class BlobPoolTest {
 
   @Test
   void aLargeBlobTakesExactlyItsSizeUntilItIsFreed() {
+    long empty = pool.allocatedBytes();
     int handle = add(17_000_000);
     assertEquals(17_000_000, pool.page(handle).length);
-    assertEquals(17_000_000, (double) pool.allocatedBytes(), 100);
+    assertEquals(empty + 17_000_000, pool.allocatedBytes());
     release(handle);
     pool.sweep();
-    assertEquals(0, pool.allocatedBytes());
+    assertEquals(empty, pool.allocatedBytes());
+  }
+
+  @Test
+  void aSmallBlobWastesLessThanAnEighthOrAWord() {
+    for (int size = 1; size <= BlockAllocator.SMALL_BYTES_MAX; size++) {
+      int handle = pool.intern(new byte[size]);
+      long waste = pool.blockBytes() - pool.length(handle);
+      assertTrue(waste >= 0 && waste < Math.max(Long.BYTES, size / 8.0), "size " + size);
+      pool.sweep();
+    }
   }
 
   private int add(int size) {

@@ -10,8 +10,10 @@ import java.nio.ByteBuffer;
 import java.util.LongSummaryStatistics;
 import org.junit.jupiter.api.Test;
 
+/** A table, its indexes and its blobs grow and shrink together. */
 class GrowthTest {
   private static final int BATCH = 1_000;
+  private static final int LARGE = HashChains.DOUBLED_BUCKETS_MAX;
 
   private final Table table = new Table(3);
   private final Index byOffset = new Index(table, new int[] {0});
@@ -20,60 +22,59 @@ class GrowthTest {
   private final ByteBuffer payload = ByteBuffer.allocate(Integer.BYTES);
 
   @Test
-  void capacitiesStayWithinWhatTheMemoryLimitsAssume() {
-    for (int number = 0; number < 20; number++) {
-      assertBounded(Growth.ofTableArray(number));
-    }
-    assertBounded(Growth.BLOB_FIELDS);
-    assertBounded(Growth.BLOB_LINKS);
-  }
-
-  private static void assertBounded(Growth growth) {
-    int copies = 0;
-    for (int full = 8; full < 1 << 28; copies++) {
-      int next = growth.capacityFor(full);
-      assertTrue(next > full && next <= 2 * full, full + " grows to " + next);
-      assertTrue(next < 1.25 * Integer.highestOneBit(next), "capacity " + next);
-      full = next;
-    }
-    assertEquals(26, copies, "one copy for each doubling, and one to enter the phase");
-  }
-
-  @Test
-  void noBatchAllocatesMoreThanAQuarterOfADoubling() {
+  void aLargeTableAllocatesOnlyPages() {
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    append(3 * Growth.STAGGERED_MIN / 2);
+    append(LARGE);
     LongSummaryStatistics bytes = new LongSummaryStatistics();
-    while (table.size() < 3 * Growth.STAGGERED_MIN) {
+    while (table.size() < 5 * LARGE / 2) {
       long before = threads.getCurrentThreadAllocatedBytes();
       append(BATCH);
       bytes.accept(threads.getCurrentThreadAllocatedBytes() - before);
     }
-    assertTrue(bytes.getMax() < bytes.getSum() / 4, bytes.toString());
+    assertTrue(bytes.getMax() < 1_000_000, bytes.toString());
+    long used = table.usedBytes(byOffset, bySlot) + blobs.usedBytes();
+    long allocated = table.allocatedBytes(byOffset, bySlot) + blobs.allocatedBytes();
+    assertEquals((double) used, (double) allocated, used / 100.0);
     assertAllFound();
   }
 
   @Test
   void aTableThatHasShrunkGrowsAgain() {
-    append(3 * Growth.STAGGERED_MIN);
-    for (int row = table.top - 1; row >= Growth.STAGGERED_MIN / 2; row--) {
+    append(9 * LARGE / 4);
+    for (int row = table.top - 1; row >= LARGE / 8; row--) {
       byOffset.remove(row);
       bySlot.remove(row);
       table.remove(row);
     }
     table.trim(byOffset, bySlot);
-    assertEquals(Growth.STAGGERED_MIN * table.width, table.cells.length);
-    append(2 * Growth.STAGGERED_MIN);
+    assertTrue(table.allocatedBytes(byOffset, bySlot) < 2 * table.usedBytes(byOffset, bySlot));
     assertAllFound();
+    append(LARGE);
+    assertAllFound();
+  }
+
+  @Test
+  void aTableWithSplitBucketsCanBeClearedAndRefilled() {
+    append(LARGE + BATCH);
+    for (int rows : new int[] {BATCH, LARGE + 2 * BATCH}) {
+      byOffset.clear();
+      bySlot.clear();
+      table.clear();
+      append(rows);
+      assertEquals(rows, table.rows().length);
+      assertAllFound();
+    }
   }
 
   private void append(int rows) {
     for (int i = 0; i < rows; i++) {
       setKey(table.size());
       int row = table.add();
+      blobs.retain((int) table.key[2]);
       byOffset.add(row);
       bySlot.add(row);
     }
+    blobs.sweep();
   }
 
   private void setKey(int row) {

@@ -37,8 +37,7 @@ class SortedRowsTest {
               List.of(
                   new RowOrder.Sorted(
                       0, LeafColumn.of(Type.Basic.INT).getFirst(), RowOrder.Direction.ASCENDING)),
-              codec),
-          table.assignGrowth());
+              codec));
   private final List<Integer> rows = new ArrayList<>();
 
   @Test
@@ -82,8 +81,7 @@ class SortedRowsTest {
   }
 
   private void check() {
-    rows.sort(
-        Comparator.comparingLong(this::value).thenComparingLong(row -> table.cells[2 * row + 1]));
+    rows.sort(Comparator.comparingLong(this::value).thenComparingLong(row -> table.cell(row, 1)));
     assertEquals(rows, from(Long.MIN_VALUE, false));
     for (int i = 0; i < rows.size(); i += SortedRows.BLOCK_ROWS) {
       long bound = value(rows.get(i));
@@ -93,7 +91,7 @@ class SortedRowsTest {
   }
 
   private long value(int row) {
-    return table.cells[2 * row];
+    return table.cell(row, 0);
   }
 
   private List<Integer> from(long bound, boolean after) {
