@@ -65,7 +65,13 @@ final class Compaction {
       throws IOException {
     try {
       long bytes =
-          merge(before, BlockAddress.startOf(first), BlockAddress.startOf(next), firstBlock, false);
+          merge(
+              before,
+              rowsOf(before),
+              BlockAddress.startOf(first),
+              BlockAddress.startOf(next),
+              firstBlock,
+              false);
       disk.rename(MERGED, WalFileNames.snapshot(next));
       disk.force();
       return bytes;
@@ -74,16 +80,29 @@ final class Compaction {
     }
   }
 
+  /** Returns a filter with the rows of a snapshot, or an empty filter. */
+  OlderRows rowsOf(Optional<Long> snapshot) throws IOException {
+    if (snapshot.isEmpty()) {
+      return OlderRows.sizedFor(0, memoryBytes);
+    }
+    String name = WalFileNames.snapshot(snapshot.get());
+    OlderRows rows = OlderRows.sizedFor(disk.size(name), memoryBytes);
+    RowSorter.noteRows(disk, name, rows);
+    return rows;
+  }
+
   /**
-   * Writes the last change of each row in a range of blocks, including deletions. The file is not
-   * fsynced.
+   * Writes the last change of each row in a range of blocks. The file is not fsynced.
    *
+   * @param copied the rows that the receiver may have; deletions of other rows are omitted. The
+   *     written rows are added.
    * @param to the name of the output file
    */
-  void changes(BlockAddress first, BlockAddress next, HeaderBlock firstBlock, String to)
+  void changes(
+      OlderRows copied, BlockAddress first, BlockAddress next, HeaderBlock firstBlock, String to)
       throws IOException {
     try {
-      var _ = merge(Optional.empty(), first, next, firstBlock, true);
+      var _ = merge(Optional.empty(), copied, first, next, firstBlock, true);
       disk.rename(MERGED, to);
     } finally {
       disk.delete(MERGED);
@@ -92,13 +111,14 @@ final class Compaction {
 
   private long merge(
       Optional<Long> before,
+      OlderRows older,
       BlockAddress first,
       BlockAddress next,
       HeaderBlock firstBlock,
       boolean withGone)
       throws IOException {
     try {
-      List<Run> runs = sort(before, first, next, withGone);
+      List<Run> runs = sort(older, first, next);
       while (runs.size() > 2 && runs.stream().mapToLong(Run::readerBytes).sum() > memoryBytes) {
         runs = mergeNeighbours(runs);
       }
@@ -115,22 +135,14 @@ final class Compaction {
     }
   }
 
-  private List<Run> sort(
-      Optional<Long> before, BlockAddress first, BlockAddress next, boolean withGone)
+  private List<Run> sort(OlderRows older, BlockAddress first, BlockAddress next)
       throws IOException {
-    Optional<String> snapshot = before.map(WalFileNames::snapshot);
-    long snapshotBytes = snapshot.isPresent() ? disk.size(snapshot.get()) : 0;
-    latest.start(
-        memoryBytes,
-        withGone ? OlderRows.unknown() : OlderRows.sizedFor(snapshotBytes, memoryBytes));
+    latest.start(memoryBytes, older);
     try {
       RowSorter sorter =
           new RowSorter(
               latest,
               rowBytesMax -> new BlockWriter(disk, newRun(rowBytesMax).name(), HeaderBlock.EMPTY));
-      if (snapshot.isPresent()) {
-        sorter.startAfter(disk, snapshot.get());
-      }
       sorter.add(disk, first, next);
       sorter.flush();
     } finally {

@@ -39,6 +39,9 @@ final class CompactionScheduler {
   /** The first block that the last copy does not include. */
   private BlockAddress uncopied = BlockAddress.startOf(NONE);
 
+  /** The rows that the last copy and its deltas may have given to their receiver. */
+  private OlderRows copied = OlderRows.unknown();
+
   private String whyNotRetained = NO_COPY;
   private boolean hasDeleted;
 
@@ -230,6 +233,7 @@ final class CompactionScheduler {
     active = next;
     retainedFrom = NONE;
     compact();
+    copied = compaction.rowsOf(Optional.of(next));
     retainedFrom = next;
     uncopied = BlockAddress.startOf(next);
     return disk.open(WalFileNames.snapshot(next));
@@ -252,7 +256,7 @@ final class CompactionScheduler {
     if (retainedFrom == NONE) {
       throw new IOException(whyNotRetained);
     }
-    compaction.changes(uncopied, end, header, CHANGES);
+    compaction.changes(copied, uncopied, end, header, CHANGES);
     retainedFrom = end.log();
     uncopied = end;
     return disk.open(CHANGES);
@@ -262,6 +266,7 @@ final class CompactionScheduler {
   void endCopies() {
     retainedFrom = NONE;
     whyNotRetained = NO_COPY;
+    copied = OlderRows.unknown();
     try {
       disk.delete(CHANGES);
     } catch (IOException failed) {

@@ -69,8 +69,8 @@ final class LatestChanges {
     return count == 0 || size + length + (long) count * ENTRY_BYTES <= memoryBytes;
   }
 
-  /** Records the rows of a block that precedes all changes. */
-  void addOlder(WireInput body) {
+  /** Adds the rows of a snapshot's block to a filter. */
+  static void addRows(WireInput body, OlderRows older) {
     ChangeCursor rows = new ChangeCursor(body);
     for (int start = body.position(); rows.next(); start = rows.end()) {
       older.add(hash(body.array(), start, rows.end()));

@@ -3,8 +3,8 @@ package dev.dedalus.wal;
 import java.util.Arrays;
 
 /**
- * A Bloom filter, with one hash function, of the rows that the older files of a compaction contain.
- * A false positive only makes the compaction sort a deletion that has no effect.
+ * A Bloom filter, with one hash function, of the rows that the older files of a compaction or of a
+ * copy contain. A false positive only retains a deletion that has no effect.
  */
 final class OlderRows {
   private static final int BITS_MIN = 1 << 19;
@@ -25,7 +25,7 @@ final class OlderRows {
     return new OlderRows(Integer.highestOneBit(bits) / Long.SIZE);
   }
 
-  /** Creates the filter for a delta, whose receiver may have any row. */
+  /** Creates a filter that may contain any row. */
   static OlderRows unknown() {
     OlderRows all = new OlderRows(1);
     Arrays.fill(all.words, -1);

@@ -34,9 +34,14 @@ final class RowSorter {
     this.changes = changes;
   }
 
-  /** Notes the rows of the snapshot that the segments follow. Call this before {@link #add}. */
-  void startAfter(Disk disk, String snapshot) throws IOException {
-    read(disk, snapshot, BlockAddress.startOf(0), Long.MAX_VALUE, changes::addOlder);
+  /** Adds the rows of a snapshot to a filter. */
+  static void noteRows(Disk disk, String snapshot, OlderRows to) throws IOException {
+    read(
+        disk,
+        snapshot,
+        BlockAddress.startOf(0),
+        Long.MAX_VALUE,
+        body -> LatestChanges.addRows(body, to));
   }
 
   /** Adds the changes from one block up to another, which must be newer than all added before. */

@@ -327,9 +327,9 @@ public final class WriteAheadLog implements Closeable {
    * Copies the changes since the last copy or the last call of this method, in the background.
    * Clients wait for the last delta of a migration, so this starts no segment and needs no fsync.
    *
-   * @return a future file with each row that was inserted or deleted. The future fails if the
-   *     changes exceed 1 GiB or the disk's space, or if {@link #endCopies} was called; the WAL
-   *     remains usable.
+   * @return a future file with each row that was inserted or deleted, except most rows that were
+   *     both. The future fails if the changes exceed 1 GiB or the disk's space, or if {@link
+   *     #endCopies} was called; the WAL remains usable.
    */
   public CompletableFuture<Disk.DiskFile> changes() {
     BlockAddress end = active.end();

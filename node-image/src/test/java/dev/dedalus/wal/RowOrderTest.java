@@ -56,8 +56,9 @@ class RowOrderTest {
   @Test
   void aDeletionIsKeptOnlyIfAnOlderFileMayHaveItsRow() throws Exception {
     LatestChanges changes = new LatestChanges();
-    changes.start(1 << 20, OlderRows.sizedFor(0, 1 << 20));
-    changes.addOlder(changesOf(0, true));
+    OlderRows older = OlderRows.sizedFor(0, 1 << 20);
+    LatestChanges.addRows(changesOf(0, true), older);
+    changes.start(1 << 20, older);
     changes.add(changesOf(1, true), Assertions::fail);
     changes.clear();
 

@@ -444,6 +444,43 @@ class WriteAheadLogTest {
     assertEquals(Reason.TRUNCATED, failure(shorter));
   }
 
+  @Test
+  void aDeltaOmitsRowsThatItsReceiverNeverHad() throws IOException {
+    WriteAheadLog log = open(new SimulatedDisk(512, 0), OWNER);
+    ChangeBuffer changes = new ChangeBuffer();
+    changeRow(changes, 0, true);
+    log.write(changes, 7);
+    log.copy().join().close();
+    Set<Long> received = new TreeSet<>(Set.of(0L));
+    for (long first = 0; first < 3_000; first += 1_000) {
+      for (long version = first; version < first + 1_000; version++) {
+        changeRow(changes, version, false);
+        changeRow(changes, version + 1, true);
+      }
+      log.write(changes, 7);
+      assertTrue(applyDelta(log, received) < 10);
+      assertEquals(Set.of(first + 1_000), received);
+    }
+  }
+
+  private static void changeRow(ChangeBuffer changes, long number, boolean comes) {
+    changes.begin(0, comes).writeLongLE(number);
+    changes.end();
+  }
+
+  /** Returns the number of changes in the delta. */
+  private static int applyDelta(WriteAheadLog log, Set<Long> to) throws IOException {
+    int count = 0;
+    try (SortedRowReader delta =
+        new SortedRowReader(new SingleFileDisk(log.changes().join()), SingleFileDisk.NAME, 0)) {
+      for (; delta.next(); count++) {
+        long number = delta.row().row().readLongLe();
+        var _ = delta.row().comes() ? to.add(number) : to.remove(number);
+      }
+    }
+    return count;
+  }
+
   private SimulatedDisk endingWithARowOf(int bytes) throws IOException {
     SimulatedDisk disk = new SimulatedDisk(512, 0);
     WriteAheadLog log =
