@@ -422,7 +422,7 @@ class WriteAheadLogTest {
   void aSegmentForOneLargeBlockHasRoomForItsEndBlock() throws IOException {
     for (int bytes = 20_000; bytes < 20_000 + BlockFormat.SECTOR; bytes += 17) {
       SimulatedDisk disk = endingWithARowOf(bytes);
-      long sectors = 2 + Math.ceilDiv(blockBytes(bytes), BlockFormat.SECTOR);
+      long sectors = 2L + Math.ceilDiv(blockBytes(bytes), BlockFormat.SECTOR);
       assertEquals(sectors * BlockFormat.SECTOR, disk.size(WalFileNames.log(2)));
       assertEquals(Set.of("0:1"), rows(open(disk, OWNER)));
     }
@@ -432,7 +432,7 @@ class WriteAheadLogTest {
   void aSegmentThatAReleaseMadeTooShortOpensWhole() throws IOException {
     int bytes = 40 * BlockFormat.SECTOR;
     long released =
-        BlockFormat.HEAD + OWNER.write(7).length() + blockBytes(bytes) + 2 * BlockFormat.SECTOR;
+        BlockFormat.HEAD + OWNER.write(7).length() + blockBytes(bytes) + 2L * BlockFormat.SECTOR;
     SimulatedDisk disk = endingWithARowOf(bytes);
     assertTrue(released < disk.size(WalFileNames.log(2)));
     disk.truncate(WalFileNames.log(2), (int) released);
