@@ -43,7 +43,8 @@ class AutoscaleE2E {
         workload: {requests: [{name: put, payloadBytes: 16}]}
         goals: {autoscale: {minPods: 6, maxPods: %d}}
         pods: {resources: {limits: {cpu: 300m}}}\
-      """;
+      """
+          .formatted(PODS_MAX);
 
   private final TestCluster cluster;
   private final KeyValues store;
@@ -66,7 +67,7 @@ class AutoscaleE2E {
 
   @Test
   void podsFollowTheLoad() throws Exception {
-    store.apply(NAME, SPEC.formatted(PODS_MAX));
+    store.apply(NAME, SPEC);
     store.kubectl("wait", "--for=condition=Ready", "ded/" + NAME, "--timeout=290s");
     String address = store.kubectl("get", "service", NAME, "--output=jsonpath={.spec.clusterIP}");
     int before = pods();
