@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -171,13 +171,16 @@ class QuotaIT {
   @Test
   void aFullQueueCanBeDrained() throws Exception {
     Value queue = Value.of("jobs");
-    Value body = Value.of("x".repeat(100_000));
+    // Equal bodies would share their memory.
+    IntFunction<Value> body = job -> Value.of(String.format("%08d", job).repeat(12_500));
     try (Running running = start("crds/samples/queue.yaml");
         DedalusClient client = connect(running)) {
-      BooleanSupplier push =
-          () -> isAccepted(client.send("push", queue, body, Value.of(0), Value.of(1)), "pushed");
+      IntPredicate push =
+          job ->
+              isAccepted(
+                  client.send("push", queue, body.apply(job), Value.of(0), Value.of(1)), "pushed");
       int jobs = 0;
-      while (push.getAsBoolean()) {
+      while (push.test(jobs)) {
         jobs++;
       }
       assertTrue(jobs >= 20, "only " + jobs + " jobs");
@@ -185,12 +188,12 @@ class QuotaIT {
 
       for (int job = 0; job < jobs; job++) {
         Reply taken = client.send("take", queue, Value.of(3_600_000)).join();
-        assertEquals(body, taken.value("body"));
+        assertEquals(body.apply(job), taken.value("body"));
         Reply done = client.send("ack", queue, taken.value("job"), taken.value("receipt")).join();
         assertEquals("done", done.relation());
       }
       assertEquals("empty", client.send("take", queue, Value.of(1)).join().relation());
-      running.command().await(push, "space");
+      running.command().await(() -> push.test(0), "space");
       assertFalse(running.command().errors().contains("runs again"), running.command().errors());
     }
   }
