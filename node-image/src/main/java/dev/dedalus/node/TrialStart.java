@@ -102,7 +102,6 @@ final class TrialStart {
 
   private void requireFit(List<CompiledNode> shards) {
     if (mustFit) {
-
       long bytes = shards.stream().mapToLong(CompiledNode::peakStateBytes).sum();
       Optional<String> exceeded = quota.exceededBy(OptionalLong.of(bytes));
       if (exceeded.isPresent()) {

@@ -68,8 +68,7 @@ final class ActiveSegment implements Closeable {
     long id = ThreadLocalRandom.current().nextLong();
     ByteBuf block = first.seal(id);
     long head = block.readableBytes();
-    long size =
-        room(preallocated, diskFullHandler, head + BlockFormat.sectors(bytes) + BlockFormat.SECTOR);
+    long size = room(preallocated, diskFullHandler, sizeFor(first, bytes));
     Disk.DiskFile file = disk.open(WalFileNames.SPARE);
     file.write(block.nioBuffer(), 0);
     file.force();
@@ -77,6 +76,13 @@ final class ActiveSegment implements Closeable {
     disk.force();
     return new ActiveSegment(
         disk, preallocated, diskFullHandler, file, log, new WalRecovery.End(id, 1, 0, head, size));
+  }
+
+  /** Returns the size of a segment with a header block, one block of changes, and the end block. */
+  private static long sizeFor(HeaderBlock first, long bytes) {
+    return BlockFormat.sectors(BlockFormat.HEAD + first.length())
+        + BlockFormat.sectors(bytes)
+        + BlockFormat.SECTOR;
   }
 
   private static long room(
@@ -159,9 +165,7 @@ final class ActiveSegment implements Closeable {
 
   /** Writes the end block, once the space for the next segment has been allocated. */
   private WalRecovery.End finish(HeaderBlock first, long bytes) throws IOException {
-    long head = BlockFormat.sectors(BlockFormat.HEAD + first.length());
-    var _ =
-        room(preallocated, diskFullHandler, head + BlockFormat.sectors(bytes) + BlockFormat.SECTOR);
+    var _ = room(preallocated, diskFullHandler, sizeFor(first, bytes));
     write(BlockWriter.first(new byte[0]), Kind.END);
     file.close();
     return new WalRecovery.End(id, number, position - BlockFormat.SECTOR, position, size);

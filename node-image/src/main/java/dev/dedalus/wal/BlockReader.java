@@ -10,7 +10,6 @@ import java.util.OptionalLong;
 
 /** Reads the blocks of a file in order, up to the first block that is not intact. */
 final class BlockReader implements Closeable {
-
   private final Disk disk;
   private final String name;
   private final Disk.DiskFile file;

@@ -50,7 +50,7 @@ class Version1TranscriptIT {
       sources.assertConverted(to, directory);
       // The recorded deltas were larger, because they also deleted rows that were never copied.
       assertLinesMatch(
-          Files.readString(TRANSCRIPT).replace("bytes 3584", "bytes [0-9]+").lines(),
+          Files.readString(TRANSCRIPT).replace("bytes 3584", "bytes (3072|3584)").lines(),
           ("# source\n" + transcript(old) + "# target\n" + transcript(targets)).lines());
     }
   }

@@ -8,7 +8,7 @@ import java.util.BitSet;
  * identifies a row, as a slot number or request id does, that leaf itself is the hash. The buckets
  * then act as a ring, in which rows that are inserted and deleted together are adjacent in memory.
  * As soon as a chain grows long, all leaves are hashed, so no choice of values makes lookups slow.
- * The same applies before a table becomes so large that changing its hash would pause the node.
+ * A large table always hashes all leaves, because changing its hash would pause the node.
  */
 final class AdaptiveHash {
   /** The maximum length of a chain while a single leaf is the hash. */

@@ -101,7 +101,6 @@ final class HashChains {
       resize(Pages.capacityFor(number));
     }
     int bucket = bucket(hash);
-
     int[] ofEntry = linksOf(number);
     ofEntry[2 * (number & MASK)] = hash;
     ofEntry[2 * (number & MASK) + 1] = head(bucket);
