@@ -31,12 +31,14 @@ import java.util.function.UnaryOperator;
  * The order in which a rule's body is joined: from one literal's change, or from nothing. What only
  * tests or computes comes as soon as its variables are bound; then literals with bound columns, the
  * more the earlier, where not all of these are fixed by the text; then elements of sets, relations
- * that never change, ranges, relations that are not carried, the rest.
+ * that never change or that guard a range, ranges, relations that are not carried, the rest.
  */
 final class JoinOrder {
   /** One row each: what is computed from it is computed once for all who get a message. */
   private static final Set<String> SINGLE =
       Set.of("self", "incarnation", "self::shard", "self::shards");
+
+  private static final int RANGE_RANK = 6;
 
   private final Catalog catalog;
   private final PlainRule rule;
@@ -170,7 +172,7 @@ final class JoinOrder {
               : 0;
       case Between between -> {
         boolean ready = isBound(between.low()) && isBound(between.high());
-        yield !ready ? 0 : bound.contains(between.variable()) ? atOnce : 6;
+        yield !ready ? 0 : bound.contains(between.variable()) ? atOnce : RANGE_RANK;
       }
       case In in -> isBound(in.set()) ? 9 : 0;
       case Match match -> rank(match);
@@ -191,7 +193,30 @@ final class JoinOrder {
     if (selects || named.isEmpty()) {
       return 10 + known.size();
     }
-    return unselected(catalog.shape(match.store())) + (known.isEmpty() ? 0 : 1);
+    int rank = unselected(catalog.shape(match.store())) + (known.isEmpty() ? 0 : 1);
+    return guardsFirstRange(named) ? Math.max(rank, RANGE_RANK + 1) : rank;
+  }
+
+  /**
+   * Whether these variables decide a comparison that could save the enumeration of a range. Inner
+   * ranges are left alone, because the limit of a step would count them for each row of the guard.
+   */
+  private boolean guardsFirstRange(List<String> variables) {
+    Set<String> known = new HashSet<>(bound);
+    known.addAll(variables);
+    List<PlainItem> items = remaining.stream().map(rule.body()::get).toList();
+    return !enumerates
+        && items.stream()
+            .anyMatch(item ->
+                item instanceof Between range
+                    && !known.contains(range.variable())
+                    && isBound(range.low())
+                    && isBound(range.high()))
+        && items.stream()
+            .anyMatch(item ->
+                item instanceof Test test
+                    && known.containsAll(Variables.of(test.left()))
+                    && known.containsAll(Variables.of(test.right())));
   }
 
   /** Counts the remaining items that could bind a variable. */
