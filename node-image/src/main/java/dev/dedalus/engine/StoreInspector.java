@@ -3,6 +3,8 @@ package dev.dedalus.engine;
 import dev.dedalus.engine.operators.CogroupOperator;
 import dev.dedalus.engine.operators.CountedRelation;
 import dev.dedalus.engine.operators.NodeStores;
+import dev.dedalus.engine.operators.RegisterRelation;
+import dev.dedalus.engine.operators.RowStates;
 import dev.dedalus.engine.operators.TransientRelation;
 import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.engine.storage.RowLayout;
@@ -13,6 +15,7 @@ import dev.dedalus.evaluate.ir.Catalog.Role;
 import dev.dedalus.value.Row;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -84,6 +87,18 @@ public record StoreInspector(StepRules given, Catalog catalog, NodeStores stores
     return bytes[0];
   }
 
+  /** Returns a table's share of the memory quota, without its values, if that is known. */
+  public OptionalLong peakBytes(String table) {
+    Integer store = catalog.known(table);
+    if (store == null) {
+      return OptionalLong.empty();
+    }
+    RegisterRelation register = stores.registerOf(store);
+    return (register == null ? stores.input(store) : register.top()) instanceof CountedRelation rows
+        ? stores.memory().peakBytes(rows)
+        : OptionalLong.empty();
+  }
+
   /** Returns whether a relation has a row. */
   boolean holds(String relation) {
     Integer store = catalog.known(relation);
@@ -103,7 +118,7 @@ public record StoreInspector(StepRules given, Catalog catalog, NodeStores stores
     Table table = stores.table(store);
     for (int row : table.rows()) {
       if (!(stores.owner(store) instanceof CountedRelation counted)
-          || counted.states.has(row, CountedRelation.PRESENT)) {
+          || counted.states.has(row, RowStates.PRESENT)) {
         rows.add(codec.row(columns, 0, columns.types().size(), table.page(row), table.offset(row)));
       }
     }

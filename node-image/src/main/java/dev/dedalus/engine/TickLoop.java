@@ -112,18 +112,7 @@ final class TickLoop {
     List<Integer> changing = last ? new ArrayList<>() : List.of();
     for (int i = 0; i < ending.size; i++) {
       int store = ending.items[i];
-      RegisterRelation register = registers[store];
-      boolean changes =
-          register != null
-              ? register.endTick()
-              : switch (stores.owner(store)) {
-                case CountedRelation rows -> rows.endTick();
-                case TransientRelation relation -> relation.endTick();
-                case null, default ->
-                    throw new IllegalStateException(
-                        "no relation ends the tick for this store: " + store);
-              };
-      if (last && changes) {
+      if (endTick(store) && last) {
         changing.add(store);
       }
     }
@@ -136,6 +125,14 @@ final class TickLoop {
       }
     }
     return changing;
+  }
+
+  private boolean endTick(int store) {
+    if (stores.owner(store) instanceof TransientRelation relation) {
+      return relation.endTick();
+    }
+    RegisterRelation register = registers[store];
+    return register != null ? register.endTick() : stores.rows(store).endTick();
   }
 
   /**

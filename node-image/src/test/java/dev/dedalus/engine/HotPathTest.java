@@ -3,6 +3,7 @@ package dev.dedalus.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.engine.plan.RowLifetime;
 import dev.dedalus.engine.plan.RulePlan;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepRules;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The rules that run for every command get the cheap evaluation strategies. */
 class HotPathTest {
@@ -59,8 +61,17 @@ class HotPathTest {
     assertTrue(RulePlan.of(rules).isTransient(rules.store(relation).orElseThrow()));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"data", "raft::log", "raft::replies", "raft::session", "raft::queued"})
+  void theTablesOfRaftNeedNoRuleForEachChange(String table) {
+    StepRules rules = rules(ProgramLibrary.text("raft").orElseThrow(), "server");
+
+    assertEquals(
+        RowLifetime.UNTIL_DELETED, RulePlan.of(rules).lifetime(rules.store(table).orElseThrow()));
+  }
+
   @Test
-  void onlyProjectionsThatIncrementalRulesReadAreComputed() {
+  void onlyProjectionsThatDeleteRowsAreComputed() {
     StepRules rules = rules(NEGATIONS, "store");
     RulePlan plan = RulePlan.of(rules);
     Catalog catalog = rules.catalog();
@@ -124,5 +135,52 @@ class HotPathTest {
             .findFirst()
             .orElseThrow();
     return StepRules.of(placement, node, StepSettings.STANDARD);
+  }
+
+  @Test
+  void aGuardIsTestedBeforeARangeIsEnumerated() {
+    String program =
+        """
+        program guarded;
+        request list(id: int, from: int) -> listed;
+        reply listed(id: int, item: int);
+        component store {
+          table end(n: int) init (2000) keep max(n);
+          listed@c(id, i) :~ list(c, id, p), end(e), e > p + 1000, i in p..p + 999.
+        }
+        """;
+    TwinNode node = new TwinNode(program, StepSettings.STANDARD.limits());
+
+    assertEquals(1_000, node.ask("list", 1, 0).size());
+    List<Fact> beyondTheEnd = List.of(TwinNode.request("list", 2, 1_500));
+    assertEquals(1, node.compiled().step(beyondTheEnd, StepBatch.EMPTY).rows());
+  }
+
+  /** The row is derived again after its deletion, and then outlives that derivation. */
+  @Test
+  void aDeletedRowThatIsStillDerivedIsRetainedAgain() {
+    String program =
+        """
+        program again;
+        request pin(id: int);
+        request unpin(id: int);
+        request drop(id: int);
+        request get(id: int) -> found;
+        reply found(id: int);
+        component store {
+          table pinned(k: int) until unpin(_, k);
+          table item(k: int) until drop(_, k);
+          pinned(k) :- pin(_, k).
+          item(k) :- pinned(k).
+          found@c(k) :~ get(c, k), item(k).
+        }
+        """;
+    TwinNode node = new TwinNode(program, StepSettings.STANDARD.limits());
+
+    node.step(List.of(TwinNode.request("pin", 1), TwinNode.request("drop", 1)));
+    node.ask("unpin", 1);
+    assertEquals(List.of("found(1)"), node.ask("get", 1));
+    node.ask("drop", 1);
+    assertEquals(List.of(), node.ask("get", 1));
   }
 }

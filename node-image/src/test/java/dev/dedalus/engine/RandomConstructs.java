@@ -47,7 +47,32 @@ final class RandomConstructs {
     generate();
     groups();
     values();
+    deletions("u0");
+    deletions("u1");
     return this;
+  }
+
+  /** A table whose rows are derived in every way, and deleted by any relations. */
+  private void deletions(String name) {
+    Relation table = new Relation(name, types(1, 2), false);
+    List<Bound> columns = new ArrayList<>();
+    table.types.forEach(type -> columns.add(new Bound("y" + columns.size(), type)));
+    String row =
+        name + columns.stream().map(Bound::name).collect(Collectors.joining(", ", "(", ")"));
+    List<Relation> arrivals = read.subList(0, 3);
+    String second = oneIn(3) ? ", !" + literal(any(read), columns, true) : "";
+    lines.add(row + " :+ " + row + ", !" + literal(any(arrivals), columns, true) + second + ".");
+    rule(name, table.types, ":-", "");
+    List<Bound> bound = new ArrayList<>();
+    String body = tablesOnly(bound);
+    List<String> head = table.types.stream().map(type -> column(type, bound, false)).toList();
+    lines.add(
+        name + "(" + String.join(", ", head) + ") " + any(List.of(":-", ":+")) + " " + body + ".");
+    rule(name, table.types, ":+", "");
+    globals.add("reply all_" + name + "(" + declared(table.types) + ");");
+    String asks = "in1(c" + ", _".repeat(read.get(1).types.size() - 1) + ")";
+    lines.add("all_" + row.replace("(", "@c(") + " :~ " + asks + ", " + row + ".");
+    read.add(table);
   }
 
   private String text(String keeps) {

@@ -33,7 +33,7 @@ final class TickRecorder implements TickListener {
     boolean needed =
         switch (role) {
           case RELATION, NEXT, SEND, STANDING -> true;
-          case FORGET, PROJECTION, GROUPS, INNER -> false;
+          case FORGET, DELETE, PROJECTION, GROUPS, INNER -> false;
         };
     if (needed && --changesLeft >= 0) {
       changes.add(new Change(role, new Fact(relation, row), sign > 0));

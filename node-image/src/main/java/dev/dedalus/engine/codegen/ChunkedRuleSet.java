@@ -30,8 +30,18 @@ final class ChunkedRuleSet extends CompiledRuleSet {
   }
 
   @Override
+  public Stage stage(int rule) {
+    return classes[rule / RuleChunk.JOINS_MAX].stage(rule % RuleChunk.JOINS_MAX);
+  }
+
+  @Override
+  public CompiledRuleSet readersOf(int store) {
+    return readers[store].length == 1 ? readers[store][0] : this;
+  }
+
+  @Override
   public void runTransient(int rule) {
-    classes[rule / RuleChunk.JOINS_MAX].runTransient(rule % RuleChunk.JOINS_MAX);
+    stage(rule).run();
   }
 
   @Override

@@ -72,6 +72,10 @@ final class HeadGenerator {
       objects.load(code, rows).iload(row(rows, columns).orElseThrow());
       sign();
       RuntimeMember.RELATION_SUPPORT_NEXT.emit(code);
+    } else if (head instanceof HeadSinks.Delete(CountedRelation rows)
+        && row(rows, columns).isPresent()) {
+      RuntimeMember.RELATION_DELETE.emit(
+          objects.load(code, rows).iload(row(rows, columns).orElseThrow()));
     } else if (head instanceof SmallRowSet smallSet) {
       new SmallRowSetGenerator(code, objects, terms).derive(smallSet, columns);
     } else {

@@ -42,6 +42,7 @@ final class RuntimeMember {
 
   static final RuntimeMember RELATION_SIZE = method(CountedRelation.class, "size");
   static final RuntimeMember RELATION_FIND = method(CountedRelation.class, "find");
+  static final RuntimeMember RELATION_DELETE = method(CountedRelation.class, "delete", int.class);
   static final RuntimeMember RELATION_ALLOW_FORGET =
       method(CountedRelation.class, "allowForget", int.class, int.class);
   static final RuntimeMember RELATION_IGNORES_FORGET_RETRACTIONS =

@@ -8,6 +8,7 @@ import dev.dedalus.engine.operators.NodeStores;
 import dev.dedalus.engine.operators.Preloader;
 import dev.dedalus.engine.operators.RegisterRelation;
 import dev.dedalus.engine.operators.RetentionTracker;
+import dev.dedalus.engine.operators.RowStates;
 import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.engine.storage.Table;
 import dev.dedalus.evaluate.StepRules;
@@ -244,9 +245,9 @@ public final class DurableState implements DurableRowSink {
       throws MalformedFrameException {
     RegisterRelation register = stores.registerOf(store);
     if (register != null) {
-      handOut(of, register.top(), CountedRelation.PRESENT, to);
+      handOut(of, register.top(), RowStates.PRESENT, to);
     } else if (stores.input(store) instanceof CountedRelation counted) {
-      handOut(of, counted, CountedRelation.CARRIED, to);
+      handOut(of, counted, RowStates.CARRIED, to);
     }
     CogroupOperator cogroups = stores.cogroupsOf(store);
     if (cogroups != null) {

@@ -13,6 +13,16 @@ public abstract class CompiledRuleSet {
     }
   }
 
+  /** Returns the stage that runs a transient rule. */
+  public Stage stage(int rule) {
+    return new Stage(this, rule);
+  }
+
+  /** Returns the smallest rule set that has all incremental rules that read a store. */
+  public CompiledRuleSet readersOf(int store) {
+    return this;
+  }
+
   /** Runs a transient rule on all rows of its first literal. */
   public abstract void runTransient(int rule);
 

@@ -1,6 +1,16 @@
 package dev.dedalus.engine.operators;
 
+import static dev.dedalus.engine.operators.RowStates.CARRIED;
+import static dev.dedalus.engine.operators.RowStates.DELETED;
+import static dev.dedalus.engine.operators.RowStates.FORGETTABLE;
+import static dev.dedalus.engine.operators.RowStates.PRESENT;
+import static dev.dedalus.engine.operators.RowStates.TOUCHED;
+import static dev.dedalus.engine.operators.RowStates.TOUCHED_NEXT;
+import static dev.dedalus.engine.operators.RowStates.TRANSIENT;
+import static dev.dedalus.engine.operators.RowStates.TRANSIENT_NEXT;
+
 import dev.dedalus.engine.plan.PreloadPlan;
+import dev.dedalus.engine.plan.RowLifetime;
 import dev.dedalus.engine.storage.BatchQueue;
 import dev.dedalus.engine.storage.BlobColumns;
 import dev.dedalus.engine.storage.Index;
@@ -17,28 +27,6 @@ import org.jspecify.annotations.Nullable;
  * relation's stage, so a join sees the state just before or after a single change.
  */
 public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, MemoryOwner {
-  /** The row is visible to joins. */
-  public static final int PRESENT = 1;
-
-  /** The row was retained from the previous tick, or the relation is persistent. */
-  public static final int CARRIED = 1 << 1;
-
-  private static final int TOUCHED = 1 << 2;
-
-  /** A transient rule derived the row in this tick. */
-  private static final int TRANSIENT = 1 << 3;
-
-  /** A transient rule derived the row for the next tick. */
-  private static final int TRANSIENT_NEXT = 1 << 4;
-
-  private static final int TOUCHED_NEXT = 1 << 5;
-
-  /** A forget rule allows the row to be deleted after this step. */
-  private static final int FORGETTABLE = 1 << 6;
-
-  /** The first flag that other classes may use. A row keeps its number while it has any flag. */
-  static final int FREE_FLAG = 1 << 7;
-
   public final Table table;
 
   public final RetentionTracker retention = new RetentionTracker();
@@ -47,7 +35,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   private final BlobColumns blobs;
   private final StageWorklist worklist;
   private final int number;
-  private final boolean persistent;
+  private final RowLifetime lifetime;
   private DeltaDispatcher dispatcher = new DeltaDispatcher(null, 0, List.of());
   private final IntList transientRows = new IntList();
   private final BatchQueue touched = new BatchQueue();
@@ -64,7 +52,6 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
    * Creates an empty relation.
    *
    * @param number the store's number in the worklist
-   * @param persistent whether every row is retained until it is forgotten
    */
   CountedRelation(
       Table table,
@@ -72,13 +59,13 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
       BlobColumns blobs,
       StageWorklist worklist,
       int number,
-      boolean persistent) {
+      RowLifetime lifetime) {
     this.table = table;
     this.indexes = indexes;
     this.blobs = blobs;
     this.worklist = worklist;
     this.number = number;
-    this.persistent = persistent;
+    this.lifetime = lifetime;
   }
 
   /** Sets the receiver of this relation's changes. */
@@ -106,8 +93,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   public void derive() {
     worklist.budget.countDerivation();
     int row = row();
-    if (!states.has(row, TRANSIENT)) {
-      states.set(row, TRANSIENT);
+    if (states.trySet(row, TRANSIENT)) {
       transientRows.add(row);
       checkGain(transientRows.size - present);
       end();
@@ -142,6 +128,12 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   /** Adds (1) or retracts (-1) an incremental derivation of a row for the next tick. */
   public void supportNext(int row, int sign) {
     states.addNextSupport(row, sign);
+    touchNext(row);
+  }
+
+  /** Ends the retention of a present row with this tick, unless it is derived for the next. */
+  public void delete(int row) {
+    states.set(row, DELETED);
     touchNext(row);
   }
 
@@ -186,16 +178,14 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   }
 
   private void touch(int row) {
-    if (!states.has(row, TOUCHED)) {
-      states.set(row, TOUCHED);
+    if (states.trySet(row, TOUCHED)) {
       touched.add(row);
       worklist.scheduleStore(number);
     }
   }
 
   private void touchNext(int row) {
-    if (!states.has(row, TOUCHED_NEXT)) {
-      states.set(row, TOUCHED_NEXT);
+    if (states.trySet(row, TOUCHED_NEXT)) {
       touchedNext.add(row);
       end();
     }
@@ -215,19 +205,29 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     int gained = 0;
     for (int i = 0; i < changed.size; i++) {
       int row = changed.items[i];
-      states.unset(row, TOUCHED);
-      boolean is = states.isSupported(row) || states.has(row, TRANSIENT | CARRIED);
-      if (is && persistent && !states.has(row, CARRIED)) {
-        states.set(row, CARRIED);
-        retention.update(table, row, true);
+      int flags = states.getAndUnset(row, TOUCHED);
+      boolean is = (flags & (TRANSIENT | CARRIED)) != 0 || states.isSupported(row);
+      if (is && (flags & CARRIED) == 0) {
+        startRetention(row);
       }
-      if (is != states.has(row, PRESENT)) {
+      if (is != ((flags & PRESENT) != 0)) {
         change(row, is);
         if (is) {
           checkGain(++gained);
         }
       }
-      drop(row);
+      if (!is) {
+        drop(row);
+      }
+    }
+  }
+
+  private void startRetention(int row) {
+    if (lifetime == RowLifetime.UNTIL_FORGOTTEN) {
+      states.set(row, CARRIED);
+      retention.update(table, row, true);
+    } else if (lifetime == RowLifetime.UNTIL_DELETED) {
+      touchNext(row);
     }
   }
 
@@ -268,6 +268,8 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
       }
       if (is != visible) {
         touch(row);
+      } else if (is && !loaded && lifetime == RowLifetime.UNTIL_DELETED) {
+        touchNext(row);
       }
       drop(row);
     }
@@ -278,9 +280,10 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
     IntList ending = touchedNext.take();
     for (int i = 0; i < ending.size; i++) {
       int row = ending.items[i];
-      states.unset(row, TOUCHED_NEXT);
-      boolean loaded = states.has(row, CARRIED);
-      if (loaded != (states.isSupportedNext(row) || (persistent && loaded))) {
+      int flags = states.getAndUnset(row, TOUCHED_NEXT);
+      boolean loaded = (flags & CARRIED) != 0;
+      boolean survives = lifetime == RowLifetime.UNTIL_FORGOTTEN ? loaded : survives(flags);
+      if (loaded != (survives || states.isSupportedNext(row))) {
         touchNext(row);
       }
       drop(row);
@@ -358,19 +361,27 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   }
 
   private boolean carry(int row) {
-    boolean once = states.has(row, TRANSIENT_NEXT);
-    boolean is = once || states.isSupportedNext(row) || (persistent && states.has(row, PRESENT));
-    boolean was = states.has(row, CARRIED);
-    states.unset(row, TRANSIENT_NEXT | TOUCHED_NEXT);
+    int flags = states.getAndUnset(row, TRANSIENT_NEXT | TOUCHED_NEXT | DELETED);
+    boolean once = (flags & TRANSIENT_NEXT) != 0;
+    boolean is = once || survives(flags) || states.isSupportedNext(row);
+    boolean was = (flags & CARRIED) != 0;
     if (is != was) {
       toggleRetained(row);
-    } else {
+    } else if (!is && (flags & DELETED) != 0) {
+      // If the row is still derived in the next tick, its retention starts then.
+      touch(row);
+    } else if (!is) {
       drop(row);
     }
-    if (once) {
+    if (once && lifetime != RowLifetime.UNTIL_DELETED) {
       touchNext(row);
     }
     return is != was;
+  }
+
+  /** Whether a row with these flags is retained for the next tick without being derived for it. */
+  private boolean survives(int flags) {
+    return lifetime != RowLifetime.WHILE_DERIVED && (flags & (PRESENT | DELETED)) == PRESENT;
   }
 
   /** Declares that these rows are the current values of a register. */

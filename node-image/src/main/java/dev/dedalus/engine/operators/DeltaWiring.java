@@ -59,7 +59,7 @@ public final class DeltaWiring {
         int number = store;
         boolean isRead = joins.incremental().stream().anyMatch(start -> start.store() == number);
         addOthers(store, rows, by);
-        rows.propagateTo(new DeltaDispatcher(isRead ? code : null, store, by));
+        rows.propagateTo(new DeltaDispatcher(isRead ? code.readersOf(store) : null, store, by));
       } else if (stores.owner(store) instanceof AggregateInput input) {
         input.propagateTo(new DeltaDispatcher(null, store, schedule.marks(store)));
       } else if (stores.owner(store) instanceof TransientOutput once) {

@@ -1,6 +1,6 @@
 package dev.dedalus.engine.operators;
 
-/** The sinks for next-tick rules and forget rules, which do not add a row to the current tick. */
+/** The sinks for rules that do not add a row to the current tick. */
 public final class HeadSinks {
   private HeadSinks() {}
 
@@ -28,6 +28,24 @@ public final class HeadSinks {
     @Override
     public void support(int sign) {
       store.supportNext(sign);
+    }
+  }
+
+  /** The sink of a deletion rule, which is always transient. */
+  public record Delete(CountedRelation rows) implements HeadSink {
+    @Override
+    public long[] key() {
+      return rows.key();
+    }
+
+    @Override
+    public void derive() {
+      rows.delete(rows.find());
+    }
+
+    @Override
+    public void support(int sign) {
+      throw new IllegalStateException("an incremental rule deleted a row");
     }
   }
 

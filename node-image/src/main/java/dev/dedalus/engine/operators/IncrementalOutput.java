@@ -7,9 +7,9 @@ import dev.dedalus.engine.storage.IntList;
  * unless the row was present at the end of the previous step or was already sent in this step.
  */
 final class IncrementalOutput implements DeltaListener {
-  private static final int LISTED = CountedRelation.FREE_FLAG;
-  private static final int SENT = CountedRelation.FREE_FLAG << 1;
-  private static final int STOOD = CountedRelation.FREE_FLAG << 2;
+  private static final int LISTED = RowStates.FREE_FLAG;
+  private static final int SENT = RowStates.FREE_FLAG << 1;
+  private static final int STOOD = RowStates.FREE_FLAG << 2;
 
   private final CountedRelation rows;
   private final int number;
@@ -45,7 +45,7 @@ final class IncrementalOutput implements DeltaListener {
     for (int i = 0; i < changed.size; i++) {
       int row = changed.items[i];
       rows.states.unset(row, LISTED | SENT | STOOD);
-      if (rows.states.has(row, CountedRelation.PRESENT)) {
+      if (rows.states.has(row, RowStates.PRESENT)) {
         rows.states.set(row, STOOD);
       } else {
         rows.drop(row);

@@ -4,6 +4,7 @@ import dev.dedalus.engine.storage.BlobPool;
 import dev.dedalus.engine.storage.Capacity;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Measures the heap space of a node's rows, and releases the capacity that they no longer need. */
 public final class NodeMemory {
@@ -88,6 +89,16 @@ public final class NodeMemory {
     return Math.max(usual, allocated) + Math.max(0, forOneStep) + peakOfOtherRows();
   }
 
+  /**
+   * Returns about what a relation adds to {@link #peakBytes()}, or empty unless it is preloaded.
+   */
+  public OptionalLong peakBytes(CountedRelation relation) {
+    long forOneStep = (LISTED_ROW_BYTES + DELETION_ROW_BYTES) * relation.table.size();
+    return preloaded.contains(relation)
+        ? OptionalLong.of(relation.usedBytes() + forOneStep)
+        : OptionalLong.empty();
+  }
+
   /** These rows may be in arrays that double, or exist twice during recovery. */
   private long peakOfOtherRows() {
     long rows = 0;
@@ -110,7 +121,13 @@ public final class NodeMemory {
     changesSinceTrim += changes;
     if (changesSinceTrim >= Capacity.RETAINED) {
       changesSinceTrim = 0;
-      owners.forEach(MemoryOwner::trim);
+      // Only a large step can have left a transient relation with excessive capacity.
+      if (changes >= Capacity.RETAINED) {
+        owners.forEach(MemoryOwner::trim);
+      } else {
+        lasting.forEach(MemoryOwner::trim);
+        preloaded.forEach(MemoryOwner::trim);
+      }
     }
   }
 }

@@ -23,11 +23,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and holds the table, indexes and operator of each store of a node. */
 public final class NodeStores {
+  /** The stores that have no rows of their own, and act on those of their relation. */
+  private static final Set<Role> LINKED = Set.of(Role.NEXT, Role.FORGET, Role.DELETE);
+
   private final StepRules given;
   private final RulePlan plan;
   private final DuplicateAnalysis duplicates;
@@ -180,7 +184,7 @@ public final class NodeStores {
 
   private @Nullable HeadSink head(int store) {
     Catalog.Shape shape = given.catalog().shape(store);
-    if (shape.constant() || shape.role() == Role.NEXT || shape.role() == Role.FORGET) {
+    if (shape.constant() || LINKED.contains(shape.role())) {
       return null;
     }
     if (plan.isTransient(store)) {
@@ -210,7 +214,7 @@ public final class NodeStores {
           tables[store], found ? indexes[store] : new Index[0], blobs, worklist, store);
     }
     return new CountedRelation(
-        tables[store], indexes[store], blobs, worklist, store, plan.isPersistent(store));
+        tables[store], indexes[store], blobs, worklist, store, plan.lifetime(store));
   }
 
   /** Whether the messages of a store go to clients. */
@@ -245,7 +249,7 @@ public final class NodeStores {
 
   private @Nullable HeadSink linked(int store) {
     Catalog.Shape shape = given.catalog().shape(store);
-    if (shape.role() != Role.NEXT && shape.role() != Role.FORGET) {
+    if (!LINKED.contains(shape.role())) {
       return heads[store];
     }
     int of = plan.cycles().input(given.store(shape.relation()).orElseThrow());
@@ -253,6 +257,9 @@ public final class NodeStores {
     if (shape.role() == Role.NEXT) {
       return new HeadSinks.NextTick(
           register == null ? (HeadSinks.NextTickSink) Objects.requireNonNull(heads[of]) : register);
+    }
+    if (shape.role() == Role.DELETE) {
+      return new HeadSinks.Delete(rows(of));
     }
     int held = register == null ? of : top(of);
     return new HeadSinks.Forget(rows(held));

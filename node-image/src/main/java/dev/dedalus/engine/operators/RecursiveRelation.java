@@ -88,7 +88,7 @@ public final class RecursiveRelation implements HeadSink, MemoryOwner {
     heldBefore = held;
     held = before;
     for (int row : input.table.rows()) {
-      if (input.states.has(row, CountedRelation.PRESENT)) {
+      if (input.states.has(row, RowStates.PRESENT)) {
         take(row);
       }
     }

@@ -11,6 +11,31 @@ import dev.dedalus.engine.storage.Pages;
  * derivations for this tick and for the next. The three are adjacent in memory.
  */
 public final class RowStates {
+  /** The row is visible to joins. */
+  public static final int PRESENT = 1;
+
+  /** The row was retained from the previous tick, or the relation is persistent. */
+  public static final int CARRIED = 1 << 1;
+
+  static final int TOUCHED = 1 << 2;
+
+  /** A transient rule derived the row in this tick. */
+  static final int TRANSIENT = 1 << 3;
+
+  /** A transient rule derived the row for the next tick. */
+  static final int TRANSIENT_NEXT = 1 << 4;
+
+  static final int TOUCHED_NEXT = 1 << 5;
+
+  /** A forget rule allows the row to be deleted after this step. */
+  static final int FORGETTABLE = 1 << 6;
+
+  /** A deletion rule has matched the row in this tick. */
+  static final int DELETED = 1 << 7;
+
+  /** The first flag that other classes may use. A row keeps its number while it has any flag. */
+  static final int FREE_FLAG = 1 << 8;
+
   private static final int SUPPORT = 1;
   private static final int NEXT_SUPPORT = 2;
   private static final int FIELDS = 3;
@@ -33,8 +58,24 @@ public final class RowStates {
     page(row)[FIELDS * (row & MASK)] |= flags;
   }
 
+  /** Sets a flag, and returns whether the row lacked it. */
+  boolean trySet(int row, int flag) {
+    int[] page = page(row);
+    int before = page[FIELDS * (row & MASK)];
+    page[FIELDS * (row & MASK)] = before | flag;
+    return (before & flag) == 0;
+  }
+
   void unset(int row, int flags) {
     page(row)[FIELDS * (row & MASK)] &= ~flags;
+  }
+
+  /** Unsets flags, and returns all flags that the row had before. */
+  int getAndUnset(int row, int flags) {
+    int[] page = page(row);
+    int before = page[FIELDS * (row & MASK)];
+    page[FIELDS * (row & MASK)] = before & ~flags;
+    return before;
   }
 
   void toggle(int row, int flags) {

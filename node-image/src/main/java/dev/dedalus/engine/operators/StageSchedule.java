@@ -116,7 +116,7 @@ public final class StageSchedule {
     for (int i = 0; i < joins.transients().size(); i++) {
       if (joins.transients().get(i).head() == store) {
         reads(joins.transients().get(i).store());
-        stages.add(new CompiledRuleSet.Stage(code, i));
+        stages.add(code.stage(i));
       }
     }
   }

@@ -26,6 +26,7 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
   /** Whether the rows of this tick are hashed. */
   private boolean hashed;
 
+  private boolean hasLater;
   private boolean laterHashed;
 
   /** The sizes of both tables in the tick before the one that {@link #tickAfter} names. */
@@ -84,6 +85,7 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
     } else if (later.add(table.key, 0) >= 0) {
       checkLimits(later, laterSizeBefore);
     }
+    hasLater = true;
     end();
   }
 
@@ -146,16 +148,17 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
     ends = false;
     hashed = distinct;
     sizeBefore = table.top;
-    laterSizeBefore = later.top;
+    laterSizeBefore = hasLater ? later.top : 0;
     tickAfter = worklist.budget.tick();
     for (Index index : indexes) {
       index.clear();
     }
     table.clear();
-    laterHashed = false;
-    if (later.top == 0) {
+    if (!hasLater) {
       return false;
     }
+    hasLater = false;
+    laterHashed = false;
     for (int row = 0; row < later.top; row++) {
       add(later.page(row), later.offset(row));
     }

@@ -43,6 +43,9 @@ public record AntiJoin(int store, int index, List<KeyPart> key) {
             plan.cycles().all().stream().flatMap(cycle -> cycle.rules().stream()))
         .flatMap(rule -> rule.body().stream())
         .forEach(item -> maintained.add(JoinPlans.storeOf(item)));
+    plan.rules().stream()
+        .filter(rule -> given.catalog().shape(rule.head()).role() == Role.DELETE)
+        .forEach(rule -> maintained.add(JoinPlans.storeOf(rule.body().getFirst())));
     Map<Integer, AntiJoin> found = new HashMap<>();
     for (PlainRule rule : plan.rules()) {
       if (given.catalog().shape(rule.head()).role() == Role.PROJECTION

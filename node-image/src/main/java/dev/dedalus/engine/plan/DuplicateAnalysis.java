@@ -20,6 +20,8 @@ import java.util.Set;
  * contains every variable of its body.
  */
 public final class DuplicateAnalysis {
+  private static final Set<Role> REMOVALS = Set.of(Role.FORGET, Role.DELETE);
+
   private final Catalog catalog;
   private final RulePlan plan;
   private final Set<Integer> distinct = new HashSet<>();
@@ -31,9 +33,9 @@ public final class DuplicateAnalysis {
     joins.transients().forEach(start -> probe(start.occurrence().rest(), false));
     joins.incremental().forEach(start -> probe(start.occurrence().rest(), false));
     joins.recursive().forEach(start -> probe(start.occurrence().rest(), false));
-    // A forget rule usually scans a whole table, so it should not run again for a duplicate.
+    // A rule that removes rows may scan a whole table, so it should not run again for a duplicate.
     joins.transients().stream()
-        .filter(start -> catalog.shape(start.head()).role() == Role.FORGET)
+        .filter(start -> REMOVALS.contains(catalog.shape(start.head()).role()))
         .forEach(start -> distinct.add(start.store()));
     plan.aggregates().stream()
         .filter(rule -> !rule.columns().stream().allMatch(DuplicateAnalysis::ignoresDuplicates))

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how each rule of a node is evaluated.
@@ -39,6 +38,7 @@ public final class RulePlan {
   private final RecursiveComponents cycles;
   private final EvaluationOrder order;
   private final NextTickAnalysis nextTick;
+  private final DeletionRules deletions;
   private final List<CogroupPlan> cogroups;
   private final Map<Integer, AntiJoin> antiJoins;
 
@@ -47,9 +47,9 @@ public final class RulePlan {
     this.catalog = given.catalog();
     this.cycles = new RecursiveComponents(given);
     for (PlainRule rule : cycles.rules()) {
-      Integer copied = copied(rule);
-      if (copied != null && !cycles.has(copied)) {
-        isPersistent.add(copied);
+      Optional<Integer> retained = retainedBy(rule, given);
+      if (retained.isPresent() && rule.body().size() == 1 && !cycles.has(retained.get())) {
+        isPersistent.add(retained.get());
       } else {
         rules.add(rule);
       }
@@ -69,6 +69,11 @@ public final class RulePlan {
     do {
       classify();
     } while (nextTick.restrict());
+    this.deletions = new DeletionRules(given, this);
+    List<PlainRule> rewritten = deletions.rewrite();
+    rules.clear();
+    rules.addAll(rewritten);
+    transientStores.addAll(deletions.projections());
     shadow();
     order.sort();
     cogroups = CogroupFinder.of(given, this);
@@ -90,14 +95,14 @@ public final class RulePlan {
     }
   }
 
-  /** Returns the store that a rule of the form {@code r(x) :+ r(x)} persists, or null. */
-  private @Nullable Integer copied(PlainRule rule) {
-    Catalog.Shape head = catalog.shape(rule.head());
+  /** Returns the store of {@code r}, if a rule starts with {@code r(x) :+ r(x)}. */
+  static Optional<Integer> retainedBy(PlainRule rule, StepRules given) {
+    Catalog.Shape head = given.catalog().shape(rule.head());
     if (head.role() != Role.NEXT
-        || rule.body().size() != 1
+        || rule.body().isEmpty()
         || !(rule.body().getFirst() instanceof PlainItem.Match(int store, var columns))
         || !given.store(head.relation()).equals(Optional.of(store))) {
-      return null;
+      return Optional.empty();
     }
     List<Optional<String>> names = new ArrayList<>();
     for (Term column : rule.columns()) {
@@ -106,7 +111,9 @@ public final class RulePlan {
               ? Optional.of(variable.name())
               : Optional.empty());
     }
-    return names.equals(columns) && names.stream().allMatch(Optional::isPresent) ? store : null;
+    return names.equals(columns) && names.stream().allMatch(Optional::isPresent)
+        ? Optional.of(store)
+        : Optional.empty();
   }
 
   /** Makes stores adjacent in the order; see {@link EvaluationOrder#tryPlaceTogether}. */
@@ -256,6 +263,14 @@ public final class RulePlan {
   /** Whether a store retains every row until it is forgotten. */
   public boolean isPersistent(int store) {
     return isPersistent.contains(store);
+  }
+
+  /** Returns how long a store retains its rows. */
+  public RowLifetime lifetime(int store) {
+    if (isPersistent(store)) {
+      return RowLifetime.UNTIL_FORGOTTEN;
+    }
+    return deletions.deletesFrom(store) ? RowLifetime.UNTIL_DELETED : RowLifetime.WHILE_DERIVED;
   }
 
   /** Returns the columns by which an aggregate rule groups its body. */

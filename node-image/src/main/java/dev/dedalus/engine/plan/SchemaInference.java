@@ -60,7 +60,8 @@ public final class SchemaInference {
 
   private void declare(int store) {
     Catalog.Shape shape = catalog.shape(store);
-    if (Set.of(Role.RELATION, Role.INNER, Role.NEXT, Role.FORGET).contains(shape.role())) {
+    if (Set.of(Role.RELATION, Role.INNER, Role.NEXT, Role.FORGET, Role.DELETE)
+        .contains(shape.role())) {
       declared(shape.relation()).ifPresent(columns -> types.put(store, columns));
     }
   }

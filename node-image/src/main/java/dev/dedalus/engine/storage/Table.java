@@ -31,6 +31,9 @@ public final class Table implements StoredRows {
   private final AdaptiveHash hasher;
   private final IntList free = new IntList();
 
+  /** Whether a row was hashed since the last {@link #clear}. Most transient tables only append. */
+  private boolean hashed;
+
   /** The number of rows after the last attempt to lower {@link #top}, and the removals since. */
   private int sizeAtTrim;
 
@@ -112,6 +115,7 @@ public final class Table implements StoredRows {
     }
     int row = append(other, from);
     hasher.add(row, hash, others);
+    hashed = true;
     return row;
   }
 
@@ -119,7 +123,7 @@ public final class Table implements StoredRows {
    * Appends a row without hashing it. The row cannot be found, and only {@link #clear} removes it.
    */
   public int append(long[] other, int from) {
-    int row = free.size > 0 ? free.items[--free.size] : top++;
+    int row = hashed && free.size > 0 ? free.items[--free.size] : top++;
     if (row == capacity) {
       resize(Pages.capacityFor(row));
     }
@@ -142,8 +146,11 @@ public final class Table implements StoredRows {
 
   /** Removes all rows, in time proportional to their number. */
   public void clear() {
-    chains.clear(top);
-    free.clear();
+    if (hashed) {
+      hashed = false;
+      chains.clear(top);
+      free.clear();
+    }
     top = 0;
   }
 

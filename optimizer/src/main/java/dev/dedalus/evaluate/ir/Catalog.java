@@ -103,6 +103,8 @@ public final class Catalog {
     SEND,
     /** Rows that may vanish. */
     FORGET,
+    /** Rows that are not retained for the next tick. Only the compiled engine derives them. */
+    DELETE,
     /** Rows that keyed timers wait for. */
     STANDING,
     /** What a negated literal reads: the columns it shares with its rule. */
