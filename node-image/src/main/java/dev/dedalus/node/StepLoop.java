@@ -99,10 +99,11 @@ final class StepLoop {
       NodeCounters counters,
       DurabilityBarrier barrier) {
     Placement placement = settings.placement();
-    List<TimerSpec> timers = TimerSpec.of(placement, settings.node());
+
     Set<String> requests =
         placement.program().requests().stream().map(Request::relation).collect(Collectors.toSet());
     SplittableRandom jitter = new SplittableRandom(life.random() + life.startMillis());
+    Timers timers = new Timers(TimerSpec.of(placement, settings.node()), jitter, clock.nanos());
     List<ShardStepper> shards = new ArrayList<>();
     for (Shard shard : hosted) {
       RuleExecutor executor = executors.get(shards.size());
@@ -111,7 +112,7 @@ final class StepLoop {
               shard,
               executor,
               clock,
-              new Timers(timers, shard.count() == 1 ? jitter : jitter.split(), clock.nanos()),
+              timers.forAnotherShard(),
               requests,
               counters,
               GateEnd.of(placement, settings.node(), sender.inShard(shard), executor::send)));

@@ -120,11 +120,11 @@ class ShardedStepLoopTest {
   }
 
   @Test
-  void everyShardHasItsOwnJitter() {
-    for (int pass = 1; pass <= SHARDS; pass++) {
+  void allShardsFireTheirTimersInOnePass() {
+    for (int pass = 1; pass <= 10; pass++) {
       now += loop.nanosLeft().orElseThrow();
       assertFalse(loop.pass());
-      assertEquals(pass, Set.copyOf(stepped).size());
+      assertEquals(pass * SHARDS, stepped.size());
     }
   }
 

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TimersTest {
   private static final long MILLI = 1_000_000;
@@ -51,5 +53,35 @@ class TimersTest {
 
   private static Timers timers(long seed, TimerSpec... specs) {
     return new Timers(List.of(specs), new SplittableRandom(seed), 0);
+  }
+
+  @Test
+  void shardsFireTogetherAlthoughTheyStepOneAfterAnother() {
+    Timers first = timers(0, new TimerSpec("watch", 200, 100));
+    Timers second = first.forAnotherShard();
+    long now = 0;
+    for (int i = 0; i < 100; i++) {
+      assertEquals(first.nanosLeft(now), second.nanosLeft(now));
+      now += first.nanosLeft(now).orElseThrow();
+      assertEquals(List.of("watch"), first.take(now));
+      now += MILLI;
+      assertEquals(List.of("watch"), second.take(now));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {49, 50, 51, 99})
+  void aLateShardRejoinsTheOthersWithoutFiringInHalfAPeriod(long lateMillis) {
+    Timers punctual = timers(0, new TimerSpec("beat", 100, 0));
+    Timers late = punctual.forAnotherShard();
+    assertEquals(List.of("beat"), punctual.take(100 * MILLI));
+    assertEquals(List.of("beat"), late.take((100 + lateMillis) * MILLI));
+    assertTrue(late.nanosLeft((100 + lateMillis) * MILLI).orElseThrow() >= 50 * MILLI);
+
+    assertEquals(List.of("beat"), punctual.take(200 * MILLI));
+    var _ = late.take(200 * MILLI);
+
+    assertEquals(punctual.nanosLeft(200 * MILLI), late.nanosLeft(200 * MILLI));
+    assertTrue(punctual.nanosLeft(200 * MILLI).orElseThrow() >= 50 * MILLI);
   }
 }
