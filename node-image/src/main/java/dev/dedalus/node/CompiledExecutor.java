@@ -7,6 +7,7 @@ import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepCounts;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
 import dev.dedalus.wal.DurableRowSink;
@@ -112,8 +113,13 @@ final class CompiledExecutor implements RuleExecutor {
   }
 
   @Override
-  public long tableBytes(String table, int rowBytes) {
+  public AnswerUsage answerUsage(String table) {
     StoreInspector contents = steps.contents();
-    return contents.carriedCount(table) * rowBytes + contents.blobBytes(table);
+    long rows = contents.carriedCount(table);
+    long values = contents.blobBytes(table);
+    OptionalLong measured = contents.peakBytes(table);
+    return measured.isPresent()
+        ? AnswerUsage.measured(rows, values, measured.getAsLong())
+        : AnswerUsage.estimated(rows, values);
   }
 }

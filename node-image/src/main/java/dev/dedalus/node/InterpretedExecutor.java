@@ -7,6 +7,7 @@ import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepResult;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.timer.KeyedTimers;
 import dev.dedalus.value.Fact;
@@ -92,12 +93,12 @@ final class InterpretedExecutor implements RuleExecutor {
   }
 
   @Override
-  public long tableBytes(String table, int rowBytes) {
+  public AnswerUsage answerUsage(String table) {
     long count = state.carriedCounts().getOrDefault(table, 0L);
     return count == 0
-        ? 0
-        : count * rowBytes
-            + state.rows(table).stream().mapToLong(row -> valueBytes(row.values())).sum();
+        ? AnswerUsage.NONE
+        : AnswerUsage.estimated(
+            count, state.rows(table).stream().mapToLong(row -> valueBytes(row.values())).sum());
   }
 
   private static long valueBytes(List<Value> values) {

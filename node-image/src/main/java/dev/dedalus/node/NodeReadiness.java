@@ -9,6 +9,7 @@ import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.placement.ShardRange;
+import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.timer.Clock;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
@@ -233,8 +234,8 @@ final class NodeReadiness {
     }
 
     @Override
-    public long tableBytes(String table, int rowBytes) {
-      return executor.tableBytes(table, rowBytes);
+    public AnswerUsage answerUsage(String table) {
+      return executor.answerUsage(table);
     }
 
     @Override

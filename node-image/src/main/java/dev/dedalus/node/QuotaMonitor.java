@@ -70,7 +70,7 @@ final class QuotaMonitor implements AutoCloseable {
   void measure(StepLoop steps) {
     update(steps.peakStateBytes());
     if (!answerTables.isEmpty() && steps.hasStarted()) {
-      quota.updateAnswers(steps.answerBytes(answerTables));
+      quota.updateAnswers(steps.answerUsage(answerTables));
     }
   }
 

@@ -5,6 +5,7 @@ import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepCounts;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
 import dev.dedalus.wal.DurableRowSink;
@@ -65,11 +66,9 @@ interface RuleExecutor {
     return OptionalLong.empty();
   }
 
-  /**
-   * Returns the size of a table, as a fixed amount for each row plus its values of variable length.
-   */
-  default long tableBytes(String table, int rowBytes) {
-    return 0;
+  /** Returns the size of a table of stored answers. */
+  default AnswerUsage answerUsage(String table) {
+    return AnswerUsage.NONE;
   }
 
   /** Passes the durable rows, as of the last step, to a sink. */

@@ -3,7 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
-import dev.dedalus.quota.AnswerBudget;
+import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.timer.Clock;
 import dev.dedalus.timer.TimerSpec;
@@ -284,15 +284,15 @@ final class StepLoop {
     return OptionalLong.of(total);
   }
 
-  /** Returns the size of these tables in all shards, as the {@link AnswerBudget} counts it. */
-  long answerBytes(List<String> tables) {
-    long bytes = 0;
+  /** Returns the size of these tables of stored answers in all shards. */
+  AnswerUsage answerUsage(List<String> tables) {
+    AnswerUsage size = AnswerUsage.NONE;
     for (ShardStepper shard : shards) {
       for (String table : tables) {
-        bytes += shard.executor().tableBytes(table, AnswerBudget.ROW_BYTES);
+        size = size.plus(shard.executor().answerUsage(table));
       }
     }
-    return bytes;
+    return size;
   }
 
   /** Publishes the metrics that are too expensive to update in every step. */

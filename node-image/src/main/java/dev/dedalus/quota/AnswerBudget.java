@@ -16,11 +16,10 @@ import java.util.Optional;
  * its metrics.
  */
 public final class AnswerBudget {
-  /** What a row counts as, besides its values of variable length. */
-  public static final int ROW_BYTES = 128;
+  /** The eighths of each quota that answers may take. */
+  private static final int MEMORY_EIGHTHS = 5;
 
-  /** A byte of an answer takes about this much of the memory quota. */
-  private static final int MEMORY_FACTOR = 3;
+  private static final int DISK_EIGHTHS = 4;
 
   /** In a full store, answers may exceed a quota by this fraction of it. */
   private static final int RESERVE_DIVISOR = 16;
@@ -42,9 +41,10 @@ public final class AnswerBudget {
   }
 
   /** Records the size of the answers, and the usages, which include the answers. */
-  void update(long bytes, Usage ofMemory, Optional<Usage> ofDisk) {
+  void update(AnswerUsage size, Usage ofMemory, Optional<Usage> ofDisk) {
+    long bytes = size.countedBytes();
     usedBytes = bytes;
-    memory = new Usage(ofMemory.usedBytes() / MEMORY_FACTOR, ofMemory.limitBytes() / MEMORY_FACTOR);
+    memory = new Usage(size.countedIn(ofMemory.usedBytes()), size.countedIn(ofMemory.limitBytes()));
     disk = ofDisk;
     budgetBytes = limitBytes(Priority.SESSION);
     long first = limitBytes(Priority.LOW);
@@ -70,16 +70,16 @@ public final class AnswerBudget {
             .map(priority -> Math.ceilDiv(Math.max(0, limitBytes(priority) - usedBytes), routers))
             .toList();
     return new AnswerCredit(
-        bytes, bytes.contains(0L) && usedBytes < limitBytes(Priority.LOW, memory));
+        bytes, bytes.contains(0L) && usedBytes < limitBytes(Priority.LOW, memory, MEMORY_EIGHTHS));
   }
 
   private long limitBytes(Priority priority) {
     return Math.min(
-        limitBytes(priority, memory),
-        disk.map(usage -> limitBytes(priority, usage)).orElse(Long.MAX_VALUE));
+        limitBytes(priority, memory, MEMORY_EIGHTHS),
+        disk.map(usage -> limitBytes(priority, usage, DISK_EIGHTHS)).orElse(Long.MAX_VALUE));
   }
 
-  private long limitBytes(Priority priority, Usage quota) {
+  private long limitBytes(Priority priority, Usage quota, int quotaEighths) {
     int eighths =
         switch (priority) {
           case LOW -> 4;
@@ -88,7 +88,7 @@ public final class AnswerBudget {
           case SESSION -> 8;
         };
     long reserve = Math.max(RESERVE_BYTES_MIN, quota.limitBytes() / RESERVE_DIVISOR) / 8 * eighths;
-    long share = quota.limitBytes() / 2 / 8 * eighths;
+    long share = quota.limitBytes() / 8 * quotaEighths / 8 * eighths;
     long leftByData = quota.headroomBytes() + usedBytes;
     return Math.max(reserve, Math.min(share, leftByData + reserve));
   }

@@ -64,8 +64,8 @@ public final class NodeQuota {
   }
 
   /** Records the size of the stored answers. Update the memory and the disk first. */
-  public void updateAnswers(long bytes) {
-    answers.orElseThrow().update(bytes, memory.usage(), disk.map(ResourceQuota::usage));
+  public void updateAnswers(AnswerUsage size) {
+    answers.orElseThrow().update(size, memory.usage(), disk.map(ResourceQuota::usage));
   }
 
   /** Describes the quotas that are exceeded, if any. Any thread may call this method. */

@@ -20,18 +20,20 @@ class AnswerBudgetTest {
   /** Returns the credit under a memory quota of 384 MB. All figures are in MB. */
   private List<Long> credit(long answers, long memoryOfData) {
     budget.update(
-        answers * MB, new Usage((memoryOfData + 3 * answers) * MB, 384 * MB), Optional.empty());
+        AnswerUsage.estimated(0, answers * MB),
+        new Usage((memoryOfData + 3 * answers) * MB, 384 * MB),
+        Optional.empty());
     return budget.share(1).bytes().stream().map(bytes -> bytes / MB).toList();
   }
 
   @Test
   void prioritiesRunOutOneAfterAnother() {
-    assertEquals(List.of(32L, 48L, 56L, 64L), credit(0, 0));
-    assertEquals(8 * MB, budget.share(4).bytes().getFirst());
-    assertEquals(List.of(0L, 15L, 23L, 31L), credit(33, 0));
-    assertEquals(List.of(0L, 0L, 0L, 0L), credit(65, 0));
-    assertEquals(65e6, registry.get("dedalus.answers.used.bytes").gauge().value());
-    assertEquals(64e6, registry.get("dedalus.answers.budget.bytes").gauge().value());
+    assertEquals(List.of(40L, 60L, 70L, 80L), credit(0, 0));
+    assertEquals(10 * MB, budget.share(4).bytes().getFirst());
+    assertEquals(List.of(0L, 19L, 29L, 39L), credit(41, 0));
+    assertEquals(List.of(0L, 0L, 0L, 0L), credit(81, 0));
+    assertEquals(81e6, registry.get("dedalus.answers.used.bytes").gauge().value());
+    assertEquals(80e6, registry.get("dedalus.answers.budget.bytes").gauge().value());
     assertEquals(1, logged.size());
   }
 
@@ -44,7 +46,21 @@ class AnswerBudgetTest {
 
   @Test
   void aSmallDiskLowersTheBudget() {
-    budget.update(5 * MB, new Usage(15 * MB, 384 * MB), Optional.of(new Usage(5 * MB, 16 * MB)));
+    budget.update(
+        AnswerUsage.estimated(0, 5 * MB),
+        new Usage(15 * MB, 384 * MB),
+        Optional.of(new Usage(5 * MB, 16 * MB)));
     assertEquals(new AnswerCredit(List.of(0L, MB, 2 * MB, 3 * MB), true), budget.share(1));
+  }
+
+  @Test
+  void denseAnswersGetTheSameShareOfTheMemory() {
+    budget.update(
+        new AnswerUsage(20 * MB, 30 * MB), new Usage(30 * MB, 384 * MB), Optional.empty());
+    assertEquals(List.of(60 * MB, 100 * MB, 120 * MB, 140 * MB), budget.share(1).bytes());
+
+    budget.update(
+        new AnswerUsage(20 * MB, 30 * MB), new Usage(384 * MB, 384 * MB), Optional.empty());
+    assertEquals(List.of(8 * MB, 12 * MB, 14 * MB, 16 * MB), budget.share(1).bytes());
   }
 }

@@ -12,6 +12,7 @@ import dev.dedalus.client.DedalusClient;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Reply;
 import dev.dedalus.client.RequestException;
+import dev.dedalus.load.Load;
 import dev.dedalus.value.Value;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -43,6 +44,9 @@ class QuotaIT {
       "_JAVA_OPTIONS=-Xms32m -Xmx"
           + System.getProperty("dedalus.test.heap", "64m")
           + " -XX:+ExitOnOutOfMemoryError";
+
+  private static final List<String> DEFAULT_POD =
+      List.of("env", "_JAVA_OPTIONS=-Xmx358m -XX:+ExitOnOutOfMemoryError");
 
   /** How many large values {@code kv} can gain room for by trimming its log after it was full. */
   private static final int UNTRIMMED_VALUES_MAX = 10;
@@ -112,8 +116,8 @@ class QuotaIT {
   void aDefaultPodOfRaftHolds800000KeysAndRecoversThem() throws Exception {
     IntFunction<Value> key = number -> Value.of(String.format("%020d", number));
     IntFunction<Value> value = number -> Value.of(String.format("%0100d", number));
-    List<String> defaultPod = List.of("env", "_JAVA_OPTIONS=-Xmx358m -XX:+ExitOnOutOfMemoryError");
-    try (Running running = start(defaultPod, temporary.resolve("data"), "crds/samples/raft.yaml");
+
+    try (Running running = start(DEFAULT_POD, temporary.resolve("data"), "crds/samples/raft.yaml");
         DedalusClient client = connect(running)) {
       for (int from = 0; from < 800_000; from += 1_000) {
         IntStream.range(from, from + 1_000)
@@ -123,14 +127,49 @@ class QuotaIT {
       }
       running.kill("server-0-0");
       running.awaitAgain("server-0-0", 1, "stops").orElseThrow();
-      running.command().await(() -> carriedKeys(running) == 800_000, "the recovered keys");
+      running.command().await(() -> carried(running, "data") == 800_000, "the recovered keys");
       assertFalse(running.command().errors().contains("OutOfMemoryError:"), running::toString);
     }
   }
 
-  private static double carriedKeys(Running running) {
+  /** No answer expires within ten minutes. */
+  @Test
+  void aDefaultPodOfRaftHolds600000IdempotencyKeys() throws Exception {
+    try (Running running =
+        start(DEFAULT_POD, temporary.resolve("data"), "crds/samples/raft.yaml")) {
+      Load.complete(
+          64,
+          600_000,
+          (_, number) -> {
+            String body = "{\"key\": \"%020d\", \"value\": \"x\"}".formatted(number % 10_000);
+            HttpResponse<String> put = running.postOnce("key-" + number, "put", body);
+            assertEquals(200, put.statusCode(), put::body);
+          });
+      running.kill("server-0-0");
+      running.awaitAgain("server-0-0", 1, "stops").orElseThrow();
+      running.command().await(() -> carried(running, "raft::replies") >= 600_000, "the answers");
+      assertFalse(running.command().errors().contains("OutOfMemoryError:"), running::toString);
+    }
+  }
+
+  @Test
+  void aDefaultPodOfRaftHolds200MegabytesOfLargeValues() throws Exception {
+    IntFunction<Value> value = key -> Value.of(String.format("%08d", key).repeat(12_500));
+    try (Running running = start(DEFAULT_POD, temporary.resolve("data"), "crds/samples/raft.yaml");
+        DedalusClient client = connect(running)) {
+      int keys = fill(client, value, 10).size();
+      assertTrue(keys >= 2_000, "only " + keys + " keys");
+      running.kill("server-0-0");
+      running.awaitAgain("server-0-0", 1, "stops").orElseThrow();
+      running.command().await(() -> carried(running, "data") == keys, "the recovered keys");
+      assertFalse(running.command().errors().contains("OutOfMemoryError:"), running::toString);
+      System.out.printf("%d MB of values%n", keys / 10);
+    }
+  }
+
+  private static double carried(Running running, String table) {
     return assertDoesNotThrow(
-        () -> running.metric("server-0-0", "dedalus_rows_carried{relation=\"data\"}"));
+        () -> running.metric("server-0-0", "dedalus_rows_carried{relation=\"" + table + "\"}"));
   }
 
   @Test

@@ -1,6 +1,6 @@
 package dev.dedalus.router.request;
 
-import dev.dedalus.quota.AnswerBudget;
+import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.quota.ShardCredit;
 import dev.dedalus.transport.AnswerCredit.Priority;
 import java.util.EnumMap;
@@ -20,7 +20,7 @@ final class AnswerAdmission {
   private static final int LARGE_REPLY_BYTES = 1024 * 1024;
 
   /** The rows of an idempotency key: its answer, its session and its fingerprint. */
-  private static final int OVERHEAD_BYTES = 3 * AnswerBudget.ROW_BYTES;
+  private static final int OVERHEAD_BYTES = 3 * AnswerUsage.ROW_BYTES;
 
   private final ShardCredit credit;
 
