@@ -56,6 +56,12 @@ final class JavaCommand {
           "jdk/internal/constant",
           "org/antlr");
 
+  /**
+   * Only Linux has the first option. The second silences a host that has turned the feature off.
+   */
+  private static final List<String> HUGE_PAGES =
+      List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off");
+
   /** What is ignored when Java starts stays ignored. */
   private static final String IGNORE_TERMINAL = "trap '' INT HUP; exec \"$0\" \"$@\"";
 
@@ -95,6 +101,9 @@ final class JavaCommand {
     command.addAll(COMPILER);
     for (String name : STARTUP_PACKAGES) {
       command.add("-XX:CompileCommand=CompileThresholdScaling," + name + "/*.*,10.0");
+    }
+    if (System.getProperty("os.name").equals("Linux")) {
+      command.addAll(HUGE_PAGES);
     }
     command.add("-Xss512k");
     command.add("-Xms" + Math.min(STARTING_MIB_MAX, heapMiB / STARTING_PART) + "m");
