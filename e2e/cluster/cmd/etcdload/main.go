@@ -2,7 +2,7 @@
 // warm-up ends. A second line has the number of requests, and their median and 99th percentile latency in microseconds.
 //
 // Arguments: comma-separated endpoints, requests outstanding, connections, seconds of warm-up, seconds of
-// measurement, and the percentage of gets.
+// measurement, the percentage of gets, and the bytes of a value.
 package main
 
 import (
@@ -32,7 +32,7 @@ func number(at int) int {
 
 func main() {
 	endpoints := strings.Split(os.Args[1], ",")
-	outstanding, connections, readPercent := number(2), number(3), number(6)
+	outstanding, connections, readPercent, valueBytes := number(2), number(3), number(6), number(7)
 	from := time.Now().Add(time.Duration(number(4)) * time.Second)
 	until := from.Add(time.Duration(number(5)) * time.Second)
 	latencies := make([][]time.Duration, outstanding)
@@ -57,7 +57,7 @@ func main() {
 					if rand.IntN(100) < readPercent {
 						_, err = client.Get(context.Background(), key)
 					} else {
-						_, err = client.Put(context.Background(), key, fmt.Sprintf("%016d", n))
+						_, err = client.Put(context.Background(), key, fmt.Sprintf("%0*d", valueBytes, n))
 					}
 					if err != nil {
 						log.Fatal(err)

@@ -53,7 +53,7 @@ class CommitBenchmark {
   }
 
   /** Returns a directory with the files of a commit, which later runs reuse. */
-  private static Path checkOut(String commit) throws Exception {
+  static Path checkOut(String commit) throws Exception {
     String hash =
         output(
                 start(

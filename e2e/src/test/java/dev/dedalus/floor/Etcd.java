@@ -31,10 +31,10 @@ final class Etcd {
    * Keeps requests outstanding for a while, and then measures as long as it is told to.
    *
    * @param forced whether members force to disk what they keep
-   * @param readPercent the share of linearizable gets; the other requests are puts
+   * @param workload its reads are linearizable gets, and the other requests are puts
    */
   static Figures run(
-      boolean forced, int readPercent, int outstanding, Duration warmup, Duration measured)
+      boolean forced, StoreLoad.Workload workload, Duration warmup, Duration measured)
       throws IOException {
     Path data = Files.createTempDirectory("etcd");
     List<Integer> ports = freePorts();
@@ -47,9 +47,9 @@ final class Etcd {
       }
       List<String> command = new ArrayList<>();
       command.addAll(List.of(PROGRAMS.resolve("etcdload").toString(), clients));
-      command.addAll(List.of("" + outstanding, "" + LibraryBench.CONNECTIONS));
+      command.addAll(List.of("" + workload.outstanding(), "" + LibraryBench.CONNECTIONS));
       command.addAll(List.of("" + warmup.toSeconds(), "" + measured.toSeconds()));
-      command.add("" + readPercent);
+      command.addAll(List.of("" + workload.readPercent(), "" + workload.valueBytes()));
       BufferedReader output = load.start(command).inputReader();
       line(output);
       members.measure();

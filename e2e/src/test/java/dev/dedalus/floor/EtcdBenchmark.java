@@ -1,9 +1,12 @@
 package dev.dedalus.floor;
 
+import static dev.dedalus.floor.SideBySide.ROOT;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.floor.StoreLoad.Workload;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
@@ -11,38 +14,50 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares durable {@code kv} with etcd under the same workloads. {@code -Dloads=0:300,90:1} gives
- * the percentage of reads and the number of outstanding requests of each workload.
+ * Compares the durable stores of the library with etcd, directly after each other for each
+ * workload. {@code -Dsamples=} selects the stores, and {@code -Dloads=} the {@linkplain
+ * Workload#parse workloads}. The clients of etcd always use gRPC.
  */
 class EtcdBenchmark {
+  private static final String LOADS = "0:300:16,90:300:16,0:1:16,0:300:1024,0:300:16:http";
   private static final Duration TIME = Duration.ofSeconds(10);
+  private static final Duration FIRST_WARM_UP = Duration.ofSeconds(60);
+  private static final Duration WARM_UP = Duration.ofSeconds(20);
   private static final Duration ETCD_WARM_UP = Duration.ofSeconds(5);
 
-  static Stream<String> loads() {
-    return Stream.of(System.getProperty("loads", "0:300,90:300,0:1").split(",", -1));
+  static Stream<String> samples() {
+    return Stream.of(System.getProperty("samples", "raft,store,kv").split(",", -1));
   }
 
   @ParameterizedTest
-  @MethodSource("loads")
-  void kvAnswersCorrectlyUnderTheLoadOfEtcd(String load, @TempDir Path folder) throws Exception {
+  @MethodSource("samples")
+  void aStoreAnswersTheLoadOfEtcd(String sample, @TempDir Path directory) throws Exception {
     assertTrue(Etcd.isBuilt(), "build etcd first, with e2e/cluster/cluster build");
-    String[] numbers = load.split(":", -1);
-    int readPercent = Integer.parseInt(numbers[0]);
-    int outstanding = Integer.parseInt(numbers[1]);
-    Path manifest = LibraryBench.kvManifest(folder, readPercent);
-    Figures kv = LibraryBench.run(manifest, true, outstanding, TIME);
-    Figures etcd = Etcd.run(true, readPercent, outstanding, ETCD_WARM_UP, TIME);
+    try (LocalStore store =
+        new LocalStore(ROOT, sample, directory.resolve("versus-etcd"), "--base")) {
+      Duration warmUp = FIRST_WARM_UP;
+      for (String text : List.of(System.getProperty("loads", LOADS).split(",", -1))) {
+        Workload workload = Workload.parse(text);
+        try (StoreLoad load = new StoreLoad(store, sample.equals("store"), workload)) {
+          Figures own = load.run(warmUp, TIME);
+          print(workload, sample, own, Etcd.run(true, workload, ETCD_WARM_UP, TIME));
+        }
+        warmUp = WARM_UP;
+      }
+    }
+  }
 
+  private static void print(Workload workload, String sample, Figures own, Figures etcd) {
     System.err.printf(
         Locale.ROOT,
-        "%d %% reads, %d outstanding%n%s%s%skv over etcd: CPU %.2f, p50 %.2f, p99 %.2f%n",
-        readPercent,
-        outstanding,
+        "%s%n%s%s%s%s over etcd: CPU %.2f, p50 %.2f, p99 %.2f%n",
+        workload,
         Figures.head(),
-        kv.row("kv"),
+        own.row(sample),
         etcd.row("etcd"),
-        kv.allMicros() / etcd.allMicros(),
-        (double) kv.p50Micros() / etcd.p50Micros(),
-        (double) kv.p99Micros() / etcd.p99Micros());
+        sample,
+        own.allMicros() / etcd.allMicros(),
+        (double) own.p50Micros() / etcd.p50Micros(),
+        (double) own.p99Micros() / etcd.p99Micros());
   }
 }

@@ -61,8 +61,9 @@ class FloorBenchmark {
       runs.put("voting, dfir in Rust", () -> byHand(leader));
     }
     if (Etcd.isBuilt()) {
-      runs.put("etcd", () -> Etcd.run(false, 0, OUTSTANDING, TIME, TIME));
-      runs.put("etcd" + FORCED, () -> Etcd.run(true, 0, OUTSTANDING, TIME, TIME));
+      StoreLoad.Workload writes = new StoreLoad.Workload(0, OUTSTANDING, 16, false);
+      runs.put("etcd", () -> Etcd.run(false, writes, TIME, TIME));
+      runs.put("etcd" + FORCED, () -> Etcd.run(true, writes, TIME, TIME));
     }
     samples.forEach((sample, floor) -> runs.put(sample, () -> beside(sample, floor)));
     for (int round = 0; round < ROUNDS; round++) {

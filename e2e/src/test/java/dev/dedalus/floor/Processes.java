@@ -5,7 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.Histogram;
@@ -15,7 +18,7 @@ final class Processes implements AutoCloseable {
   private static final int END_SECONDS_MAX = 10;
 
   private final List<Process> all = new ArrayList<>();
-  private List<Duration> before = List.of();
+  private final Map<ProcessHandle, Duration> measured = new HashMap<>();
 
   /** The command of a Java class, with this process' class path. */
   static List<String> java(Class<?> main, Object... arguments) {
@@ -51,29 +54,41 @@ final class Processes implements AutoCloseable {
 
   /** What they cost counts from now on. */
   void measure() {
-    before = times();
+    measure(all.stream().map(Process::toHandle).toList());
   }
 
-  private List<Duration> times() {
-    return all.stream()
-        .map(process -> process.info().totalCpuDuration().orElse(Duration.ZERO))
-        .toList();
+  /** Like {@link #measure()}, for other processes, such as the children of these. */
+  void measure(List<ProcessHandle> processes) {
+    measured.clear();
+    processes.forEach(process -> measured.put(process, time(process)));
+  }
+
+  private static Duration time(ProcessHandle process) {
+    return process.info().totalCpuDuration().orElseThrow();
+  }
+
+  /** Returns the CPU time of each process since the measurement began. */
+  DoubleSummaryStatistics cpuMicros() {
+    return measured.entrySet().stream()
+        .mapToDouble(entry -> time(entry.getKey()).minus(entry.getValue()).toNanos() / 1e3)
+        .summaryStatistics();
   }
 
   /** What they have cost since then. */
   Figures figures(long requests, double seconds, long p50Micros, long p99Micros)
       throws IOException {
-    List<Duration> after = times();
-    double busiest = 0;
-    double sum = 0;
+    DoubleSummaryStatistics micros = cpuMicros();
     double resident = 0;
-    for (int i = 0; i < after.size(); i++) {
-      double micros = after.get(i).minus(before.get(i)).toNanos() / 1e3 / requests;
-      busiest = Math.max(busiest, micros);
-      sum += micros;
-      resident += memoryMiB(all.get(i).toHandle(), "Rss");
+    for (ProcessHandle process : measured.keySet()) {
+      resident += memoryMiB(process, "Rss");
     }
-    return new Figures(busiest, sum, requests / seconds, p50Micros, p99Micros, resident);
+    return new Figures(
+        micros.getMax() / requests,
+        micros.getSum() / requests,
+        requests / seconds,
+        p50Micros,
+        p99Micros,
+        resident);
   }
 
   /** The same, with latencies in microseconds. */

@@ -1,0 +1,56 @@
+package dev.dedalus.floor;
+
+import static dev.dedalus.floor.SideBySide.ROOT;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Locale;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Compares the CPU time of an idle {@code raft} with 16 shards with that of the third release. Both
+ * run at the same time. An idle process takes minutes to compile the code that its timers run, and
+ * {@code -Dminutes=} sets that wait.
+ */
+class IdleBenchmark {
+  private static final String RELEASE = "abb0351";
+  private static final Duration WARM_UP = Duration.ofMinutes(Long.getLong("minutes", 10));
+  private static final Duration MEASURED = Duration.ofMinutes(1);
+  private static final double RATIO_MAX = 1 / 3.0;
+  private static final String STEPS = "[{\"rewrite\": \"sharding\", \"shards\": 16}]";
+
+  @Test
+  void idleShardsCostAThirdOfTheThirdRelease(@TempDir Path directory) throws Exception {
+    String steps = "--steps=" + Files.writeString(directory.resolve("steps.json"), STEPS);
+    Path checkout = CommitBenchmark.checkOut(RELEASE);
+    try (LocalStore release =
+            new LocalStore(checkout, "raft", directory.resolve("idle-release"), steps);
+        LocalStore current =
+            new LocalStore(ROOT, "raft", directory.resolve("idle-current"), steps)) {
+      current.runFor(WARM_UP);
+      Processes ofRelease = release.measure();
+      Processes ofCurrent = current.measure();
+      current.runFor(MEASURED);
+      double releaseCores = cores(ofRelease);
+      double currentCores = cores(ofCurrent);
+
+      double ratio = currentCores / releaseCores;
+      String result =
+          String.format(
+              Locale.ROOT,
+              "%.3f cores against %.3f, or %.2f times",
+              currentCores,
+              releaseCores,
+              ratio);
+      System.err.println(result);
+      assertTrue(ratio > 0 && ratio <= RATIO_MAX, result);
+    }
+  }
+
+  private static double cores(Processes processes) {
+    return processes.cpuMicros().getSum() / 1e6 / MEASURED.toSeconds();
+  }
+}

@@ -1,0 +1,59 @@
+package dev.dedalus.floor;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+/** A sample that {@code dedalus run} runs with WALs, as separate processes. */
+final class LocalStore implements AutoCloseable {
+  private final Processes processes = new Processes();
+  private final Process command;
+  private final URI router;
+
+  /**
+   * Starts the sample of a checkout, and waits until it accepts requests.
+   *
+   * @param directory for the data; its name becomes the protocol's name
+   */
+  LocalStore(Path checkout, String sample, Path directory, String... options) throws IOException {
+    String text =
+        Files.readString(checkout.resolve("crds/samples/" + sample + ".yaml"))
+            .replace("{name: " + sample + "}", "{name: " + directory.getFileName() + "}");
+    Path manifest =
+        Files.writeString(Files.createDirectories(directory).resolve("store.yaml"), text);
+    List<String> words = new ArrayList<>(List.of("./dedalus", "run", "--output=json"));
+    words.addAll(List.of(options));
+    words.addAll(List.of("--data=" + directory.resolve("data"), manifest.toString()));
+    command = processes.start(words, checkout);
+    String line = Objects.requireNonNull(command.inputReader().readLine(), sample + " has exited");
+    router = URI.create(new JsonMapper().readTree(line).path("urls").path(0).asText());
+  }
+
+  URI router() {
+    return router;
+  }
+
+  /** Lets the store run for some time, and fails if it exits. */
+  void runFor(Duration time) throws InterruptedException {
+    assertFalse(command.waitFor(time), "the store has exited");
+  }
+
+  /** Starts to measure the nodes and routers, without the command. */
+  Processes measure() {
+    processes.measure(command.children().toList());
+    return processes;
+  }
+
+  @Override
+  public void close() {
+    processes.close();
+  }
+}
