@@ -334,7 +334,7 @@ final class ReferenceEvaluator {
           outbox.change(store.shape.relation(), cell, sign);
         }
       }
-      case RELATION, PROJECTION, GROUPS, INNER -> folds.mark(number, cell.row);
+      case RELATION, PROJECTION, GROUPS, INNER, DELETE -> folds.mark(number, cell.row);
     }
   }
 }
