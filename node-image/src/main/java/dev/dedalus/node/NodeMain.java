@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cutover.ControlServer;
+import dev.dedalus.cutover.NetworkWarmUp;
 import dev.dedalus.cutover.NodeCommands;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.health.Log;
@@ -71,8 +72,10 @@ public final class NodeMain {
     }
     NodeShutdown shutdown = NodeShutdown.install(options.parent(), log);
     try {
+      NetworkWarmUp warmUp = new NetworkWarmUp(plan.placement(), name, tls);
       ControlServer control =
-          ControlServer.start(options.controlPort(), () -> new NodeCommands(shutdown::node));
+          ControlServer.start(
+              options.controlPort(), warmUp.addTo(() -> new NodeCommands(shutdown::node)));
       options = options.withControlPort(control.port());
     } catch (IOException e) {
       log.error(Causes.describe(e));

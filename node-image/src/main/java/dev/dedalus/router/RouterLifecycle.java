@@ -2,6 +2,7 @@ package dev.dedalus.router;
 
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.cutover.ControlServer;
+import dev.dedalus.cutover.NetworkWarmUp;
 import dev.dedalus.cutover.RouterCommands;
 import dev.dedalus.health.Log;
 import dev.dedalus.process.ExitStatus;
@@ -48,8 +49,10 @@ final class RouterLifecycle {
       log.error(Causes.describe(invalid));
       return ExitStatus.WRONG_INPUT;
     }
+    NetworkWarmUp warmUp = new NetworkWarmUp(settings.placement(), name, peerTls);
     try (RouterProcess router = RouterProcess.start(settings, peerTls, log);
-        ControlServer control = ControlServer.start(controlPort, RouterCommands.of(router))) {
+        ControlServer control =
+            ControlServer.start(controlPort, warmUp.addTo(RouterCommands.of(router)))) {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(router), "stop"));
       out.println(router.announcement().withControlPort(control.port()).write());
       out.flush();

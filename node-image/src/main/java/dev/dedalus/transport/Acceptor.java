@@ -1,7 +1,6 @@
 package dev.dedalus.transport;
 
 import dev.dedalus.frame.FrameDecoder;
-import dev.dedalus.process.ListenAddress;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -49,7 +48,7 @@ final class Acceptor {
    *
    * @throws IOException if the port is in use
    */
-  void listen(int port) throws IOException {
+  void listen(InetSocketAddress address) throws IOException {
     if (server != null) {
       return;
     }
@@ -67,10 +66,11 @@ final class Acceptor {
                     accept(channel);
                   }
                 })
-            .bind(ListenAddress.INTERNAL.withPort(port))
+            .bind(address)
             .awaitUninterruptibly();
     if (!bound.isSuccess()) {
-      throw new IOException("cannot listen on port " + port + ": " + bound.cause().getMessage());
+      throw new IOException(
+          "cannot listen on port " + address.getPort() + ": " + bound.cause().getMessage());
     }
     server = bound.channel();
   }

@@ -3,6 +3,7 @@ package dev.dedalus.transport;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.health.Log;
+import dev.dedalus.process.ListenAddress;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
@@ -11,6 +12,8 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -105,7 +108,12 @@ public final class PeerNetwork implements Transport, AutoCloseable {
    * @throws IOException if the port is in use
    */
   public void listen() throws IOException {
-    acceptor.listen(settings.port());
+    acceptor.listen(ListenAddress.INTERNAL.withPort(settings.port()));
+  }
+
+  /** Like {@link #listen}, for peers in the same process. */
+  public void listenOnLoopback() throws IOException {
+    acceptor.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), settings.port()));
   }
 
   /** Sets whether the process only shakes hands, because it has no state yet. Thread-safe. */

@@ -5,10 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.TransferConnection;
+import dev.dedalus.certificates.TestAuthority;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.transport.WireProgram;
+import dev.dedalus.transport.tls.TestCredentials;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +23,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The words of version 1 of the control protocol, and the limits of the port. */
 @Timeout(120)
@@ -168,6 +176,29 @@ class ControlServerIT {
       for (TransferConnection connection : open) {
         connection.close();
       }
+    }
+  }
+
+  /** A router has another kind of certificate than a node. */
+  @ParameterizedTest
+  @CsvSource({"alpha-0-0, false", "alpha-0-0, true", "router-0, true"})
+  void theNetworkWarmsUpOnce(String process, boolean secure, @TempDir Path directory)
+      throws IOException {
+    Placement placement = WireProgram.placement();
+    TestCredentials credentials =
+        new TestCredentials(
+            directory, placement, process, TestAuthority.create("ca"), TestCredentials.DOMAIN);
+    NetworkWarmUp warmUp =
+        new NetworkWarmUp(placement, process, credentials.tls().filter(_ -> secure));
+    try (ControlServer server =
+            ControlServer.start(0, warmUp.addTo(RouterCommands.of(new Recorder())));
+        TransferConnection connection = connect(server)) {
+      assertEquals("done warm", call(connection, "warm"));
+      assertEquals("done warm", call(connection, "warm"));
+      assertEquals(NetworkWarmUp.BATCHES, warmUp.batches());
+
+      assertEquals("done await", call(connection, "await"));
+      assertEquals(List.of("await"), List.copyOf(calls));
     }
   }
 }

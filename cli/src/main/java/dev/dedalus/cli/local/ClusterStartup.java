@@ -75,6 +75,8 @@ final class ClusterStartup {
         (name, announcement) -> addresses.put(name, "127.0.0.1:" + announcement.port()));
     directory.writeAddresses(addresses);
     if (migration.isPresent()) {
+      ControlGroup.warmUp(
+          TransferPorts.ofControl(directory.plan(), announcements, _ -> true), Scheduler.SYSTEM);
       migration
           .get()
           .cutOver(

@@ -20,7 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reaches the control ports of a protocol's pods through port forwards of the API server. */
 record PodControls(KubernetesClient client) {
@@ -29,6 +31,12 @@ record PodControls(KubernetesClient client) {
     try (ControlGroup nodes = ControlGroup.connect(nodes(plan), Scheduler.SYSTEM)) {
       return !nodes.names().isEmpty();
     }
+  }
+
+  void warmUp(Blueprint to) {
+    Map<String, Endpoint> pods = nodes(to);
+    pods.putAll(routers(to, move -> Objects.equals(to.move(), move)));
+    ControlGroup.warmUp(pods, Scheduler.SYSTEM);
   }
 
   CutoverAttempt connect(Blueprint from, Blueprint to) throws IOException {
@@ -51,15 +59,19 @@ record PodControls(KubernetesClient client) {
     return endpoints(plan, NodePod.of(plan).stream().map(NodePod::pod));
   }
 
-  /** Lists the pods, because a plan does not say how many routers have been added to it. */
   private Map<String, Endpoint> oldRouters(Blueprint to) {
+    return routers(to, move -> !Objects.equals(to.move(), move));
+  }
+
+  /** Lists the pods, because a plan does not say how many routers have been added to it. */
+  private Map<String, Endpoint> routers(Blueprint to, Predicate<@Nullable String> ofMove) {
     List<Pod> pods = Fetch.pods(client, new ResourceID(to.protocol(), to.namespace()));
     return endpoints(
         to,
         pods.stream()
             .map(Pod::getMetadata)
             .filter(pod -> "router".equals(pod.getLabels().get(ObjectLabels.ROLE)))
-            .filter(pod -> !Objects.equals(to.move(), pod.getLabels().get(ObjectLabels.MOVE)))
+            .filter(pod -> ofMove.test(pod.getLabels().get(ObjectLabels.MOVE)))
             .map(pod -> pod.getName()));
   }
 

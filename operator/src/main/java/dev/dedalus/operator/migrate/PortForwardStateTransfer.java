@@ -180,6 +180,7 @@ public final class PortForwardStateTransfer implements StateTransfer, Fencing {
         loaded(to),
         copy -> {
           copy.replaceCutover(null);
+          new PodControls(client).warmUp(to);
           copy.transfer.catchUp();
           copy.replaceCutover(new PodControls(client).connect(from, to));
           copy.transfer.catchUp();

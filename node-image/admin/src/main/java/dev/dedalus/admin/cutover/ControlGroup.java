@@ -14,6 +14,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 /** Connections to the control ports of several processes, which get each command concurrently. */
 public final class ControlGroup implements AutoCloseable {
   private static final Duration COMMAND_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration WARM_UP_TIMEOUT = Duration.ofSeconds(30);
 
   private final Scheduler scheduler;
   private final Map<String, ControlClient> clients = new ConcurrentSkipListMap<>();
@@ -51,6 +52,16 @@ public final class ControlGroup implements AutoCloseable {
               }
             }));
     throwFirst(scheduler.failures(calls));
+  }
+
+  /**
+   * Lets the new processes of a migration warm up their networks. This only shortens the pause, so
+   * a process that fails to do it, or lacks the command, is ignored.
+   */
+  public static void warmUp(Map<String, Endpoint> processes, Scheduler scheduler) {
+    try (ControlGroup group = connect(processes, scheduler)) {
+      var _ = group.send(ControlProtocol.WARM, WARM_UP_TIMEOUT);
+    }
   }
 
   /** Throws the reason why a process was left out, if any was. */

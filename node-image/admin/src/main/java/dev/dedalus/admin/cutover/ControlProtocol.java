@@ -12,6 +12,9 @@ public final class ControlProtocol {
   /** The first command. A node's answer ends with the highest attempt that it knows. */
   public static final String HELLO = "hello";
 
+  /** Both: run the network's code until it is compiled, unless that has happened. */
+  public static final String WARM = "warm";
+
   /** Node: run no further step, also after a restart. A {@link FenceId} follows. */
   public static final String FENCE = "fence";
 
