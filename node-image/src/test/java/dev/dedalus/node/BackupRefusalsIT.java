@@ -24,6 +24,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -204,10 +206,13 @@ class BackupRefusalsIT {
 
     MemoryWal cutOff = earlier.logs().tailMap("replica-0-0").firstEntry().getValue();
     String refusal = refusal(sources.serve("replica-0-0", cutOff.withReadiness(Optional::empty)));
-    assertTrue(
-        refusal.matches(
-            ".*have only reached slot \\d\\d, and the log is trimmed below slot 1\\d\\d"),
-        refusal);
+    Matcher slots =
+        Pattern.compile("only reached slot (\\d+), and the log is trimmed below slot (\\d+)$")
+            .matcher(refusal);
+    assertTrue(slots.find(), refusal);
+    // In both runs, the retries of the first request take equally many slots.
+    assertEquals(
+        100 - 10, Long.parseLong(slots.group(2)) - Long.parseLong(slots.group(1)), refusal);
 
     // `kubectl dedalus replace` makes the same check.
     LogCoverage coverage = LogCoverage.of(plan.placement()).orElseThrow();
