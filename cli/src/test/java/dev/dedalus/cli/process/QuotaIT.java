@@ -12,7 +12,6 @@ import dev.dedalus.client.DedalusClient;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Reply;
 import dev.dedalus.client.RequestException;
-import dev.dedalus.load.Load;
 import dev.dedalus.value.Value;
 import java.io.IOException;
 import java.net.http.HttpResponse;
@@ -137,14 +136,7 @@ class QuotaIT {
   void aDefaultPodOfRaftHolds600000IdempotencyKeys() throws Exception {
     try (Running running =
         start(DEFAULT_POD, temporary.resolve("data"), "crds/samples/raft.yaml")) {
-      Load.complete(
-          64,
-          600_000,
-          (_, number) -> {
-            String body = "{\"key\": \"%020d\", \"value\": \"x\"}".formatted(number % 10_000);
-            HttpResponse<String> put = running.postOnce("key-" + number, "put", body);
-            assertEquals(200, put.statusCode(), put::body);
-          });
+      KeyedPuts.send(running.router(), 600_000);
       running.kill("server-0-0");
       running.awaitAgain("server-0-0", 1, "stops").orElseThrow();
       running.command().await(() -> carried(running, "raft::replies") >= 600_000, "the answers");

@@ -84,19 +84,23 @@ public final class NodeMemory {
     }
     // Some spare capacity always counts, so that the first deletions lower the estimate.
     long usual = used + (used + blobs.blockBytes()) / 16;
-    // The margin between the quota and the heap covers a part of what only one step needs.
-    long forOneStep = LISTED_ROW_BYTES * rows + DELETION_ROW_BYTES * rowsMax - used / 8;
-    return Math.max(usual, allocated) + Math.max(0, forOneStep) + peakOfOtherRows();
+    return Math.max(usual, allocated) + forOneStep(rows, rowsMax, used) + peakOfOtherRows();
   }
 
   /**
    * Returns about what a relation adds to {@link #peakBytes()}, or empty unless it is preloaded.
    */
   public OptionalLong peakBytes(CountedRelation relation) {
-    long forOneStep = (LISTED_ROW_BYTES + DELETION_ROW_BYTES) * relation.table.size();
+    long used = relation.usedBytes();
+    long rows = relation.table.size();
     return preloaded.contains(relation)
-        ? OptionalLong.of(relation.usedBytes() + forOneStep)
+        ? OptionalLong.of(used + used / 16 + forOneStep(rows, rows, used))
         : OptionalLong.empty();
+  }
+
+  /** The margin between the quota and the heap covers a part of what only one step needs. */
+  private static long forOneStep(long rows, long rowsMax, long usedBytes) {
+    return Math.max(0, LISTED_ROW_BYTES * rows + DELETION_ROW_BYTES * rowsMax - usedBytes / 8);
   }
 
   /** These rows may be in arrays that double, or exist twice during recovery. */
