@@ -1,6 +1,7 @@
 package dev.dedalus.transport;
 
 import dev.dedalus.frame.FrameDecoder;
+import dev.dedalus.process.ListenAddress;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.AdaptiveRecvByteBufAllocator;
@@ -14,6 +15,7 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -48,7 +50,16 @@ final class Acceptor {
    *
    * @throws IOException if the port is in use
    */
-  void listen(InetSocketAddress address) throws IOException {
+  void listen(int port) throws IOException {
+    listen(ListenAddress.INTERNAL.withPort(port));
+  }
+
+  /** Like {@link #listen(int)}, on any free port of the loopback interface. */
+  void listenOnLoopback() throws IOException {
+    listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+  }
+
+  private void listen(InetSocketAddress address) throws IOException {
     if (server != null) {
       return;
     }
@@ -87,7 +98,7 @@ final class Acceptor {
     connection.pipeline().addLast(new FrameDecoder(), handlers.get());
   }
 
-  /** The bound port, or 0 before {@link #listen}. */
+  /** The bound port, or 0 before {@link #listen(int)}. */
   int port() {
     Channel listening = server;
     return listening == null ? 0 : ((InetSocketAddress) listening.localAddress()).getPort();

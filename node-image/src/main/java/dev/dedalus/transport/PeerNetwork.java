@@ -3,7 +3,6 @@ package dev.dedalus.transport;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.health.Log;
-import dev.dedalus.process.ListenAddress;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
@@ -12,8 +11,6 @@ import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -108,12 +105,12 @@ public final class PeerNetwork implements Transport, AutoCloseable {
    * @throws IOException if the port is in use
    */
   public void listen() throws IOException {
-    acceptor.listen(ListenAddress.INTERNAL.withPort(settings.port()));
+    acceptor.listen(settings.port());
   }
 
-  /** Like {@link #listen}, for peers in the same process. */
+  /** Like {@link #listen}, on any free port that only this host can reach. */
   public void listenOnLoopback() throws IOException {
-    acceptor.listen(new InetSocketAddress(InetAddress.getLoopbackAddress(), settings.port()));
+    acceptor.listenOnLoopback();
   }
 
   /** Sets whether the process only shakes hands, because it has no state yet. Thread-safe. */
@@ -462,10 +459,6 @@ public final class PeerNetwork implements Transport, AutoCloseable {
 
   Collection<Peer> peers() {
     return peers.values();
-  }
-
-  void outlived(String sentence) {
-    receiver.outlived(sentence);
   }
 
   /** Pauses or resumes reading from all peers. */

@@ -74,7 +74,7 @@ final class RestartGroupLinks {
       return false;
     }
     if (peer.hasAcceptedUs()) {
-      network.outlived(peer.name() + " has seen a newer process with this name");
+      network.receiver().outlived(peer.name() + " has seen a newer process with this name");
     } else {
       group.startLife(known);
       network.startLife(
