@@ -45,13 +45,22 @@ final class JavaCommand {
   /**
    * Packages that are busy mainly at startup. The JIT compilers wait ten times as long for them.
    */
-  private static final List<String> STARTUP_PACKAGES =
+  private static final List<String> DELAYED_PACKAGES =
+      List.of("com/fasterxml", "java/math", "java/util");
+
+  /**
+   * Packages that are busy only at startup. With a limit of one node, the optimizing compiler gives
+   * up at once and leaves them to the fast compiler.
+   */
+  private static final List<String> UNOPTIMIZED_PACKAGES =
       List.of(
-          "com/fasterxml",
+          "dev/dedalus/engine/plan",
           "dev/dedalus/semantics",
           "dev/dedalus/syntax",
-          "java/math",
-          "java/util",
+          "java/lang/classfile",
+          "java/lang/constant",
+          "java/util/stream",
+
           "jdk/internal/classfile",
           "jdk/internal/constant",
           "org/antlr");
@@ -99,8 +108,11 @@ final class JavaCommand {
     command.add("-XX:+UseSerialGC");
     command.add("-XX:TieredStopAtLevel=" + System.getProperty("dedalus.local.tier", "4"));
     command.addAll(COMPILER);
-    for (String name : STARTUP_PACKAGES) {
+    for (String name : DELAYED_PACKAGES) {
       command.add("-XX:CompileCommand=CompileThresholdScaling," + name + "/*.*,10.0");
+    }
+    for (String name : UNOPTIMIZED_PACKAGES) {
+      command.add("-XX:CompileCommand=MaxNodeLimit," + name + "/*.*,1");
     }
     if (System.getProperty("os.name").equals("Linux")) {
       command.addAll(HUGE_PAGES);
