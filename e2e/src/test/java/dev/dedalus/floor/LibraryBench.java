@@ -19,13 +19,12 @@ final class LibraryBench {
 
   private LibraryBench() {}
 
-  /** Writes the {@code kv} sample with another share of reads to a directory. */
-  static Path kvManifest(Path directory, int readPercent) throws IOException {
+  /** Writes the {@code kv} sample with only writes to a directory. */
+  static Path kvManifest(Path directory) throws IOException {
     String text =
         Files.readString(Path.of("../crds/samples/kv.yaml"))
-            .replace("put, share: 0.5", "put, share: " + (100 - readPercent) / 100.0)
-            .replace("get, share: 0.5", "get, share: " + readPercent / 100.0)
-            .replaceAll(".*share: 0.0,.*\n", "");
+            .replace("put, share: 0.5", "put, share: 1")
+            .replaceAll(".*get, share: .*\n", "");
     return Files.writeString(directory.resolve("kv.yaml"), text);
   }
 

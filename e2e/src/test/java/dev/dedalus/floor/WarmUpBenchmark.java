@@ -40,7 +40,7 @@ class WarmUpBenchmark {
                 "--base",
                 "--seconds=20",
                 "--output=json",
-                LibraryBench.kvManifest(folder, 0).toString())
+                LibraryBench.kvManifest(folder).toString())
             .redirectOutput(report.toFile());
     command.environment().put("DEDALUS_JAVA_OPTIONS", "-Ddedalus.interactive=true");
     Process bench = command.start();

@@ -1,9 +1,11 @@
 package dev.dedalus.cutover;
 
 import dev.dedalus.admin.cutover.ControlProtocol;
+import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.transfer.TransferConnection;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.health.Log;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.process.JitCompilers;
 import dev.dedalus.transport.AddressBook;
@@ -53,14 +55,16 @@ public final class NetworkWarmUp {
   private final Placement placement;
   private final String name;
   private final Optional<PeerTls> tls;
+  private final Log log;
   private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicInteger batches = new AtomicInteger();
 
   /** Prepares the warm-up of the process with this physical name. */
-  public NetworkWarmUp(Placement placement, String name, Optional<PeerTls> tls) {
+  public NetworkWarmUp(Placement placement, String name, Optional<PeerTls> tls, Log log) {
     this.placement = placement;
     this.name = name;
     this.tls = tls;
+    this.log = log;
   }
 
   /** Adds the command that runs the warm-up to the commands of a control port. */
@@ -78,7 +82,7 @@ public final class NetworkWarmUp {
     public void execute(String word, String arguments, TransferConnection connection)
         throws IOException {
       if (word.equals(ControlProtocol.WARM)) {
-        warmUp.runOnce();
+        warmUp.runOnceAndLog();
       } else {
         others.execute(word, arguments, connection);
       }
@@ -93,6 +97,18 @@ public final class NetworkWarmUp {
   /** Returns how many batches have arrived, for tests. */
   int batches() {
     return batches.get();
+  }
+
+  /** The coordinator ignores a failure, so only this process's log has its cause. */
+  private void runOnceAndLog() throws IOException {
+    try {
+      runOnce();
+    } catch (IOException failed) {
+      log.warn(
+          "the network's warm-up failed, so the first steps may be slow: "
+              + Causes.describe(failed));
+      throw failed;
+    }
   }
 
   private void runOnce() throws IOException {

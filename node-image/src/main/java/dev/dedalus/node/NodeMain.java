@@ -72,7 +72,7 @@ public final class NodeMain {
     }
     NodeShutdown shutdown = NodeShutdown.install(options.parent(), log);
     try {
-      NetworkWarmUp warmUp = new NetworkWarmUp(plan.placement(), name, tls);
+      NetworkWarmUp warmUp = new NetworkWarmUp(plan.placement(), name, tls, log);
       ControlServer control =
           ControlServer.start(
               options.controlPort(), warmUp.addTo(() -> new NodeCommands(shutdown::node)));

@@ -49,7 +49,7 @@ final class RouterLifecycle {
       log.error(Causes.describe(invalid));
       return ExitStatus.WRONG_INPUT;
     }
-    NetworkWarmUp warmUp = new NetworkWarmUp(settings.placement(), name, peerTls);
+    NetworkWarmUp warmUp = new NetworkWarmUp(settings.placement(), name, peerTls, log);
     try (RouterProcess router = RouterProcess.start(settings, peerTls, log);
         ControlServer control =
             ControlServer.start(controlPort, warmUp.addTo(RouterCommands.of(router)))) {

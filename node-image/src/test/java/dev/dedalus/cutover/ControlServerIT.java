@@ -189,7 +189,7 @@ class ControlServerIT {
         new TestCredentials(
             directory, placement, process, TestAuthority.create("ca"), TestCredentials.DOMAIN);
     NetworkWarmUp warmUp =
-        new NetworkWarmUp(placement, process, credentials.tls().filter(_ -> secure));
+        new NetworkWarmUp(placement, process, credentials.tls().filter(_ -> secure), calls::add);
     try (ControlServer server =
             ControlServer.start(0, warmUp.addTo(RouterCommands.of(new Recorder())));
         TransferConnection connection = connect(server)) {

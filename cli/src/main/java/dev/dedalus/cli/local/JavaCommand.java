@@ -60,7 +60,6 @@ final class JavaCommand {
           "java/lang/classfile",
           "java/lang/constant",
           "java/util/stream",
-
           "jdk/internal/classfile",
           "jdk/internal/constant",
           "org/antlr");

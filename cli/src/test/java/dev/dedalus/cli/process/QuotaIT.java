@@ -45,7 +45,7 @@ class QuotaIT {
           + " -XX:+ExitOnOutOfMemoryError";
 
   private static final List<String> DEFAULT_POD =
-      List.of("env", "_JAVA_OPTIONS=-Xmx358m -XX:+ExitOnOutOfMemoryError");
+      List.of("env", "_JAVA_OPTIONS=-Xmx358m -XX:NewRatio=7 -XX:+ExitOnOutOfMemoryError");
 
   /** How many large values {@code kv} can gain room for by trimming its log after it was full. */
   private static final int UNTRIMMED_VALUES_MAX = 10;
