@@ -1,6 +1,6 @@
 package dev.dedalus.timer;
 
-import dev.dedalus.engine.plan.DeclaredTimers;
+import dev.dedalus.placement.DeclaredTimers;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;

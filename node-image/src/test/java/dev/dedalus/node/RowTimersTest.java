@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.engine.CompiledNode;
 import dev.dedalus.engine.operators.RowTimers;
-import dev.dedalus.engine.plan.DeclaredTimers;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepSettings;
+import dev.dedalus.placement.DeclaredTimers;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.timer.KeyedTimers;

@@ -33,4 +33,10 @@ public record Measurement(
     SortedMap<String, Double> sent = messages.get(sender);
     return sent == null ? 0 : sent.getOrDefault(relation, 0.0);
   }
+
+  /** Returns how many rules of a part have derived a fact. */
+  public long activeRules(String part) {
+    SortedMap<String, Double> rules = derived.get(part);
+    return rules == null ? 0 : rules.values().stream().filter(facts -> facts > 0).count();
+  }
 }

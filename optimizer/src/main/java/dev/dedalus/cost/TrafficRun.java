@@ -5,6 +5,7 @@ import dev.dedalus.evaluate.sim.Cardinalities;
 import dev.dedalus.evaluate.sim.NetworkListener;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.evaluate.sim.SimulationSettings;
+import dev.dedalus.placement.DeclaredTimers;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
@@ -33,6 +34,7 @@ final class TrafficRun {
   /** Rounds of heartbeats, after which reads can bypass the log, for example. */
   private static final int SETTLING_FIRINGS = 3;
 
+  private static final long DEFERRAL_MILLIS_MAX = 50;
   private static final long SEED = 20;
   private static final long EVENTS_PER_WAVE = 20_000;
   private static final long ARRIVALS_ENOUGH = 20_000;
@@ -89,7 +91,20 @@ final class TrafficRun {
     for (int wave = 0; wave < WAVES && more; wave++) {
       more = run.wave(WAVE, 1, beforeStep) && run.arrivals() < ARRIVALS_ENOUGH;
     }
+    if (more && defersWork(placement)) {
+      var _ = run.wave(1, 1, beforeStep);
+    }
     return run.network.cardinalities();
+  }
+
+  /**
+   * A short keyed timer indicates work that waits for the next request, or else for that timer.
+   * Raft's followers apply the last wave only then, so one more request ends the run.
+   */
+  private static boolean defersWork(Placement placement) {
+    return placement.parts().stream()
+        .flatMap(part -> DeclaredTimers.keyedMillis(placement, part).values().stream())
+        .anyMatch(millis -> millis <= DEFERRAL_MILLIS_MAX);
   }
 
   /**

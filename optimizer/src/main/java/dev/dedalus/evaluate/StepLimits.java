@@ -20,7 +20,7 @@ public record StepLimits(long ticks, long rows, long heapBytes, boolean fixed) {
   /** The derivations that each recovered row adds to a fixed budget. */
   private static final long FIXED_PER_RECOVERED_ROW = 1_000;
 
-  /** Creates limits for this process. Two thirds of the heap is the size of the old generation. */
+  /** Creates limits for this process. The old generation has at least two thirds of the heap. */
   public StepLimits(long ticks, long rows) {
     this(ticks, rows, Runtime.getRuntime().maxMemory() / 3 * 2, false);
   }

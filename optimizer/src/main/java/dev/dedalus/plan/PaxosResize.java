@@ -11,8 +11,7 @@ import java.util.stream.Collectors;
 
 /**
  * A change of the numbers of logical nodes of a state machine on {@code lib/paxos}, which a live
- * migration can make. docs/operate/scaling.md#change-the-number-of-replicas gives the safety
- * argument.
+ * migration can make. docs/internals/migration.md#changing-f gives the safety argument.
  *
  * @param shrinks false if nodes are only added. The added nodes then start empty and recover from
  *     their peers. If nodes are removed, all acceptors start empty at the replicas' position.

@@ -9,6 +9,7 @@ import dev.dedalus.faults.FaultyCluster;
 import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.replication.ReplicatedLog;
+import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,5 +71,9 @@ final class RaftCluster extends FaultyCluster {
         assertEquals(retained(server(0), table), retained(node, table), table + " of " + node);
       }
     }
+    // The rules delete a session by its client alone.
+    List<Value> clients =
+        retained(server(0), "raft::session").stream().map(row -> row.get(0)).toList();
+    assertEquals(clients.stream().distinct().toList(), clients);
   }
 }

@@ -117,7 +117,7 @@ public final class StepBudget {
 
   /**
    * Checks, after a row was added to a table, that the heap has room for another page. Pages need
-   * no contiguous space, so they may exceed the allowance by a quarter, in the young generation.
+   * no contiguous space, so they may exceed the allowance by a quarter.
    */
   void checkRoom(int store, Table table) {
     if (table.top >= Capacity.RETAINED

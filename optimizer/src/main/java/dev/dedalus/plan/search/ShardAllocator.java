@@ -2,6 +2,7 @@ package dev.dedalus.plan.search;
 
 import static dev.dedalus.plan.search.ShardCoefficients.LOAD_TOLERANCE;
 import static dev.dedalus.plan.search.ShardCoefficients.PODS_TOLERANCE;
+import static dev.dedalus.plan.search.ShardCoefficients.ROUTER_LOAD_MAX;
 
 import dev.dedalus.plan.Goals;
 import dev.dedalus.rewrite.ShardPartitioning;
@@ -49,7 +50,18 @@ final class ShardAllocator {
    * budget. It is empty if the goals allow only one shard, or too few pods for any plan.
    */
   Optional<ShardSizing> best() {
-    return reaching().or(this::fastest);
+    return reaching().or(() -> fastest().map(this::withSpareRouters));
+  }
+
+  /** Gives the pods that no component can use to the routers, unless those have little to do. */
+  private ShardSizing withSpareRouters(ShardSizing sizing) {
+    boolean mayGrow =
+        sizing.isPartitioned()
+            && !bounds.hasThroughput()
+            && goals.maxCpu().isEmpty()
+            && sizing.pods() < bounds.pods()
+            && sizing.nodeMicros().getFirst() > ROUTER_LOAD_MAX * sizing.busiestMicros();
+    return mayGrow ? grown(sizing, 0).map(this::withSpareRouters).orElse(sizing) : sizing;
   }
 
   /** Returns the smallest sizing that meets all goals; empty without a throughput goal. */

@@ -12,10 +12,11 @@ final class ShardCoefficients {
   static final double ROUTER_WORK = 1.0;
 
   /**
-   * The fixed cost of each hosted shard in a step, in socket operations. The shards of a node
-   * divide its batch among them, and each evaluates its own ticks.
+   * The fixed cost of each hosted shard in a step is one socket operation for this many rules that
+   * derive rows under load. The shards of a node divide its batch among them, and each evaluates
+   * its own ticks.
    */
-  static final double SHARD_STEP = 1.0;
+  static final double RULES_PER_OPERATION = 20;
 
   /**
    * How the number of requests in flight grows with the plan. If the busiest node has 1/k of the
@@ -29,6 +30,12 @@ final class ShardCoefficients {
    * norm. A shape of 4 is an error of about 30 % (decision 46).
    */
   static final double LOAD_NORM = 4;
+
+  /**
+   * The load of a router, relative to the busiest node, up to which spare pods stay unused. The
+   * model omits HTTP, TLS and tokens, and a router has smaller batches than a node with a WAL.
+   */
+  static final double ROUTER_LOAD_MAX = 1.0 / 3;
 
   /** The factor by which shards must raise the throughput or lower the number of pods. */
   static final double GAIN_MIN = 1.25;

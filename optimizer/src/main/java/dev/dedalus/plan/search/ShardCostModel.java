@@ -3,7 +3,7 @@ package dev.dedalus.plan.search;
 import static dev.dedalus.plan.search.ShardCoefficients.BATCH_GROWTH;
 import static dev.dedalus.plan.search.ShardCoefficients.NODE_WORK;
 import static dev.dedalus.plan.search.ShardCoefficients.ROUTER_WORK;
-import static dev.dedalus.plan.search.ShardCoefficients.SHARD_STEP;
+import static dev.dedalus.plan.search.ShardCoefficients.RULES_PER_OPERATION;
 
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
@@ -132,9 +132,15 @@ public final class ShardCostModel {
                 group == 0 || other == 0
                     ? counts.get(other)
                     : overlap(shards, count, counts.get(other)));
-    double shardSteps = group == 0 ? 0 : SHARD_STEP * (Math.ceilDiv(shards, count) - 1);
+    double shardSteps =
+        group == 0 ? 0 : shardStep(parts.get(group - 1)) * (Math.ceilDiv(shards, count) - 1);
     return (operations + shardSteps) * profile.batchMicros()
         + load(group).busiest().forces() * profile.forceMicros();
+  }
+
+  /** The fixed cost of one shard's step, in socket operations. */
+  private double shardStep(Part part) {
+    return Math.max(1, ofOneShard().measured().activeRules(part.name()) / RULES_PER_OPERATION);
   }
 
   /** The largest number of another component's partitions that share shards with one partition. */

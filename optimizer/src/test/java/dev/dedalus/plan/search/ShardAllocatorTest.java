@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.cost.NodeWork;
 import dev.dedalus.plan.Aims;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Programs;
@@ -19,7 +20,8 @@ class ShardAllocatorTest {
   private static final int PROPOSERS = 1;
   private static final int REPLICAS = 3;
 
-  private static final ShardCostModel KV = kv(MachineProfile.SHIPPED);
+  private static final ShardCostModel KV = model("kv", MachineProfile.SHIPPED);
+  private static final ShardCostModel RAFT = model("raft", MachineProfile.SHIPPED);
 
   @ParameterizedTest
   @ValueSource(ints = {10, 12, 16, 20, 24, 32, 48})
@@ -30,7 +32,9 @@ class ShardAllocatorTest {
     }
     ShardSizing chosen = new ShardAllocator(KV, Aims.pods(pods)).best().orElseThrow();
     assertTrue(chosen.pods() <= pods, chosen::toString);
-    assertTrue(chosen.busiestMicros() <= 1.08 * best, chosen + " against " + best);
+    assertTrue(
+        chosen.busiestMicros() <= ShardCoefficients.LOAD_TOLERANCE * best,
+        chosen + " against " + best);
   }
 
   /** If one of these plans changes, its speed-up must be measured again. */
@@ -38,6 +42,20 @@ class ShardAllocatorTest {
   void choosesThePlansWhoseSpeedUpsTheReadmeQuotes() {
     assertEquals(KV.size(8, List.of(2, 4, 2, 4)), best(KV, Aims.pods(24)));
     assertEquals(KV.size(32, List.of(4, 6, 3, 11)), best(KV, Aims.pods(48)));
+  }
+
+  /** The README quotes this plan too. Further shards cost Raft more than their balance gains. */
+  @Test
+  void raftGetsFewShardsAndItsRoutersGetTheSparePods() {
+    assertEquals(RAFT.size(8, List.of(4, 4)), best(RAFT, Aims.pods(16)));
+    assertEquals(RAFT.size(8, List.of(2, 4)), best(RAFT, Aims.pods(14)));
+    assertEquals(1, best(RAFT, Aims.withCpu(Aims.pods(16), 16)).routers());
+  }
+
+  @Test
+  void raftsFollowersApplyAsManyCommandsAsItsLeader() {
+    List<NodeWork> servers = RAFT.ofOneShard().measured().instances().get("server");
+    assertEquals(servers.getFirst().logged(), servers.getLast().logged(), 0.1);
   }
 
   /** On 16 pods, all groups are about equally busy, and 20 pods cannot relieve the replicas. */
@@ -63,7 +81,7 @@ class ShardAllocatorTest {
             usual.routerMessageMicros(),
             usual.outstanding(),
             usual.skew());
-    assertEquals(24, best(kv(shifted), Aims.pods(24)).pods());
+    assertEquals(24, best(model("kv", shifted), Aims.pods(24)).pods());
   }
 
   @Test
@@ -107,14 +125,14 @@ class ShardAllocatorTest {
     assertTrue(replica(64, 1, 16, 4) > replica(64, 1, 4, 4));
   }
 
-  private static ShardCostModel kv(MachineProfile profile) {
+  private static ShardCostModel model(String library, MachineProfile profile) {
     Workload halfReads =
         new Workload(
             List.of(
                 new Workload.RequestLoad("put", 1, 16), new Workload.RequestLoad("get", 1, 16)));
     return ShardCostModel.measure(
         new PlanningProblem(
-            Programs.library("kv"), halfReads, Goals.NONE, profile, CancellationToken.NONE));
+            Programs.library(library), halfReads, Goals.NONE, profile, CancellationToken.NONE));
   }
 
   private static ShardSizing best(ShardCostModel model, Goals goals) {

@@ -1,7 +1,5 @@
-package dev.dedalus.engine.plan;
+package dev.dedalus.placement;
 
-import dev.dedalus.placement.Part;
-import dev.dedalus.placement.Placement;
 import dev.dedalus.syntax.Declaration;
 import java.util.Map;
 import java.util.stream.Collectors;
