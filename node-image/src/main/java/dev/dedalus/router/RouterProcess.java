@@ -382,7 +382,7 @@ final class RouterProcess
 
   @Override
   public void replied(int shard, ClientValue client, long id, Answer.Replied answer) {
-    tracker.replied(shard, client, id, answer);
+    tracker.replied(sender, shard, client, id, answer);
   }
 
   @Override

@@ -30,7 +30,8 @@ final class NodeDelivery {
   /** Sends a new request, whose instance is the choice for an unsharded plan. */
   void send(InFlightRequest request) {
     RequestType entry = request.entry();
-    request.instance(policy(request).first(entry, request.instance(), clock.nowMillis()));
+    int unsharded = dispatcher.leaders().instanceFor(request);
+    request.instance(policy(request).first(entry, unsharded, clock.nowMillis()));
     request.atNodes = true;
     boolean admitted = quota(request).admit(request);
     if (!entry.form().answered()) {
@@ -66,7 +67,13 @@ final class NodeDelivery {
     scheduleRetry(request, LOOK_AGAIN_MILLIS);
   }
 
-  /** Records that a node has answered a request. */
+  /** Records the reply of the node with this name. */
+  void replied(InFlightRequest request, String from) {
+    dispatcher.leaders().answered(request, from);
+    answered(request);
+  }
+
+  /** Records that a node has answered a request, with a reply or a rejection. */
   void answered(InFlightRequest request) {
     counters.shards.get(request.shard()).replies.increment();
     policy(request).replied(request, clock.nowMillis());

@@ -8,6 +8,7 @@ import java.util.List;
 final class RequestDispatcher {
   private final List<Route> routes;
   private final NodeLinks nodes;
+  private final LeaderHints leaders;
 
   /**
    * Prepares the routes.
@@ -16,6 +17,7 @@ final class RequestDispatcher {
    */
   RequestDispatcher(List<RequestType> entries, Placement placement, NodeLinks nodes) {
     this.nodes = nodes;
+    this.leaders = new LeaderHints(entries.size(), placement);
     Routing routing = new Routing(placement);
     routes =
         entries.stream()
@@ -36,6 +38,10 @@ final class RequestDispatcher {
       }
     }
     return first;
+  }
+
+  LeaderHints leaders() {
+    return leaders;
   }
 
   /** Sets the action that runs when a node has become unreachable. */

@@ -122,8 +122,8 @@ public final class RequestTracker {
 
   /**
    * Sends a request with an id that the client chose. If a request with this id is already in
-   * flight, it is resent and gains another waiter. In an unsharded plan, all {@code to any}
-   * requests of a session go to the same instance while that instance is reachable.
+   * flight, it is resent and gains another waiter. Without shards or a known leader, all {@code to
+   * any} requests of a session go to the same instance while that instance is reachable.
    *
    * <p>A request is rejected if its id is known to belong to a different request. A request without
    * replies is never compared, because its sender may already have been told that it was sent.
@@ -239,7 +239,7 @@ public final class RequestTracker {
    * @param shard the index of the shard that sent the reply
    * @param id the id of the answered request; ignored if the reply has no id column
    */
-  public void replied(int shard, ClientValue client, long id, Answer.Replied answer) {
+  public void replied(String from, int shard, ClientValue client, long id, Answer.Replied answer) {
     Session session = sessions.get(client);
     if (session == null) {
       counters.repliesDropped.increment();
@@ -255,7 +255,7 @@ public final class RequestTracker {
       counters.replied.increment();
       request.replyBytes = answer.row().left();
       counters.waits.add(nodes.passNanos() - request.arrivedNanos());
-      delivery.answered(request);
+      delivery.replied(request, from);
       end(request, answer);
     } else if (listener != null && (session.allReplies() || !reply.hasId())) {
       counters.repliesFurther.increment();

@@ -222,6 +222,6 @@ class ReusedIdTest {
 
   private void stored(ClientValue client, long id) {
     tracker.replied(
-        0, client, id, new Answer.Replied(STORED, STORED.codec().bytes(Row.of(Value.of(id)))));
+        "", 0, client, id, new Answer.Replied(STORED, STORED.codec().bytes(Row.of(Value.of(id)))));
   }
 }

@@ -113,7 +113,7 @@ public final class SampleProgram {
     ReplyType reply = replies().get(catalogue().replyNumber(relation));
     long id = reply.hasId() ? ((IntValue) values[reply.idColumn()]).value() : 0;
     WireInput row = reply.codec().bytes(Row.of(values));
-    tracker.replied(0, client, id, new Answer.Replied(reply, row));
+    tracker.replied("", 0, client, id, new Answer.Replied(reply, row));
   }
 
   static Component component(String name, int instances, String... reads) {

@@ -38,12 +38,14 @@ public final class ShardedSample {
 
   /** The same for another program with a component {@code store}. */
   static Placement of(String text, int shards, int partitions) {
+    return unsharded(text).withShards(shards).withShardPartitions("store", partitions);
+  }
+
+  static Placement unsharded(String text) {
     ParsedProgram parsed = Parser.parse("sample.ded", text).program().orElseThrow();
     CheckResult checked = Checker.check(parsed, Map.of(), new LibraryFiles());
     return Placement.asWritten(
-            checked.program().orElseThrow(() -> new AssertionError(checked.diagnostics())))
-        .withShards(shards)
-        .withShardPartitions("store", partitions);
+        checked.program().orElseThrow(() -> new AssertionError(checked.diagnostics())));
   }
 
   /** Returns an integer key that a shard owns. */

@@ -52,6 +52,9 @@ final class ShardedTracker implements NodeLinks {
                 case Answer.Refused refused -> id + " " + refused.reason();
               });
 
+  /** The node from which replies come. */
+  String sender = "";
+
   private final Catalogue catalogue;
   final CreditLedger credit;
   private final Map<String, QuotaQuery> queries = new HashMap<>();
@@ -112,7 +115,7 @@ final class ShardedTracker implements NodeLinks {
 
   void reply(String relation, int shard, long id, Row row) {
     ReplyType reply = replies.get(catalogue.replyNumber(relation));
-    tracker.replied(shard, CLIENT, id, new Answer.Replied(reply, reply.codec().bytes(row)));
+    tracker.replied(sender, shard, CLIENT, id, new Answer.Replied(reply, reply.codec().bytes(row)));
   }
 
   /** Answers the latest quota query to a node. */
