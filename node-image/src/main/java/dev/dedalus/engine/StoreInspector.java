@@ -49,10 +49,9 @@ public record StoreInspector(StepRules given, Catalog catalog, NodeStores stores
     if (store == null) {
       return 0;
     }
-    for (var register : given.registers()) {
-      if (register.rows() == store) {
-        return stores.rows(register.top()).size();
-      }
+    RegisterRelation register = stores.registerOf(store);
+    if (register != null) {
+      return register.top().size();
     }
     return stores.input(store) instanceof CountedRelation rows ? retained(store, rows) : 0;
   }
