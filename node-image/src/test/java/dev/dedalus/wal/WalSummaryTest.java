@@ -141,6 +141,23 @@ class WalSummaryTest {
     }
   }
 
+  /**
+   * Segment 2 inserts the numbers 0 to 399. Segment 3 is the overflow segment of one step, which
+   * inserts 400, deletes 1 to 398 and inserts 401. Segment 4 inserts 402 and deletes 0. These files
+   * never change.
+   */
+  @Test
+  void readsASegmentForLargeDeletions(@TempDir Path folder) throws IOException {
+    copy(VERSIONS.resolve("large-deletions"), folder);
+    String rows = "last(399)\nlast(400)\nlast(401)\nlast(402)\n";
+    assertEquals(rows, text(folder));
+    try (WriteAheadLog log = open(folder, 1)) {
+      assertEquals(1_700_000_000_000L, log.lifeMillis());
+      write(log, 1, 1, 2);
+    }
+    assertEquals("all" + row(1) + "\nlast(1)\n" + rows, text(folder));
+  }
+
   @Test
   void rowsAreListedByShard() throws IOException {
     var shards = WalSummary.read(VERSIONS.resolve("version-2"), line -> {}).shards();
