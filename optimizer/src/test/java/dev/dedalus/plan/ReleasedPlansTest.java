@@ -17,6 +17,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 /**
  * What commit c53a493 stored for the samples opens in this version, and is the same plan
  * (docs/operate/upgrades.md). These files never change; each later format gets files of its own.
+ *
+ * <p>Commit 7808e64b wrote {@code replicated-seats.json}, a sharded replicated service, and {@code
+ * syntax-4.json}, whose program has the other syntax that release 3 lacked.
  */
 class ReleasedPlansTest {
   private static final Path FOLDER = Path.of("src/test/resources/dev/dedalus/plan/released");

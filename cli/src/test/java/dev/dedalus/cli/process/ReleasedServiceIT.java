@@ -1,0 +1,88 @@
+package dev.dedalus.cli.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.cli.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * The data directory and the backup of a replicated service, which commit 7808e64b wrote, open with
+ * every row. The service ran in two shards, answered six commands with idempotency keys, and was
+ * killed. The backup is from a restart on a copy. The files must never be regenerated.
+ */
+@Timeout(300)
+class ReleasedServiceIT {
+  private static final Path FILES = ReleasedDataIT.FILES.resolve("4");
+  private static final String MANIFEST = FILES.resolve("seats.yaml").toString();
+
+  @TempDir private Path temporary = Path.of("");
+  @TempDir private Path work = Path.of("");
+
+  @Test
+  void theWalHasItsRowsLogEntriesAndAnswers() throws IOException {
+    Outcome inspected = InProcess.run(temporary, "log", "inspect", unpack() + "/nodes/office-0-0");
+    assertEquals(0, inspected.status(), inspected.toString());
+    assertEquals(
+        Files.readAllLines(FILES.resolve("seats-rows.txt")),
+        inspected.out().lines().skip(1).toList());
+  }
+
+  /** Stored commands and answers name {@code hold}, {@code held} and {@code taken} by hashes. */
+  @Test
+  void theCompilerStillGivesTheMessagesTheirStoredHashes() {
+    Outcome expanded = InProcess.run(temporary, "expand", MANIFEST);
+    for (String hash : List.of("183380270051464", "175205072927876", "205123946521684")) {
+      assertTrue(expanded.out().contains(hash), hash + " is missing; " + expanded.status());
+    }
+  }
+
+  @Test
+  void theDataDirectoryRunsItsOwnPlan() throws Exception {
+    Path data = unpack();
+    Path plan = Files.copy(data.resolve("plan.json"), work.resolve("plan.json"));
+    requireEverySeat("--data", data.toString(), plan.toString());
+  }
+
+  @Test
+  void theBackupRestoresIntoANewPlan() throws Exception {
+    String backup = FILES.resolve("seats.backup").toString();
+    requireEverySeat("--data", work + "/data", "--restore", backup, "--base", MANIFEST);
+  }
+
+  private Path unpack() throws IOException {
+    Path data = work.resolve("data");
+    ReleasedDataIT.unpack("4/seats", data);
+    return data;
+  }
+
+  private void requireEverySeat(String... arguments) throws Exception {
+    try (Running running = Running.start(temporary, arguments)) {
+      requireReply(running, "sold", "{\"show\":\"opera\"}", "\"seats\":2}");
+      requireHeld(running, "opera", 1, "ada");
+      requireHeld(running, "opera", 2, "bob");
+      for (String show : List.of("ballet", "circus", "jazz")) {
+        requireHeld(running, show, 7, "cy");
+      }
+    }
+  }
+
+  private static void requireHeld(Running running, String show, int seat, String customer)
+      throws Exception {
+    String body = "{\"show\":\"%s\",\"seat\":%d,\"customer\":\"other\"}".formatted(show, seat);
+    requireReply(running, "hold", body, "\"customer\":\"" + customer + "\"}");
+  }
+
+  private static void requireReply(Running running, String request, String body, String expected)
+      throws Exception {
+    String path = "/v1/requests/" + request + "?timeout=60s";
+    String reply = running.post(path, "application/json", body).body();
+    assertTrue(reply.contains(expected), body + ": " + reply);
+  }
+}
