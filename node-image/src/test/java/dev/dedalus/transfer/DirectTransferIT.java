@@ -70,6 +70,9 @@ class DirectTransferIT {
 
   private volatile boolean isBlocked;
 
+  /** Records the direct connections, too. */
+  private final Version2Transcript transcript = new Version2Transcript();
+
   @TempDir private Path scratch = Path.of("");
   @TempDir private Path directory = Path.of("");
 
@@ -123,7 +126,7 @@ class DirectTransferIT {
       }
       ByteStream stream = tls.connect(link, millisMax);
       connections.add(stream);
-      return stream;
+      return transcript.record("direct", stream);
     }
 
     @Override
@@ -157,15 +160,21 @@ class DirectTransferIT {
     return endpoints;
   }
 
+  private Map<String, Endpoint> targets(Placement to) throws IOException {
+    return nodes.targets(
+        to,
+        directory,
+        (wal, assignment) -> {
+          Optional<DataNetwork> network = Optional.of(network());
+          return RestoreReceiver.open(0, wal, assignment, LoopbackNodes.ID, () -> network);
+        });
+  }
+
   private RestoreCoordinator coordinator(Placement to) throws IOException {
-    Map<String, Endpoint> targets =
-        nodes.targets(
-            to,
-            directory,
-            (wal, assignment) -> {
-              Optional<DataNetwork> network = Optional.of(network());
-              return RestoreReceiver.open(0, wal, assignment, LoopbackNodes.ID, () -> network);
-            });
+    return coordinator(to, targets(to));
+  }
+
+  private RestoreCoordinator coordinator(Placement to, Map<String, Endpoint> targets) {
     return new RestoreCoordinator(
         LoopbackNodes.ID, Backup.hosts(to), targets, Conversion.NONE, context(Optional.empty()));
   }
@@ -252,6 +261,34 @@ class DirectTransferIT {
       assertEquals(Optional.empty(), transfer.obstacle());
       assertEquals(version == 2, transfer.progress().relayedBytes() < 10_000);
     }
+  }
+
+  /** The transcripts are those of the first release with version 2. Never regenerate them. */
+  @ParameterizedTest
+  @ValueSource(strings = {"direct", "relayed"})
+  void bothEndsOfAMigrationFollowTheTranscript(String path) throws Exception {
+    isBlocked = path.equals("relayed");
+    try (StoredReplicas replicas = new StoredReplicas()) {
+      Placement placement = replicas.placement;
+      SortedMap<String, ShardHost> hosts = Backup.hosts(placement);
+      Map<String, Endpoint> old = serve(hosts.keySet(), replicas::node);
+      Map<String, Endpoint> targets = targets(placement);
+      try (PreCopyTransfer transfer =
+          new PreCopyTransfer(
+              coordinator(placement, transcript.record("target", targets, "replica-0-1")),
+              Optional.empty(),
+              ReplicatedLog.of(placement.program()))) {
+        transfer.begin(hosts, transcript.record("source", old, "replica-0-1"));
+        replicas.move(0, 6);
+        replicas.move(1, 6);
+        transfer.follow();
+        transfer.release();
+      }
+      nodes.awaitTargets();
+    }
+    Path recorded =
+        Path.of("src/test/resources/dev/dedalus/transfer/copy-protocol-2-" + path + ".txt");
+    assertEquals(Files.readString(recorded), transcript.text());
   }
 
   @Test

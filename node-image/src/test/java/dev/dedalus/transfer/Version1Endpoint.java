@@ -3,10 +3,7 @@ package dev.dedalus.transfer;
 import dev.dedalus.admin.transfer.ByteStream;
 import dev.dedalus.admin.transfer.Endpoint;
 import java.io.ByteArrayOutputStream;
-import java.io.FilterInputStream;
-import java.io.FilterOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -63,57 +60,19 @@ final class Version1Endpoint implements Endpoint {
     }
   }
 
-  private final class Recording implements ByteStream {
-    private final ByteStream stream;
-    private final ByteArrayOutputStream sent = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream received = new ByteArrayOutputStream();
-
+  private final class Recording extends RecordedStream {
     Recording(ByteStream stream) {
-      this.stream = stream;
+      super(stream);
     }
 
     @Override
-    public InputStream in() throws IOException {
-      return new FilterInputStream(stream.in()) {
-        @Override
-        public int read() throws IOException {
-          byte[] one = new byte[1];
-          return read(one, 0, 1) < 0 ? -1 : Byte.toUnsignedInt(one[0]);
-        }
-
-        @Override
-        public int read(byte[] to, int from, int length) throws IOException {
-          int read = in.read(to, from, length);
-          received.write(to, from, Math.max(0, read));
-          return read;
-        }
-      };
-    }
-
-    @Override
-    public OutputStream out() throws IOException {
-      return new FilterOutputStream(stream.out()) {
-        @Override
-        public void write(byte[] bytes, int from, int length) throws IOException {
-          if (new String(bytes, from, length, StandardCharsets.ISO_8859_1).equals("version 2\n")) {
-            connections.remove(Recording.this);
-            out.write("unknown\n".getBytes(StandardCharsets.UTF_8));
-          } else {
-            sent.write(bytes, from, length);
-            out.write(bytes, from, length);
-          }
-        }
-      };
-    }
-
-    @Override
-    public void setReadTimeout(int millisMax) throws IOException {
-      stream.setReadTimeout(millisMax);
-    }
-
-    @Override
-    public void close() throws IOException {
-      stream.close();
+    void send(OutputStream out, byte[] bytes, int from, int length) throws IOException {
+      if (new String(bytes, from, length, StandardCharsets.ISO_8859_1).equals("version 2\n")) {
+        connections.remove(this);
+        out.write("unknown\n".getBytes(StandardCharsets.UTF_8));
+      } else {
+        super.send(out, bytes, from, length);
+      }
     }
   }
 }
