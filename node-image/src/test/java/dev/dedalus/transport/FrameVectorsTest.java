@@ -5,12 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.dedalus.client.Authenticate;
+import dev.dedalus.client.Catalogue;
+import dev.dedalus.client.Opened;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Refused;
+import dev.dedalus.client.Retire;
 import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.frame.WireInput;
 import dev.dedalus.transport.forwarding.Forward;
 import dev.dedalus.transport.forwarding.ForwardOpen;
 import dev.dedalus.transport.forwarding.ForwardResult;
@@ -27,7 +31,10 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.DecoderException;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -152,6 +159,74 @@ class FrameVectorsTest {
   }
 
   @Test
+  void aGrantOfAFullDiskIsAsDescribed() throws Exception {
+    QuotaGrant grant = new QuotaGrant(4_096, QuotaGrant.DISK_FULL, "disk");
+    assertWritten("frames/quota-grant-disk-full", grant::write);
+    assertEquals(grant, QuotaGrant.read(frame("frames/quota-grant-disk-full")));
+  }
+
+  @Test
+  void theCreditForAnswersIsAsDescribed() throws Exception {
+    AnswerCredit credit = new AnswerCredit(List.of(0L, 10L, 20L, 30L), true);
+    QuotaGrant grant = new QuotaGrant(4_096, 512, "", Optional.of(credit));
+    assertWritten("frames/quota-grant-answers", grant::write);
+    assertEquals(grant, QuotaGrant.read(frame("frames/quota-grant-answers")));
+    assertEquals(0, credit.bytes(AnswerCredit.Priority.LOW));
+    assertEquals(10, credit.bytes(AnswerCredit.Priority.MEDIUM));
+    assertEquals(20, credit.bytes(AnswerCredit.Priority.HIGH));
+    assertEquals(30, credit.bytes(AnswerCredit.Priority.SESSION));
+  }
+
+  /** The records compare their columns by identity, so a frame that was read is written again. */
+  @Test
+  void forwardingFramesAreAsDescribed() throws Exception {
+    ForwardOpen open = new ForwardOpen("p", "router-0", "router-1");
+    assertWritten("frames/forward-open", open::write);
+    assertEquals(open, ForwardOpen.read(frame("frames/forward-open")));
+
+    Forward request = new Forward(7, CLIENT, 2, 5, 3, 1_000, true, input("010203"));
+    assertWritten("frames/forward", request::write);
+    assertWritten("frames/forward", Forward.read(frame("frames/forward"))::write);
+
+    String replied = "frames/forward-result";
+    assertWritten(replied, new ForwardResult(7, 2, input("010203"))::write);
+    assertWritten(replied, ForwardResult.read(frame(replied))::write);
+
+    String refused = "frames/forward-result-refused";
+    int stopping = -RefusalReason.STOPPING.number();
+    assertWritten(refused, new ForwardResult(7, stopping, input("6e6f"))::write);
+    assertWritten(refused, ForwardResult.read(frame(refused))::write);
+  }
+
+  @Test
+  void theExitOfARouterIsAsDescribed() throws Exception {
+    WireMessage exit =
+        WireMessage.toNode(
+            RouterRelations.ANSWER,
+            Row.of(Value.of(RouterRelations.EXIT_TICKET), Value.of(0), Value.bytes("")));
+    assertWritten(
+        "frames/batch-exit",
+        out -> {
+          int start = Batch.begin(out);
+          relations.write(out, exit);
+          Batch.end(out, start, 1, 1);
+        });
+    assertEquals(List.of(exit), Batch.open(frame("frames/batch-exit")).messages(relations));
+  }
+
+  @Test
+  void retireAndItsOfferAreAsDescribed() throws Exception {
+    assertWritten("frames/retire", Retire::write);
+    assertEquals(FrameType.RETIRE, frame("frames/retire").type());
+    Retire.read(frame("frames/retire"));
+
+    Catalogue catalogue = new Catalogue(List.of(), List.of(), Map.of("alpha", 2));
+    Opened opened = new Opened(CLIENT, 1_024, catalogue, List.of(), true);
+    assertWritten("frames/opened-retire", opened::write);
+    assertEquals(opened, Opened.read(frame("frames/opened-retire")));
+  }
+
+  @Test
   void batchIsAsDescribed() throws Exception {
     byte[] bytes =
         written(out -> {
@@ -244,6 +319,15 @@ class FrameVectorsTest {
       throw wrapped;
     }
     return channel.readInbound();
+  }
+
+  private static WireInput input(String hex) {
+    byte[] bytes = HexFormat.of().parseHex(hex);
+    return new WireInput(bytes, 0, bytes.length);
+  }
+
+  private static void assertWritten(String vector, Consumer<ByteBuf> writer) {
+    assertArrayEquals(Vectors.read(vector).bytes(), written(writer), vector);
   }
 
   private static byte[] written(Consumer<ByteBuf> writer) {
