@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.admin.cutover.Timeline;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cli.Outcome;
@@ -92,6 +93,20 @@ class RunningProtocolsTest {
     assertEquals(InetAddress.ofLiteral("127.0.0.1"), reach.clientHost());
     assertEquals(Map.of(), reach.healthPorts());
     assertEquals(Optional.empty(), reach.next());
+  }
+
+  @Test
+  void theStagesOfAMigrationKeepTheirNames() throws IOException {
+    String stored =
+        """
+        {"waitedMillis":63,"stageMillis":{"StartingNodes":1,"Copying":2,"StartingRouters":3,\
+        "CatchingUp":4,"Waiting":5,"Holding":6,"Fencing":7,"CopyingChanges":8,"Committing":9,\
+        "Releasing":10,"Answering":11,"Cutover":12}}\
+        """;
+    ObjectMapper json = new ObjectMapper();
+    LastMigration read = LastMigration.read(json.readTree(stored));
+    assertEquals(Duration.ofMillis(7), read.stages().get(Timeline.Stage.Fencing));
+    assertEquals(stored, read.addTo(json.createObjectNode()).toString());
   }
 
   @Test
