@@ -11,6 +11,7 @@ import dev.dedalus.plan.Programs;
 import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.plan.Workload;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,7 +55,8 @@ class ShardAllocatorTest {
 
   @Test
   void raftsFollowersApplyAsManyCommandsAsItsLeader() {
-    List<NodeWork> servers = RAFT.ofOneShard().measured().instances().get("server");
+    List<NodeWork> servers =
+        Objects.requireNonNull(RAFT.ofOneShard().measured().instances().get("server"));
     assertEquals(servers.getFirst().logged(), servers.getLast().logged(), 0.1);
   }
 
