@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ class ReleasedServiceIT {
   }
 
   @Test
+  @Tag("slow-storage")
   void theDataDirectoryRunsItsOwnPlan() throws Exception {
     Path data = unpack();
     Path plan = Files.copy(data.resolve("plan.json"), work.resolve("plan.json"));
@@ -51,6 +53,7 @@ class ReleasedServiceIT {
   }
 
   @Test
+  @Tag("slow-storage")
   void theBackupRestoresIntoANewPlan() throws Exception {
     String backup = FILES.resolve("seats.backup").toString();
     requireEverySeat("--data", work + "/data", "--restore", backup, "--base", MANIFEST);

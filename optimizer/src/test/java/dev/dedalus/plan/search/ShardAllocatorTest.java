@@ -33,9 +33,7 @@ class ShardAllocatorTest {
     }
     ShardSizing chosen = new ShardAllocator(KV, Aims.pods(pods)).best().orElseThrow();
     assertTrue(chosen.pods() <= pods, chosen::toString);
-    assertTrue(
-        chosen.busiestMicros() <= ShardCoefficients.LOAD_TOLERANCE * best,
-        chosen + " against " + best);
+    assertTrue(chosen.busiestMicros() <= 1.08 * best, chosen + " against " + best);
   }
 
   /** If one of these plans changes, its speed-up must be measured again. */
@@ -45,7 +43,9 @@ class ShardAllocatorTest {
     assertEquals(KV.size(32, List.of(4, 6, 3, 11)), best(KV, Aims.pods(48)));
   }
 
-  /** The README quotes this plan too. Further shards cost Raft more than their balance gains. */
+  /**
+   * The performance page quotes this plan. Further shards cost Raft more than their balance gains.
+   */
   @Test
   void raftGetsFewShardsAndItsRoutersGetTheSparePods() {
     assertEquals(RAFT.size(8, List.of(4, 4)), best(RAFT, Aims.pods(16)));
