@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 class PushE2E {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String TEAM = "team";
-  private static final String TAG = "0.1.0-SNAPSHOT";
+  private static final String TAG = Repository.version();
 
   @Test
   void bothImagesAreInTheRegistry() throws Exception {
@@ -75,20 +75,12 @@ class PushE2E {
   /** Returns the tar file of a chart as text. */
   private static String pulledChart(ImageRegistry registry, String chart) throws Exception {
     String repository = TEAM + "/charts/" + chart;
-    JsonNode manifest = JSON.readTree(registry.get(repository, "manifests", version(chart)).body());
+    JsonNode manifest = JSON.readTree(registry.get(repository, "manifests", TAG).body());
     assertTrue(manifest.toString().contains("cncf.helm.chart"), chart);
     byte[] archive = blob(registry, repository, manifest.at("/layers/0"));
     try (var tar = new GZIPInputStream(new ByteArrayInputStream(archive))) {
       return new String(tar.readAllBytes(), UTF_8);
     }
-  }
-
-  private static String version(String chart) throws IOException {
-    return Files.readAllLines(Repository.ROOT.resolve("helm/" + chart + "/Chart.yaml")).stream()
-        .filter(line -> line.startsWith("version:"))
-        .map(line -> line.substring(line.indexOf(':') + 1).strip())
-        .findFirst()
-        .orElseThrow();
   }
 
   private static void push(String prefix) throws IOException, InterruptedException {

@@ -74,4 +74,20 @@ final class Repository {
       return FileVisitResult.CONTINUE;
     }
   }
+
+  /** Returns the project's version. */
+  static String version() {
+    return valueAfter(Path.of("pom.xml"), "<version>").replace("</version>", "");
+  }
+
+  /** Returns the rest of a file's first line that starts with a key, apart from indentation. */
+  static String valueAfter(Path file, String key) {
+    return lines(file).stream()
+        .map(String::strip)
+        .filter(line -> line.startsWith(key))
+        .findFirst()
+        .orElseThrow()
+        .substring(key.length())
+        .strip();
+  }
 }

@@ -107,7 +107,7 @@ class ChartsIT {
         name: platform
         version: 1.0.0
         dependencies:
-        - {name: dedalus-operator, version: 0.1.0, condition: dedalus-operator.enabled}
+        - {name: dedalus-operator, version: ">=0.4.0", condition: dedalus-operator.enabled}
         """);
     cluster.helm("package", CHART.toString(), "--destination=" + folder.resolve("charts"));
     String with = template("p", folder.toString(), "--set=dedalus-operator.enabled=true");
