@@ -68,7 +68,8 @@ import picocli.CommandLine.Option;
       "",
       "Connections: The number can be 1 to 1,000, and is rounded up so that all routers get"
           + " equally many. In an unsharded plan, a router sends all `to any` requests of a client"
-          + " to one instance, so use several connections for each instance.",
+          + " to one instance, so use several connections for each instance. It sends the requests"
+          + " of a replicated log to the leader, once that has answered.",
       "",
       "Warm-up: It ends when no process has spent more than 0.1 s of the last 2 s compiling."
           + " A plan with many processes warms up more slowly. With --threads, one JVM compiles the"

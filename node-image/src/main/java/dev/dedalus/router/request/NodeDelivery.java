@@ -1,5 +1,7 @@
 package dev.dedalus.router.request;
 
+import dev.dedalus.placement.Placement;
+import java.util.List;
 import java.util.function.BiConsumer;
 
 /** Takes requests to the nodes of this plan: waits for credit, sends them, and retries them. */
@@ -8,18 +10,22 @@ final class NodeDelivery {
   private static final long LOOK_AGAIN_MILLIS = 250;
 
   private final RequestDispatcher dispatcher;
+  private final LeaderHints leaders;
   private final ShardStates shards;
   private final InFlightRequests open;
   private final TimerWheel clock;
   private final RequestCounters counters;
 
   NodeDelivery(
-      RequestDispatcher dispatcher,
+      List<RequestType> entries,
+      Placement placement,
+      NodeLinks nodes,
       ShardStates shards,
       InFlightRequests open,
       TimerWheel clock,
       RequestCounters counters) {
-    this.dispatcher = dispatcher;
+    this.dispatcher = new RequestDispatcher(entries, placement, nodes);
+    this.leaders = new LeaderHints(entries.size(), placement);
     this.shards = shards;
     this.open = open;
     this.clock = clock;
@@ -30,7 +36,7 @@ final class NodeDelivery {
   /** Sends a new request, whose instance is the choice for an unsharded plan. */
   void send(InFlightRequest request) {
     RequestType entry = request.entry();
-    int unsharded = dispatcher.leaders().instanceFor(request);
+    int unsharded = leaders.instanceFor(request);
     request.instance(policy(request).first(entry, unsharded, clock.nowMillis()));
     request.atNodes = true;
     boolean admitted = quota(request).admit(request);
@@ -69,7 +75,7 @@ final class NodeDelivery {
 
   /** Records the reply of the node with this name. */
   void replied(InFlightRequest request, String from) {
-    dispatcher.leaders().answered(request, from);
+    leaders.answered(request, from);
     answered(request);
   }
 

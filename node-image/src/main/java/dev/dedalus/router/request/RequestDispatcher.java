@@ -8,7 +8,6 @@ import java.util.List;
 final class RequestDispatcher {
   private final List<Route> routes;
   private final NodeLinks nodes;
-  private final LeaderHints leaders;
 
   /**
    * Prepares the routes.
@@ -17,7 +16,7 @@ final class RequestDispatcher {
    */
   RequestDispatcher(List<RequestType> entries, Placement placement, NodeLinks nodes) {
     this.nodes = nodes;
-    this.leaders = new LeaderHints(entries.size(), placement);
+
     Routing routing = new Routing(placement);
     routes =
         entries.stream()
@@ -38,10 +37,6 @@ final class RequestDispatcher {
       }
     }
     return first;
-  }
-
-  LeaderHints leaders() {
-    return leaders;
   }
 
   /** Sets the action that runs when a node has become unreachable. */

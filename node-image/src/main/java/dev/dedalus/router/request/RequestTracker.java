@@ -80,8 +80,7 @@ public final class RequestTracker {
     this.shards = new ShardStates(placement.shards(), limits, credit);
     this.counters = new RequestCounters(placement.shards());
     this.origins = new ReplyOrigins(placement.shards(), counters);
-    RequestDispatcher dispatcher = new RequestDispatcher(entries, placement, nodes);
-    this.delivery = new NodeDelivery(dispatcher, shards, open, wheel, counters);
+    this.delivery = new NodeDelivery(entries, placement, nodes, shards, open, wheel, counters);
     this.cutover = new Cutover(this, open, delivery, wheel, limits.window());
     entries.forEach(entry -> answers.addAll(entry.form().replies()));
   }
