@@ -42,7 +42,7 @@ final class TokenText {
     String text =
         switch (token.getType()) {
           case DedalusLexer.SHARDED_BY -> "sharded by";
-          case DedalusLexer.MAY_REPEAT -> "`may repeat`";
+          case DedalusLexer.MAY_REPEAT -> "may repeat";
           case DedalusLexer.EXPIRES_AT -> "expires at";
           default -> token.getText();
         };
@@ -149,6 +149,7 @@ final class TokenText {
       case DedalusLexer.EXEMPT_FROM_QUOTA -> "`exempt from quota`";
       case DedalusLexer.SHARDED_BY -> "`sharded by`";
       case DedalusLexer.STORES_ANSWERS -> "`stores answers`";
+      case DedalusLexer.MAY_REPEAT -> "`may repeat`";
       case DedalusLexer.EXPIRES_AT -> "`expires at`";
       case DedalusLexer.PER_SHARD -> "`per shard`";
       default ->

@@ -199,6 +199,14 @@ class ParserTest {
   }
 
   @Test
+  void errorsNameTheClauseMayRepeat() {
+    String misplaced = errors("program p; channel c(x: int may repeat);").getFirst();
+    assertTrue(misplaced.contains("found `may repeat`, expected"), misplaced);
+    String possible = errors("program p; channel c(x: int) 1;").getFirst();
+    assertTrue(possible.contains("`may repeat`"), possible);
+  }
+
+  @Test
   void aProgramHasAHeader() {
     assertTrue(errors("").getFirst().contains("expected `program`"));
   }
