@@ -107,10 +107,6 @@ final class Execution {
     return new Outcome(start.with(log), violation, coverage);
   }
 
-  int loggedActions() {
-    return log.size();
-  }
-
   /** Applies an action, unless it does not apply in the current state. */
   void apply(Action action) {
     int logged = log.size();

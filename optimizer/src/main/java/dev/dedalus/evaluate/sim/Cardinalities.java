@@ -83,19 +83,9 @@ public record Cardinalities(long requests, SortedMap<String, NodeCounts> nodes) 
       return derived.getOrDefault(rule, 0L);
     }
 
-    /** All messages sent. */
-    public long sentAll() {
-      return sum(sent);
-    }
-
     /** All arrivals. */
     public long receivedAll() {
       return sum(received);
-    }
-
-    /** All facts derived. */
-    public long derivedAll() {
-      return sum(derived);
     }
 
     private static long sum(SortedMap<String, Long> counts) {
