@@ -4,16 +4,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One thing wrong with a program, manifest or list of steps, wherever it was found.
+ * An error or a warning about a program, a manifest or a list of steps.
  *
- * @param source the text in which it stands
- * @param code stable, {@code DED-0142}; a page under docs/errors/ explains it
- * @param error whether nothing can run; else a warning
- * @param span where it stands; {@link Span#NONE} for the text as a whole
+ * @param source the text that contains it
+ * @param code a stable code such as {@code DED-0142}, which has a page under docs/errors/
+ * @param error true for an error, and false for a warning
+ * @param span its position; {@link Span#NONE} for the text as a whole
  * @param path the field of a manifest; empty elsewhere
  * @param message what is wrong, one sentence
  * @param help what is allowed or what to do instead
- * @param related other places that matter
+ * @param related other positions that explain it
  */
 public record Finding(
     SourceText source,
@@ -28,7 +28,7 @@ public record Finding(
     related = List.copyOf(related);
   }
 
-  /** Another place that matters. */
+  /** Another position that explains a finding. */
   public record Related(SourceText source, Span span, String message) {}
 
   /** Converts the diagnostics of the program {@code source}. */
@@ -52,12 +52,12 @@ public record Finding(
             .toList());
   }
 
-  /** The text in which a place is: that of an included file, or the program's own. */
+  /** Returns the text that contains a position, which may be that of an included file. */
   private static SourceText source(SourceText program, Span span) {
     return span.included().map(file -> new SourceText(file.name(), file.text())).orElse(program);
   }
 
-  /** The same as a warning. */
+  /** Returns this finding as a warning. */
   public Finding asWarning() {
     return new Finding(source, code, false, span, path, message, help, related);
   }

@@ -1,9 +1,6 @@
 package dev.dedalus.syntax;
 
-/**
- * How large programs may be (docs/write/language.md). Everything that is read has one of these
- * ends.
- */
+/** The size limits of a program (docs/write/language.md). They bound every input of the parser. */
 public final class Limits {
   /** Of a program, all that it includes counted, as often as it is included. */
   public static final int TEXT_BYTES = 1 << 20;
