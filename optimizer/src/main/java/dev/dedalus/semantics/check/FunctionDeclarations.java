@@ -45,36 +45,45 @@ final class FunctionDeclarations {
           "add `pure` at the end of the declaration; only pure functions are supported");
       return Optional.empty();
     }
-    if (!takes(function.get().arguments(), arguments)) {
+    return matches(declared, function.get(), arguments, results)
+        ? Optional.of(new Function(declared.name(), arguments, results))
+        : Optional.empty();
+  }
+
+  /** Compares the declared types with those of the implementation, and reports a difference. */
+  private boolean matches(
+      Declaration.Function declared,
+      ProgramFunction function,
+      List<Type> arguments,
+      List<Type> results) {
+    if (!takes(function.arguments(), arguments)) {
       mismatch(
           declared,
-          "takes " + arguments(function.get().arguments()) + ", not " + columns(arguments),
+          "takes " + arguments(function.arguments()) + ", not " + columns(arguments),
           "declare the same argument types as the implementation; use a tuple to pass several values as one");
-      return Optional.empty();
+      return false;
     }
-    if (function.get() instanceof GenericFunction generic && generic.result(arguments).isEmpty()) {
+    if (function instanceof GenericFunction generic && generic.result(arguments).isEmpty()) {
       mismatch(
           declared,
           "takes " + generic.takes() + ", not " + columns(arguments),
           "declare arguments that the function takes");
-      return Optional.empty();
+      return false;
     }
-    if (function.get() instanceof Unpack && results.size() != 1) {
+    if (function instanceof Unpack && results.size() != 1) {
       mismatch(declared, "returns one value", "use a tuple to return several values as one");
-      return Optional.empty();
+      return false;
     }
     List<Type> returned =
-        function.get() instanceof Unpack
-            ? results
-            : GenericFunction.results(function.get(), arguments);
+        function instanceof Unpack ? results : GenericFunction.results(function, arguments);
     if (!results.equals(returned)) {
       mismatch(
           declared,
           "returns " + columns(returned) + ", not " + columns(results),
           "declare the same result types as the implementation");
-      return Optional.empty();
+      return false;
     }
-    return Optional.of(new Function(declared.name(), arguments, results));
+    return true;
   }
 
   private void unknown(Declaration.Function declared) {
