@@ -62,11 +62,7 @@ record CandidateEdit(
   }
 
   private Optional<CheckedProgram> checked(List<Declaration> declarations) {
-    ParsedProgram source = source();
-    ParsedProgram changed =
-        new ParsedProgram(
-            source.file(), source.text(), source.name(), source.parameters(), declarations);
-    return Checker.check(changed, program.parameters()).program();
+    return Checker.check(source().withDeclarations(declarations), program.parameters()).program();
   }
 
   /** Returns the text that the author can edit, which is not the expansion of a service. */

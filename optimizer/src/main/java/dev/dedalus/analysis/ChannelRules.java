@@ -63,9 +63,7 @@ public record ChannelRules(Relation channel, List<Part> parts, List<CheckedRule>
 
   /** The literals of a rule that read the channel. */
   List<BodyItem.Literal> literals(Rule rule) {
-    return rule.body().stream()
-        .filter(BodyItem.Literal.class::isInstance)
-        .map(BodyItem.Literal.class::cast)
+    return rule.literals().stream()
         .filter(literal -> literal.relation().equals(channel.name()))
         .toList();
   }

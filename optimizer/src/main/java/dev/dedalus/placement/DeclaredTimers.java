@@ -11,13 +11,11 @@ public final class DeclaredTimers {
 
   /** Returns all timers, with and without a key. */
   public static Stream<Declaration.Timer> of(Placement placement, Part part) {
-    return placement.program().source().declarations().stream()
-        .filter(Declaration.Component.class::isInstance)
-        .map(Declaration.Component.class::cast)
-        .filter(component -> component.name().equals(part.component()))
-        .flatMap(component -> component.body().stream())
-        .filter(Declaration.Timer.class::isInstance)
-        .map(Declaration.Timer.class::cast);
+    return placement
+        .program()
+        .source()
+        .statements(part.component(), Declaration.Timer.class)
+        .stream();
   }
 
   /** Returns the period of each keyed timer whose rows the part derives, by name. */

@@ -45,10 +45,7 @@ public final class PlanText {
                 !(declaration instanceof Declaration.Component
                     || declaration instanceof Declaration.Test))
             .toList();
-    out.append(
-        Printer.print(
-            new ParsedProgram(
-                source.file(), source.text(), source.name(), source.parameters(), globals)));
+    out.append(Printer.print(source.withDeclarations(globals)));
     if (placement.shards() > 1) {
       out.append("shards ").append(placement.shards()).append(";\n");
     }

@@ -27,11 +27,7 @@ public final class ProgramText {
   public static String of(CheckedProgram program) {
     ParsedProgram source = program.source();
     return Printer.print(
-        new ParsedProgram(
-            source.file(),
-            source.text(),
-            source.name(),
-            source.parameters(),
+        source.withDeclarations(
             source.declarations().stream()
                 .filter(declaration -> !(declaration instanceof Declaration.Test))
                 .toList()));

@@ -3,8 +3,6 @@ package dev.dedalus.semantics;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -54,13 +52,7 @@ public record CheckedRule(String id, Rule rule, Optional<Rule> written, boolean 
 
   /** The literals of the body, functions included, in order. */
   public List<BodyItem.Literal> literals() {
-    List<BodyItem.Literal> literals = new ArrayList<>(rule.body().size());
-    for (BodyItem item : rule.body()) {
-      if (item instanceof BodyItem.Literal literal) {
-        literals.add(literal);
-      }
-    }
-    return Collections.unmodifiableList(literals);
+    return rule.literals();
   }
 
   /** The relations and functions of positive literals, in order, each once. */

@@ -64,7 +64,7 @@ public final class LoopTriggers {
     Map<String, List<String>> heads = new HashMap<>();
     for (CheckedRule rule : component.rules()) {
       for (Rule form : List.of(rule.rule(), rule.shown())) {
-        for (BodyItem.Literal literal : literals(form)) {
+        for (BodyItem.Literal literal : form.literals()) {
           heads
               .computeIfAbsent(literal.relation(), _ -> new ArrayList<>())
               .add(form.head().relation());
@@ -89,7 +89,7 @@ public final class LoopTriggers {
    */
   public List<String> of(Rule rule) {
     List<BodyItem.Literal> reads =
-        literals(rule).stream().filter(read -> changing.contains(read.relation())).toList();
+        rule.literals().stream().filter(read -> changing.contains(read.relation())).toList();
     if (canStop(rule, reads)) {
       return List.of();
     }
@@ -158,7 +158,7 @@ public final class LoopTriggers {
   private static Set<String> joined(Rule rule) {
     Set<String> seen = new HashSet<>();
     Set<String> joined = new HashSet<>();
-    for (BodyItem.Literal literal : literals(rule)) {
+    for (BodyItem.Literal literal : rule.literals()) {
       TermTree.variables(TermTree.of(literal)).keySet().stream()
           .filter(variable -> !seen.add(variable))
           .forEach(joined::add);
@@ -168,7 +168,7 @@ public final class LoopTriggers {
 
   /** Whether a rule reads {@code ordinal(n, i + 1)}, which the last instance does not match. */
   private static boolean stepsToNextInstance(Rule rule) {
-    return literals(rule).stream()
+    return rule.literals().stream()
         .filter(literal -> literal.relation().equals("ordinal"))
         .map(literal -> literal.arguments().getLast())
         .anyMatch(number ->
@@ -178,7 +178,7 @@ public final class LoopTriggers {
   private boolean computes(Rule rule) {
     return expressions(rule).stream()
             .anyMatch(term -> term instanceof Term.Arithmetic || term instanceof Term.Call)
-        || literals(rule).stream().anyMatch(literal -> relation(literal).isEmpty());
+        || rule.literals().stream().anyMatch(literal -> relation(literal).isEmpty());
   }
 
   /** All parts of the head's columns and of the bound expressions. */
@@ -199,12 +199,5 @@ public final class LoopTriggers {
   /** Empty for a call of a function. */
   private Optional<Relation> relation(BodyItem.Literal literal) {
     return program.relation(component, literal.relation());
-  }
-
-  private static List<BodyItem.Literal> literals(Rule rule) {
-    return rule.body().stream()
-        .filter(BodyItem.Literal.class::isInstance)
-        .map(BodyItem.Literal.class::cast)
-        .toList();
   }
 }

@@ -99,10 +99,7 @@ public record ReplicatedService(
 
     /** Returns the literals of the body, including those of functions. */
     public List<BodyItem.Literal> literals() {
-      return rule.body().stream()
-          .filter(BodyItem.Literal.class::isInstance)
-          .map(BodyItem.Literal.class::cast)
-          .toList();
+      return rule.literals();
     }
 
     /** Whether the body has a literal of this relation. */

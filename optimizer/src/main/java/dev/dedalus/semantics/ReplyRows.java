@@ -15,8 +15,8 @@ public final class ReplyRows {
 
   /** Returns the names of the columns of each row of a reply; empty for a reply without rows. */
   public static List<String> names(ParsedProgram program, String reply) {
-    for (Declaration declaration : program.declarations()) {
-      if (declaration instanceof Declaration.Reply declared && declared.name().equals(reply)) {
+    for (Declaration.Reply declared : program.declarations(Declaration.Reply.class)) {
+      if (declared.name().equals(reply)) {
         return declared.rows().stream().map(Declaration.Column::name).toList();
       }
     }

@@ -1,7 +1,6 @@
 package dev.dedalus.semantics;
 
 import dev.dedalus.syntax.Declaration;
-import java.util.ArrayList;
 import java.util.List;
 
 /** The {@code stores answers} clauses of a program (docs/write/language.md). */
@@ -21,16 +20,9 @@ public final class StoredAnswers {
 
   /** Returns the names of a component's tables that have the clause. */
   public static List<String> tables(CheckedProgram program, String component) {
-    List<String> names = new ArrayList<>();
-    for (Declaration declaration : program.source().declarations()) {
-      if (declaration instanceof Declaration.Component found && found.name().equals(component)) {
-        for (Declaration statement : found.body()) {
-          if (statement instanceof Declaration.Table table && table.storesAnswers()) {
-            names.add(table.name());
-          }
-        }
-      }
-    }
-    return names;
+    return program.source().statements(component, Declaration.Table.class).stream()
+        .filter(Declaration.Table::storesAnswers)
+        .map(Declaration.Table::name)
+        .toList();
   }
 }

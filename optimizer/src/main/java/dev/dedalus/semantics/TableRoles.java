@@ -13,12 +13,8 @@ public record TableRoles(List<Declaration.TableRole> declarations) {
 
   /** Returns the roles that a component declares, and those that its library revision implies. */
   public static TableRoles of(CheckedProgram program, String component) {
-    List<Declaration.TableRole> roles = new ArrayList<>();
-    for (Declaration declaration : program.source().declarations()) {
-      if (declaration instanceof Declaration.Component source && source.name().equals(component)) {
-        roles.addAll(declaredIn(source));
-      }
-    }
+    List<Declaration.TableRole> roles =
+        new ArrayList<>(program.source().statements(component, Declaration.TableRole.class));
     if (roles.stream().noneMatch(one -> one.role() == Role.POSITION || one.role() == Role.START)) {
       List<String> tables =
           program.component(component).relations().values().stream()
@@ -28,14 +24,6 @@ public record TableRoles(List<Declaration.TableRole> declarations) {
       roles.addAll(ReleasedRoles.of(tables).declarations());
     }
     return new TableRoles(roles);
-  }
-
-  /** Returns the declarations in the text of a component. */
-  public static List<Declaration.TableRole> declaredIn(Declaration.Component component) {
-    return component.body().stream()
-        .filter(Declaration.TableRole.class::isInstance)
-        .map(Declaration.TableRole.class::cast)
-        .toList();
   }
 
   /** Returns the tables with a role. */

@@ -168,7 +168,8 @@ public final class TermTree {
     return new Rule(rule.kind(), replaced, body, rule.span());
   }
 
-  private static BodyItem replace(BodyItem item, UnaryOperator<Term> by) {
+  /** The same item with other outermost terms. */
+  public static BodyItem replace(BodyItem item, UnaryOperator<Term> by) {
     return switch (item) {
       case BodyItem.Literal(var negated, var fresh, var relation, var terms, var rows, var span) ->
           new BodyItem.Literal(

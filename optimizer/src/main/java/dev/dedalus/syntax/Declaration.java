@@ -354,6 +354,11 @@ public sealed interface Declaration {
       this(name, instances, false, survives, keeps, ready, body, nameSpan, span);
     }
 
+    /** Returns the statements of one kind, in order. */
+    public <T extends Declaration> List<T> statements(Class<T> kind) {
+      return body.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
     /** Returns this component with other statements. */
     public Component withBody(List<Declaration> other) {
       return new Component(

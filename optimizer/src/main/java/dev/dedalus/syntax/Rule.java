@@ -1,5 +1,7 @@
 package dev.dedalus.syntax;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,6 +14,17 @@ import java.util.Optional;
 public record Rule(Kind kind, Head head, List<BodyItem> body, Span span) {
   public Rule {
     body = List.copyOf(body);
+  }
+
+  /** Returns the literals of the body, including those of functions. */
+  public List<BodyItem.Literal> literals() {
+    List<BodyItem.Literal> literals = new ArrayList<>(body.size());
+    for (BodyItem item : body) {
+      if (item instanceof BodyItem.Literal literal) {
+        literals.add(literal);
+      }
+    }
+    return Collections.unmodifiableList(literals);
   }
 
   /** When and where the head holds. */

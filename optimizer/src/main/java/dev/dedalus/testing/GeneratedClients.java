@@ -154,11 +154,7 @@ final class GeneratedClients {
       int id,
       Map<Relation.Column, Value> known) {
     List<Relation.Column> declared = program.global(template.request()).columns();
-    Request request =
-        program.requests().stream()
-            .filter(one -> one.relation().equals(template.request()))
-            .findFirst()
-            .orElseThrow();
+    Request request = program.request(template.request());
     Iterator<Term> terms = template.columns().iterator();
     List<Value> values = new ArrayList<>();
     for (Relation.Column column : declared.subList(1, declared.size())) {

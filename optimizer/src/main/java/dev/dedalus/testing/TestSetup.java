@@ -146,10 +146,7 @@ final class TestSetup {
   }
 
   Request request(String name) {
-    return program.requests().stream()
-        .filter(request -> request.relation().equals(name))
-        .findFirst()
-        .orElseThrow();
+    return program.request(name);
   }
 
   Map<String, Declaration.Timer> timers(PhysicalNode process) {
@@ -162,15 +159,10 @@ final class TestSetup {
   }
 
   private void collectTimers() {
-    for (Declaration declaration : program.source().declarations()) {
-      if (declaration instanceof Declaration.Component component) {
-        for (Declaration statement : component.body()) {
-          if (statement instanceof Declaration.Timer timer) {
-            timers
-                .computeIfAbsent(component.name(), none -> new HashMap<>())
-                .put(timer.name(), timer);
-          }
-        }
+    for (Declaration.Component component :
+        program.source().declarations(Declaration.Component.class)) {
+      for (Declaration.Timer timer : component.statements(Declaration.Timer.class)) {
+        timers.computeIfAbsent(component.name(), _ -> new HashMap<>()).put(timer.name(), timer);
       }
     }
   }

@@ -128,11 +128,7 @@ public final class SimulatedNetwork {
    * @throws IllegalArgumentException if there is no such request
    */
   public void submit(ClientValue client, String request, List<Value> columns) {
-    Request declared =
-        placement.program().requests().stream()
-            .filter(known -> known.relation().equals(request))
-            .findFirst()
-            .orElseThrow(() -> new IllegalArgumentException("no request " + request));
+    Request declared = placement.program().request(request);
     String component = declared.component();
     int instances = placement.program().component(component).instances();
     switch (declared.target()) {

@@ -79,11 +79,15 @@ public final class Checker {
     DiagnosticCollector report = new DiagnosticCollector();
     ParsedProgram whole = Inclusion.expand(source, files, report);
     if (report.hasErrors()) {
-      return new CheckResult(Optional.empty(), report.sorted());
+      return failed(report);
     }
     return ServiceRestrictions.replicated(whole).isPresent()
         ? checkReplicated(whole, parameters, files, warns)
         : new Checker(whole).run(parameters, warns);
+  }
+
+  private static CheckResult failed(DiagnosticCollector report) {
+    return new CheckResult(Optional.empty(), report.sorted());
   }
 
   /** Checks a service as its author wrote it, and returns its expansion. */
@@ -92,24 +96,25 @@ public final class Checker {
     DiagnosticCollector report = new DiagnosticCollector();
     report.addAll(ServiceRestrictions.check(source));
     if (report.hasErrors()) {
-      return new CheckResult(Optional.empty(), report.sorted());
+      return failed(report);
     }
     CheckResult oneNode = new Checker(OneNodeForm.of(source)).run(parameters, warns);
     if (oneNode.program().isEmpty()) {
       return oneNode;
     }
     ServiceAnalysis.Result analysis = ServiceAnalysis.of(source, oneNode.program().get());
-    ReplicatedService service =
-        analysis.errors().isEmpty()
-            ? collected(analysis.service(), parameters)
-            : analysis.service();
-    report.addAll(analysis.errors().isEmpty() ? ShardingProof.check(service) : analysis.errors());
+    report.addAll(analysis.errors());
     if (report.hasErrors()) {
-      return new CheckResult(Optional.empty(), report.sorted());
+      return failed(report);
+    }
+    ReplicatedService service = collected(analysis.service(), parameters);
+    report.addAll(ShardingProof.check(service));
+    if (report.hasErrors()) {
+      return failed(report);
     }
     var _ = tests(ServiceTests.observed(service), report);
     if (report.hasErrors()) {
-      return new CheckResult(Optional.empty(), report.sorted());
+      return failed(report);
     }
     report.addAll(ServiceAnalysis.warnings(service, oneNode.diagnostics()));
     Declaration.Component component = ServiceRestrictions.replicated(source).orElseThrow();
@@ -215,8 +220,7 @@ public final class Checker {
     declarations.removeIf(Declaration.Test.class::isInstance);
     declarations.add(test);
     return new CheckedProgram(
-        new ParsedProgram(
-            source.file(), source.text(), source.name(), source.parameters(), declarations),
+        source.withDeclarations(declarations),
         program.parameters(),
         program.globals(),
         program.requests(),
@@ -253,7 +257,7 @@ public final class Checker {
     TypeInference inference = TypeInference.of(program, components, report);
     wholeProgram();
     if (report.hasErrors()) {
-      return new CheckResult(Optional.empty(), report.sorted());
+      return failed(report);
     }
     CheckedProgram checked =
         new ProgramAssembler(program, inference, rows)
@@ -261,7 +265,7 @@ public final class Checker {
     List<ScriptedTest> tests = new ArrayList<>();
     TestChecks.check(checked, constants, report, tests);
     if (report.hasErrors()) {
-      return new CheckResult(Optional.empty(), report.sorted());
+      return failed(report);
     }
     if (warns) {
       report.respect(new AllowComments(source));

@@ -27,6 +27,6 @@ record ComponentScope(
 
   /** Returns the component's statements of one kind, in order. */
   <T extends Declaration> List<T> statements(Class<T> kind) {
-    return source.body().stream().filter(kind::isInstance).map(kind::cast).toList();
+    return source.statements(kind);
   }
 }

@@ -99,8 +99,7 @@ final class Inclusion {
         declarations.add(declaration);
       }
     }
-    return new ParsedProgram(
-        source.file(), source.text(), source.name(), source.parameters(), declarations);
+    return source.withDeclarations(declarations);
   }
 
   private static void add(Whole whole, IncludedNames names, List<Declaration> declarations) {

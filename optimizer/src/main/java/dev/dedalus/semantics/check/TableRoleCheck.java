@@ -19,7 +19,7 @@ final class TableRoleCheck {
     checkKeys(component, report);
     checkRenames(component, report);
     Set<String> positioned = new HashSet<>();
-    List<Declaration.TableRole> roles = TableRoles.declaredIn(component.source());
+    List<Declaration.TableRole> roles = component.statements(Declaration.TableRole.class);
     boolean hasPosition = roles.stream().anyMatch(one -> one.role() == Declaration.Role.POSITION);
     for (Declaration.TableRole declared : roles) {
       Declaration.Role role = declared.role();

@@ -9,7 +9,6 @@ import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
-import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.syntax.TestProperties;
@@ -130,12 +129,9 @@ final class TestChecks {
             model.body(),
             model.span(),
             model.span()));
-    ParsedProgram source = program.source();
     CheckResult checked =
         Checker.checkExpanded(
-            new ParsedProgram(
-                source.file(), source.text(), source.name(), source.parameters(), declarations),
-            program.parameters());
+            program.source().withDeclarations(declarations), program.parameters());
     report.addAll(checked.diagnostics().stream().filter(Diagnostic::isError).toList());
     return checked.program();
   }

@@ -35,8 +35,7 @@ public final class CollectedReplies {
   private final Map<String, Span> derived = new HashMap<>();
 
   private CollectedReplies(ParsedProgram source) {
-    for (Declaration.Reply reply :
-        ServiceRestrictions.all(Declaration.Reply.class, source.declarations())) {
+    for (Declaration.Reply reply : source.declarations(Declaration.Reply.class)) {
       if (!reply.rows().isEmpty()) {
         replies.put(reply.name(), reply);
       }
@@ -54,9 +53,7 @@ public final class CollectedReplies {
             .map(one ->
                 one instanceof Declaration.Component component ? rewrite.component(component) : one)
             .toList();
-    return Optional.of(
-        new ParsedProgram(
-            source.file(), source.text(), source.name(), source.parameters(), statements));
+    return Optional.of(source.withDeclarations(statements));
   }
 
   private Declaration component(Declaration.Component component) {

@@ -59,7 +59,7 @@ public final class EventKeys {
     RuleKey key = key(rule);
     Map<String, List<Integer>> stored = views.columns();
     List<BodyItem.Literal> foreign = new ArrayList<>();
-    for (BodyItem.Literal literal : RuleKey.literals(rule)) {
+    for (BodyItem.Literal literal : rule.literals()) {
       List<Integer> keys = stored.get(literal.relation());
       if (keys != null && !key.isInAny(literal, keys)) {
         foreign.add(literal);
@@ -70,7 +70,7 @@ public final class EventKeys {
 
   private RuleKey key(Rule rule) {
     RuleKey key = new RuleKey(rule);
-    for (BodyItem.Literal literal : RuleKey.literals(rule)) {
+    for (BodyItem.Literal literal : rule.literals()) {
       if (!literal.negated()) {
         for (int column : columns.getOrDefault(literal.relation(), List.of())) {
           key.assume(literal.arguments().get(column));

@@ -115,7 +115,6 @@ public final class Expansion {
   }
 
   private ParsedProgram program() {
-    ParsedProgram source = service.source();
     List<Declaration> statements = new ArrayList<>();
     for (Declaration statement : service.typed().source().declarations()) {
       if (!(statement instanceof Declaration.Component)) {
@@ -125,8 +124,7 @@ public final class Expansion {
     }
     statements.addAll(out.globals());
     statements.add(component());
-    return new ParsedProgram(
-        source.file(), source.text(), source.name(), source.parameters(), statements);
+    return service.source().withDeclarations(statements);
   }
 
   private Declaration request(Declaration.Request request) {
@@ -200,7 +198,9 @@ public final class Expansion {
 
   private Set<String> constants() {
     Set<String> names = new HashSet<>(service.typed().parameters().keySet());
-    ServiceRestrictions.all(Declaration.Const.class, service.source().declarations())
+    service
+        .source()
+        .declarations(Declaration.Const.class)
         .forEach(constant -> names.add(constant.name()));
     return names;
   }

@@ -105,7 +105,7 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
     }
 
     private static boolean readsAny(Rule rule, String prefix) {
-      return RuleKey.literals(rule).stream().anyMatch(one -> one.relation().startsWith(prefix));
+      return rule.literals().stream().anyMatch(one -> one.relation().startsWith(prefix));
     }
   }
 
@@ -126,8 +126,7 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
     }
 
     ExpansionProof run() {
-      ServiceRestrictions.all(Declaration.Component.class, program.source().declarations()).stream()
-          .flatMap(one -> ServiceRestrictions.all(Declaration.Table.class, one.body()).stream())
+      program.source().statements(component.name(), Declaration.Table.class).stream()
           .filter(table -> isOwn(table.name()))
           .forEach(this::table);
       component.rules().stream()
@@ -179,7 +178,7 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
               .findFirst();
       if (copy.isEmpty() && !isView(head)) {
         // The protocol stores and transfers the tables, and never answers from them.
-        RuleKey.literals(rule).stream()
+        rule.literals().stream()
             .filter(
                 read -> isView(read.relation()) || (rule.kind() == Rule.Kind.SEND && isState(read)))
             .forEach(read -> unexpected(read, "the protocol"));
@@ -188,7 +187,7 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
       if (rule.kind() != Rule.Kind.NOW || !isDerived(head)) {
         fault(rule.span(), "`%s` retains rows between requests".formatted(head));
       }
-      for (BodyItem.Literal read : RuleKey.literals(rule)) {
+      for (BodyItem.Literal read : rule.literals()) {
         if (!isState(read)
             && !isConstant(read.relation())
             && copy.filter(one -> one.isEvent(read.relation()) || one.isField(read.relation()))
@@ -211,7 +210,7 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
         return false;
       }
       Stream<List<Term>> reads =
-          RuleKey.literals(rule).stream()
+          rule.literals().stream()
               .filter(read ->
                   Copy.READ.isEvent(read.relation())
                       || read.relation().equals(Names.PREFIX + "reader"))
@@ -270,7 +269,7 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
         List<Rule> firing =
             copies.getOrDefault(copy, List.of()).stream()
                 .filter(rule ->
-                    RuleKey.literals(rule).stream()
+                    rule.literals().stream()
                         .filter(read -> !read.negated() && copy.isEvent(read.relation()))
                         .allMatch(read -> reached.contains(read.relation())))
                 .toList();

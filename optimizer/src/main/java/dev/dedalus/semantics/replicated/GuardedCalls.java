@@ -62,9 +62,10 @@ final class GuardedCalls {
       waiting.remove(item);
       if (item instanceof BodyItem.Literal call && isCustom(call)) {
         rules.add(failure(call));
+        String attempt = declare(FunctionRegistry.TRY, call.relation(), function(call).results());
         item =
-            renamed(
-                call, declare("try", call.relation(), function(call).results()), call.arguments());
+            new BodyItem.Literal(
+                call.negated(), false, attempt, call.arguments(), List.of(), call.span());
       }
       before.add(item);
       if (!(item instanceof BodyItem.Literal literal && literal.negated())) {
@@ -122,7 +123,8 @@ final class GuardedCalls {
     Term any = new Term.Wildcard(span);
     List<BodyItem> body = new ArrayList<>(before);
     body.add(literal(Names.PREFIX + "reader", List.of(RuleCopies.READ, any, any, any), span));
-    body.add(literal(declare("throws", call.relation(), List.of(Type.Basic.BOOL)), columns, span));
+    String fails = declare(FunctionRegistry.THROWS, call.relation(), List.of(Type.Basic.BOOL));
+    body.add(literal(fails, columns, span));
     List<Term> told =
         List.of(RuleCopies.READ, new Term.Constant(Value.of(ReplyRules.THROWN_RANK), span));
     return new Rule(
@@ -132,8 +134,8 @@ final class GuardedCalls {
         Span.NONE);
   }
 
-  private String declare(String variant, String name, List<Type> resultTypes) {
-    String declared = "self::" + variant + "::" + name;
+  private String declare(String qualifier, String name, List<Type> resultTypes) {
+    String declared = qualifier + name;
     List<Type> arguments = Objects.requireNonNull(program.functions().get(name)).arguments();
     out.global(
         "function %s(%s) -> (%s) pure;"
@@ -161,18 +163,7 @@ final class GuardedCalls {
 
   /** Returns an item without custom calls in its expressions, which become literals. */
   private BodyItem extracted(BodyItem item) {
-    return switch (item) {
-      case BodyItem.Literal literal ->
-          renamed(literal, literal.relation(), extracted(literal.arguments()));
-      case BodyItem.Comparison(var comparator, var left, var right, var span) ->
-          new BodyItem.Comparison(comparator, extracted(left), extracted(right), span);
-      case BodyItem.Binding(var pattern, var expression, var span) ->
-          new BodyItem.Binding(extracted(pattern), extracted(expression), span);
-      case BodyItem.Range(var variable, var low, var high, var span) ->
-          new BodyItem.Range(extracted(variable), extracted(low), extracted(high), span);
-      case BodyItem.Element(var pattern, var set, var span) ->
-          new BodyItem.Element(extracted(pattern), extracted(set), span);
-    };
+    return TermTree.replace(item, this::extracted);
   }
 
   private List<Term> extracted(List<Term> terms) {
@@ -180,29 +171,13 @@ final class GuardedCalls {
   }
 
   private Term extracted(Term term) {
-    return switch (term) {
-      case Term.Call(var name, var arguments, var span) when isCustom(name) -> {
-        List<Term> columns = new ArrayList<>(extracted(arguments));
-        columns.add(new Term.Variable(Names.PREFIX + "result" + ++results, span));
-        waiting.add(literal(name, columns, span));
-        yield columns.getLast();
-      }
-      case Term.Call(var name, var arguments, var span) ->
-          new Term.Call(name, extracted(arguments), span);
-      case Term.Tuple(var elements, var span) -> new Term.Tuple(extracted(elements), span);
-      case Term.Arithmetic(var operator, var left, var right, var span) ->
-          new Term.Arithmetic(operator, extracted(left), extracted(right), span);
-      case Term.Extremum(var max, var left, var right, var span) ->
-          new Term.Extremum(max, extracted(left), extracted(right), span);
-      case Term.Aggregate(var kind, var arguments, var keys, var span) ->
-          new Term.Aggregate(kind, extracted(arguments), extracted(keys), span);
-      case Term.Variable _, Term.Named _, Term.Wildcard _, Term.Constant _ -> term;
-    };
-  }
-
-  private static BodyItem.Literal renamed(
-      BodyItem.Literal literal, String name, List<Term> columns) {
-    return new BodyItem.Literal(literal.negated(), false, name, columns, List.of(), literal.span());
+    if (term instanceof Term.Call(var name, var arguments, var span) && isCustom(name)) {
+      List<Term> columns = new ArrayList<>(extracted(arguments));
+      columns.add(new Term.Variable(Names.PREFIX + "result" + ++results, span));
+      waiting.add(literal(name, columns, span));
+      return columns.getLast();
+    }
+    return TermTree.replaceChildren(term, this::extracted);
   }
 
   private static BodyItem.Literal literal(String name, List<Term> columns, Span span) {

@@ -37,8 +37,7 @@ public final class OneNodeForm {
         statements.add(statement);
       }
     }
-    return new ParsedProgram(
-        source.file(), source.text(), source.name(), source.parameters(), statements);
+    return source.withDeclarations(statements);
   }
 
   private static Declaration component(Declaration.Component component) {
@@ -70,10 +69,10 @@ public final class OneNodeForm {
   }
 
   private static boolean reads(List<Declaration> body, String relation) {
-    return ServiceRestrictions.all(Declaration.RuleStatement.class, body).stream()
-        .flatMap(statement -> statement.rule().body().stream())
-        .anyMatch(item ->
-            item instanceof BodyItem.Literal literal && literal.relation().equals(relation));
+    return body.stream()
+        .anyMatch(statement ->
+            statement instanceof Declaration.RuleStatement(Rule rule)
+                && rule.literals().stream().anyMatch(one -> one.relation().equals(relation)));
   }
 
   private static Declaration table(Declaration.Table table) {

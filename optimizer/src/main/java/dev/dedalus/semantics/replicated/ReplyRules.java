@@ -55,8 +55,7 @@ final class ReplyRules {
       ReplicatedService service, RuleCopies commands, RuleCopies reads, GeneratedText out) {
     new ReplyRules(RejectReply.relation(), REJECTED, REJECT_RANK, out).generate(commands, reads);
     int rank = OVERSIZED_RANK;
-    for (Declaration.Reply declared :
-        ServiceRestrictions.all(Declaration.Reply.class, service.source().declarations())) {
+    for (Declaration.Reply declared : service.source().declarations(Declaration.Reply.class)) {
       Relation reply = service.typed().global(declared.name());
       new ReplyRules(reply, Names.tag(reply), ++rank, out).generate(commands, reads);
     }

@@ -44,14 +44,6 @@ final class RuleKey {
     }
   }
 
-  /** Returns the literals of a rule's body, including those of functions. */
-  static List<BodyItem.Literal> literals(Rule rule) {
-    return rule.body().stream()
-        .filter(BodyItem.Literal.class::isInstance)
-        .map(BodyItem.Literal.class::cast)
-        .toList();
-  }
-
   /** Records that a term equals the key. */
   void assume(Term term) {
     unify(key, shape(term));

@@ -92,16 +92,13 @@ public final class ServiceAnalysis {
   private Result run() {
     Component component = typed.components().getFirst();
     List<ReplicatedService.Table> tables = new ArrayList<>();
-    for (Declaration.Table table :
-        ServiceRestrictions.all(Declaration.Table.class, declared.body())) {
+    for (Declaration.Table table : declared.statements(Declaration.Table.class)) {
       tables.add(
           ServiceTables.resolve(
               table, Objects.requireNonNull(component.relations().get(table.name())), errors));
     }
     List<ServiceRequest> requests =
-        ServiceRestrictions.all(Declaration.Request.class, source.declarations()).stream()
-            .map(this::request)
-            .toList();
+        source.declarations(Declaration.Request.class).stream().map(this::request).toList();
     if (requests.isEmpty()) {
       refuse(
           declared.nameSpan(),

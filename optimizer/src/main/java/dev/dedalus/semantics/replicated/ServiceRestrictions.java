@@ -38,13 +38,9 @@ public final class ServiceRestrictions {
 
   /** Returns the first replicated component of a program. */
   public static Optional<Declaration.Component> replicated(ParsedProgram program) {
-    return all(Declaration.Component.class, program.declarations()).stream()
+    return program.declarations(Declaration.Component.class).stream()
         .filter(Declaration.Component::replicated)
         .findFirst();
-  }
-
-  static <T extends Declaration> List<T> all(Class<T> kind, List<Declaration> statements) {
-    return statements.stream().filter(kind::isInstance).map(kind::cast).toList();
   }
 
   /** Returns the errors of a program that has a replicated component, and no includes. */

@@ -16,7 +16,6 @@ import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
-import dev.dedalus.value.Type;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -31,16 +30,6 @@ import java.util.stream.Stream;
  * sense on one node, and adds the column for the node to each literal of a table or view.
  */
 public final class ServiceTests {
-
-  private static final Relation REJECT =
-      new Relation(
-          RejectReply.NAME,
-          Relation.Kind.REPLY,
-          List.of(
-              new Relation.Column("id", Type.Basic.INT),
-              new Relation.Column("kind", Type.Basic.STRING),
-              new Relation.Column("detail", Type.Basic.STRING)),
-          Optional.empty());
 
   private final CheckedProgram program;
   private final Component component;
@@ -63,7 +52,7 @@ public final class ServiceTests {
   public static CheckedProgram observed(ReplicatedService service) {
     CheckedProgram typed = service.typed();
     SortedMap<String, Relation> globals = new TreeMap<>(typed.globals());
-    globals.putIfAbsent(RejectReply.NAME, REJECT);
+    globals.putIfAbsent(RejectReply.NAME, RejectReply.relation());
     SortedMap<String, Relation> relations = new TreeMap<>(service.component().relations());
     relations.keySet().removeAll(service.events());
     relations.keySet().removeAll(Set.of(ReplicatedService.NOW, ReplicatedService.REVISION));

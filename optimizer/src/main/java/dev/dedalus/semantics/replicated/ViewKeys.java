@@ -98,7 +98,7 @@ public final class ViewKeys {
 
   private List<String> reads(String view) {
     return rules(view).stream()
-        .flatMap(rule -> RuleKey.literals(rule).stream())
+        .flatMap(rule -> rule.literals().stream())
         .map(BodyItem.Literal::relation)
         .distinct()
         .toList();
@@ -159,7 +159,7 @@ public final class ViewKeys {
       RuleKey key = new RuleKey(rule);
       column.map(rule.head().arguments()::get).ifPresent(key::assume);
       List<BodyItem.Literal> sharded =
-          RuleKey.literals(rule).stream()
+          rule.literals().stream()
               .filter(literal -> columns.containsKey(literal.relation()))
               .toList();
       for (BodyItem.Literal literal : sharded) {

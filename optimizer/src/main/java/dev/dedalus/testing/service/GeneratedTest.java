@@ -103,11 +103,7 @@ public final class GeneratedTest {
   }
 
   private ScriptEvent.Template template(ServiceRequest request, boolean usesReplies) {
-    Request declared =
-        program.requests().stream()
-            .filter(one -> one.relation().equals(request.name()))
-            .findFirst()
-            .orElseThrow();
+    Request declared = program.request(request.name());
     List<Relation.Column> columns = program.global(request.name()).columns();
     List<Term> terms = new ArrayList<>();
     for (int i = 0; i < columns.size(); i++) {

@@ -70,11 +70,7 @@ public final class ServiceModel {
     this.service = service;
     this.rules = new ServiceRules(service);
     List<String> replies = new ArrayList<>(List.of(RejectReply.NAME));
-    for (Declaration declaration : service.source().declarations()) {
-      if (declaration instanceof Declaration.Reply reply) {
-        replies.add(reply.name());
-      }
-    }
+    service.source().declarations(Declaration.Reply.class).forEach(one -> replies.add(one.name()));
     this.precedence =
         Comparator.comparingInt((Fact reply) -> replies.indexOf(reply.relation()))
             .thenComparing(Fact::row);

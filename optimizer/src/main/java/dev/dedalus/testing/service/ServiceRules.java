@@ -143,7 +143,11 @@ final class ServiceRules {
     }
 
     private static void change(List<Fact> facts, Fact fact, int sign) {
-      var _ = sign > 0 ? facts.add(fact) : facts.remove(fact);
+      if (sign > 0) {
+        facts.add(fact);
+      } else {
+        facts.remove(fact);
+      }
     }
   }
 
@@ -170,8 +174,7 @@ final class ServiceRules {
         default -> declarations.add(declaration);
       }
     }
-    return new ParsedProgram(
-        source.file(), source.text(), source.name(), source.parameters(), declarations);
+    return source.withDeclarations(declarations);
   }
 
   private static Declaration ordinary(Declaration.Component component) {
