@@ -233,12 +233,6 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     return peer == null || !peer.link().isBroken();
   }
 
-  @Override
-  public ProtocolLevel level(String peer) {
-    Peer known = peers.get(peer);
-    return known == null ? ProtocolLevel.UNKNOWN : known.epoch().level();
-  }
-
   /** Handles a peer's new incarnation. */
   void met(Peer peer) {
     group.recordEpoch(peer);

@@ -29,16 +29,6 @@ public interface Transport {
    */
   void send(int to, int tag, RowBytes row);
 
-  /**
-   * Returns the level of a peer's latest known incarnation. Messages that were staged for one known
-   * incarnation never reach a later one, so the answer holds for whatever is staged next.
-   *
-   * @param peer the peer's physical name
-   */
-  default ProtocolLevel level(String peer) {
-    return ProtocolLevel.UNKNOWN;
-  }
-
   /** Marks all messages received so far as consumed, so that they may be acknowledged. */
   void taken();
 

@@ -333,10 +333,6 @@ public final class NodeStores {
     return ordered;
   }
 
-  public Index[] indexesOf(int store) {
-    return indexes[store];
-  }
-
   public RowLayout columns(int store) {
     return columns.get(store);
   }

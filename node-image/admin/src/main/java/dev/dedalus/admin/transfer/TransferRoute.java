@@ -135,16 +135,8 @@ public record TransferRoute(
 
   /** Returns the source nodes from which a target receives files, in the order of sending. */
   public List<String> sourcesOf(String target) {
-    return overlapping(sources, Objects.requireNonNull(targets.get(target), target));
-  }
-
-  /** Returns the target nodes that receive the files of a source. */
-  public List<String> targetsOf(String source) {
-    return overlapping(targets, Objects.requireNonNull(sources.get(source), source));
-  }
-
-  private static List<String> overlapping(Map<String, ShardRange> nodes, ShardRange range) {
-    return nodes.entrySet().stream()
+    ShardRange range = Objects.requireNonNull(targets.get(target), target);
+    return sources.entrySet().stream()
         .filter(node -> node.getValue().overlaps(range))
         .map(Map.Entry::getKey)
         .toList();

@@ -29,8 +29,7 @@ class TransferRouteTest {
     TransferRoute route = TransferRoute.between(nodes("s", 16, 16), nodes("t", 64, 3)).getFirst();
 
     assertEquals(List.of("s5", "s6", "s7", "s8", "s9", "s10"), route.sourcesOf("t1"));
-    assertEquals(List.of("t0"), route.targetsOf("s4"));
-    assertEquals(List.of("t0", "t1"), route.targetsOf("s5"));
+    assertEquals(List.of("s0", "s1", "s2", "s3", "s4", "s5"), route.sourcesOf("t0"));
   }
 
   @Test
