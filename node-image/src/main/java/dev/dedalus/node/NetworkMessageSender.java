@@ -8,6 +8,7 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.transport.HomeRouter;
 import dev.dedalus.transport.Transport;
 import dev.dedalus.transport.WireRelations;
+import dev.dedalus.transport.tls.PeerNames;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
@@ -52,7 +53,7 @@ final class NetworkMessageSender implements MessageSender {
     this.routing = new Routing(settings.placement());
     this.routers = settings.routers();
     this.routerNames =
-        IntStream.range(0, HomeRouter.ROUTERS_MAX).mapToObj(router -> "router-" + router).toList();
+        IntStream.range(0, HomeRouter.ROUTERS_MAX).mapToObj(PeerNames::router).toList();
     this.relations = relations;
     this.network = network;
     this.toSelf = toSelf;

@@ -13,6 +13,7 @@ import dev.dedalus.transport.PeerNetwork;
 import dev.dedalus.transport.RouterChannels;
 import dev.dedalus.transport.RowBytes;
 import dev.dedalus.transport.WireRelations;
+import dev.dedalus.transport.tls.PeerNames;
 import dev.dedalus.value.Row;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -25,7 +26,7 @@ final class PeerLinks implements NodeLinks, RouterLinks, FlushPass.Flushable {
   private final PeerNetwork network;
   private final RouterChannels routers;
   private final List<String> routerNames =
-      IntStream.range(0, HomeRouter.ROUTERS_MAX).mapToObj(router -> "router-" + router).toList();
+      IntStream.range(0, HomeRouter.ROUTERS_MAX).mapToObj(PeerNames::router).toList();
   private final WireRelations relations;
   private final FlushPass pass;
   private final CreditLedger credit;

@@ -10,6 +10,7 @@ import dev.dedalus.process.ListenAddress;
 import dev.dedalus.process.NodeName;
 import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.transport.NameLookup;
+import dev.dedalus.transport.tls.PeerNames;
 import java.io.IOException;
 import java.time.InstantSource;
 
@@ -29,7 +30,7 @@ public final class RouterMain {
     try {
       ListenAddress.defaultToAllInterfaces();
       options = RouterOptions.parse(NodeName.complete(arguments, System.getenv("HOSTNAME")));
-      log = StreamLog.ofProcess("router-" + options.router());
+      log = StreamLog.ofProcess(PeerNames.router(options.router()));
     } catch (IllegalArgumentException e) {
       System.err.println("dedalus-router: " + e.getMessage() + "\n" + RouterOptions.USAGE);
       return ExitStatus.WRONG_USAGE;

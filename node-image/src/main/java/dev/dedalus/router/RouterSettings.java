@@ -4,6 +4,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.request.RouterLimits;
+import dev.dedalus.transport.tls.PeerNames;
 
 /**
  * The configuration of a router process.
@@ -58,6 +59,6 @@ record RouterSettings(
 
   /** Returns the process name, such as {@code router-0}. */
   String name() {
-    return "router-" + router;
+    return PeerNames.router(router);
   }
 }

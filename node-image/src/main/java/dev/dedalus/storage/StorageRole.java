@@ -7,6 +7,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.ShardRange;
 import dev.dedalus.plan.Route;
 import dev.dedalus.plan.Routes;
+import dev.dedalus.transport.tls.PeerNames;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -84,7 +85,7 @@ public record StorageRole(
       }
     }
     if (receivers.contains(Route.CLIENT)) {
-      IntStream.range(0, routers).forEach(router -> names.add("router-" + router));
+      IntStream.range(0, routers).forEach(router -> names.add(PeerNames.router(router)));
     }
     return names;
   }

@@ -1,6 +1,7 @@
 package dev.dedalus.transport;
 
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.transport.tls.PeerNames;
 import io.netty.channel.ChannelHandler;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,7 @@ public final class RouterChannels {
     }
     List<Peer> others = new ArrayList<>();
     for (int router = 0; router < network.settings().routers(); router++) {
-      others.add(network.peer("router-" + router));
+      others.add(network.peer(PeerNames.router(router)));
     }
     for (Peer peer : network.peers()) {
       if (peer.isRouter()

@@ -13,6 +13,7 @@ import dev.dedalus.placement.Routing;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.transport.HomeRouter;
 import dev.dedalus.transport.Transport;
+import dev.dedalus.transport.tls.PeerNames;
 import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
@@ -157,7 +158,7 @@ public final class Destinations {
   int router(long high, long low) {
     int router = HomeRouter.of(new ClientValue(high, low), routers);
     if (routerNumbers[router] == UNKNOWN) {
-      routerNumbers[router] = network.number("router-" + router);
+      routerNumbers[router] = network.number(PeerNames.router(router));
     }
     return routerNumbers[router];
   }

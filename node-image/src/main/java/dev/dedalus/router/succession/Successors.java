@@ -10,6 +10,7 @@ import dev.dedalus.transport.AddressBook.Address;
 import dev.dedalus.transport.RouterChannels;
 import dev.dedalus.transport.forwarding.Forward;
 import dev.dedalus.transport.forwarding.ForwardOpen;
+import dev.dedalus.transport.tls.PeerNames;
 import io.netty.channel.EventLoop;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -106,14 +107,15 @@ public final class Successors implements SuccessorLinks {
   }
 
   private SuccessorConnection create(int number) {
-    return new SuccessorConnection(this, number, new ForwardOpen(plan, self, "router-" + number));
+    return new SuccessorConnection(
+        this, number, new ForwardOpen(plan, self, PeerNames.router(number)));
   }
 
   private void open(SuccessorConnection connection) {
     int number = connection.number();
     if (isCurrent(connection)) {
       channels.connect(
-          "router-" + number,
+          PeerNames.router(number),
           addresses.get(number),
           connection,
           () -> failed(connection, "it is unreachable"));

@@ -36,6 +36,11 @@ public final class PeerNames {
     }
   }
 
+  /** Returns the physical name of the router with a number. */
+  public static String router(int number) {
+    return "router-" + number;
+  }
+
   /** Whether a physical name is that of a router. */
   public static boolean isRouter(String process) {
     return ROUTER.matcher(process).matches();
