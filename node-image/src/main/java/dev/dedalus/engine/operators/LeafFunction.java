@@ -6,7 +6,6 @@ import dev.dedalus.engine.storage.CanonicalEncoder;
 import dev.dedalus.engine.storage.CanonicalSize;
 import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.engine.storage.SetEncoding;
-import dev.dedalus.frame.Bytes;
 import dev.dedalus.function.ByteSize;
 import dev.dedalus.function.Pack;
 import dev.dedalus.function.ProgramFunction;
@@ -103,20 +102,7 @@ interface LeafFunction {
   }
 
   private static LeafFunction startsWith(BlobPool blobs) {
-    return number(arguments -> {
-      int text = (int) arguments[0];
-      int prefix = (int) arguments[1];
-      int size = blobs.length(prefix);
-      return blobs.length(text) >= size
-              && Bytes.same(
-                  blobs.page(text),
-                  blobs.offset(text),
-                  blobs.page(prefix),
-                  blobs.offset(prefix),
-                  size)
-          ? 1
-          : 0;
-    });
+    return number(arguments -> blobs.startsWith((int) arguments[0], (int) arguments[1]) ? 1 : 0);
   }
 
   private static LeafFunction concat(BlobPool blobs) {

@@ -212,6 +212,13 @@ public final class RulePlan {
     return rules;
   }
 
+  /** Returns the {@link #rules}, followed by those of the recursive components. */
+  List<PlainRule> rulesWithRecursive() {
+    List<PlainRule> all = new ArrayList<>(rules);
+    cycles.all().forEach(cycle -> all.addAll(cycle.rules()));
+    return all;
+  }
+
   /** Returns the aggregate rules. */
   public List<AggregateRule> aggregates() {
     return cycles.aggregates();

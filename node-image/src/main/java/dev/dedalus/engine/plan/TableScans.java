@@ -61,9 +61,7 @@ public final class TableScans {
     Map<String, Set<String>> effects = new HashMap<>();
     Map<String, Set<String>> events = new HashMap<>();
     Map<String, Set<String>> views = new HashMap<>();
-    List<PlainRule> rules = new ArrayList<>(plan.rules());
-    plan.cycles().all().forEach(cycle -> rules.addAll(cycle.rules()));
-    for (PlainRule rule : rules) {
+    for (PlainRule rule : plan.rulesWithRecursive()) {
       boolean incremental = !plan.isTransient(rule);
       for (PlainItem item : rule.body()) {
         int store = JoinPlans.storeOf(item);

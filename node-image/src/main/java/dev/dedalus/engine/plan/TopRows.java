@@ -81,10 +81,8 @@ record TopRows(
       return Optional.empty();
     }
     List<Expression> group = head.subList(rule.others(), head.size());
-    List<PlainRule> readers = new ArrayList<>(plan.rules());
-    plan.cycles().all().forEach(cycle -> readers.addAll(cycle.rules()));
     List<Expression> lasts = new ArrayList<>();
-    for (PlainRule reader : readers) {
+    for (PlainRule reader : plan.rulesWithRecursive()) {
       for (PlainItem item : reader.body()) {
         if (JoinPlans.storeOf(item) == rule.head()) {
           Optional<Expression> last =

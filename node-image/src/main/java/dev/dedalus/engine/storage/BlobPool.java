@@ -226,16 +226,10 @@ public final class BlobPool {
   }
 
   /** Whether a blob begins with the bytes of another. */
-  boolean startsWith(int handle, int prefix) {
+  public boolean startsWith(int handle, int prefix) {
     int size = length(prefix);
     return size <= length(handle)
-        && Arrays.equals(
-            page(handle),
-            offset(handle),
-            offset(handle) + size,
-            page(prefix),
-            offset(prefix),
-            offset(prefix) + size);
+        && Bytes.same(page(handle), offset(handle), page(prefix), offset(prefix), size);
   }
 
   /** Returns the number of blobs. */

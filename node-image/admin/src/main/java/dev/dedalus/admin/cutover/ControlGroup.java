@@ -42,16 +42,14 @@ public final class ControlGroup implements AutoCloseable {
    */
   public static void lift(Map<String, Endpoint> nodes, long attempt, Scheduler scheduler)
       throws IOException {
-    List<Callable<Object>> calls = new ArrayList<>();
-    new TreeMap<>(nodes)
-        .forEach((name, endpoint) ->
-            calls.add(() -> {
-              try (ControlClient node = ControlClient.connect(name, endpoint)) {
-                String command = ControlProtocol.LIFT + " " + FenceId.endOf(attempt).text();
-                return node.call(command, COMMAND_TIMEOUT);
-              }
-            }));
-    throwFirst(scheduler.failures(calls));
+    String command = ControlProtocol.LIFT + " " + FenceId.endOf(attempt).text();
+    scheduler.forEach(
+        new TreeMap<>(nodes).entrySet(),
+        node -> {
+          try (ControlClient client = ControlClient.connect(node.getKey(), node.getValue())) {
+            var _ = client.call(command, COMMAND_TIMEOUT);
+          }
+        });
   }
 
   /**
