@@ -62,6 +62,12 @@ public final class NodeMain {
               .formatted(options.node(), NodeOptions.USAGE));
       return ExitStatus.WRONG_USAGE;
     }
+    return serve(options, plan, node.get(), log);
+  }
+
+  /** Sets up what outlasts a restart within this process, and starts the node until it exits. */
+  private static int serve(NodeOptions given, Plan plan, PhysicalNode node, Log log) {
+    NodeOptions options = given;
     String name = options.node();
     Optional<PeerTls> tls;
     try {
@@ -83,7 +89,7 @@ public final class NodeMain {
     }
     HealthPort health = new HealthPort(options.healthPort(), tls);
     while (true) {
-      switch (start(options, plan, node.get(), tls, health, shutdown, log)) {
+      switch (start(options, plan, node, tls, health, shutdown, log)) {
         case NodeLifecycle.Exit(int status) -> {
           return status;
         }

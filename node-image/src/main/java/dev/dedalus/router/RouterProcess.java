@@ -126,10 +126,7 @@ final class RouterProcess
         new Successors(
             settings.name(), loop, channels, pass, catalogue, replies, tracker.cutover());
     ClientCounters counters = new ClientCounters();
-    RouterMetrics.register(registry, tracker, counters, peers.passes());
-    RouterMetrics.registerSecurity(registry, settings.security(), counters);
-    Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, loop).join();
-    ProcessMetrics.registerWork(registry, List.of(thread));
+    registerMetrics(registry, counters);
     RequestSink sink = new RoutingRequestSink(tracker, numbers, forwarder);
     Opened greeting = new Opened(ClientValue.NOBODY, limits.payloadBytes(), catalogue);
     this.predecessors = () -> new PredecessorConnection(greeting, entries, sink, pass);
@@ -149,16 +146,31 @@ final class RouterProcess
       clients.listenNow();
     }
     settings.security().start(catalogue.requestNames());
-    // Health checks share the router's thread, so a stuck router fails them.
-    this.health =
-        HealthServer.start(
-            group,
-            settings.healthPort(),
-            () -> true,
-            () -> waitsFor,
-            Optional::empty,
-            () -> new TlsStatus(peerTls.map(PeerTls::status), settings.security().status()),
-            registry::scrape);
+    this.health = startHealthServer(peerTls, registry);
+    startClock(startNanos);
+  }
+
+  private void registerMetrics(PrometheusMeterRegistry registry, ClientCounters counters) {
+    RouterMetrics.register(registry, tracker, counters, peers.passes());
+    RouterMetrics.registerSecurity(registry, settings.security(), counters);
+    Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, loop).join();
+    ProcessMetrics.registerWork(registry, List.of(thread));
+  }
+
+  /** Health checks share the router's thread, so a stuck router fails them. */
+  private HealthServer startHealthServer(
+      Optional<PeerTls> peerTls, PrometheusMeterRegistry registry) throws IOException {
+    return HealthServer.start(
+        group,
+        settings.healthPort(),
+        () -> true,
+        () -> waitsFor,
+        Optional::empty,
+        () -> new TlsStatus(peerTls.map(PeerTls::status), settings.security().status()),
+        registry::scrape);
+  }
+
+  private void startClock(long startNanos) {
     var _ =
         loop.scheduleAtFixedRate(
             () -> advance(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)),

@@ -140,6 +140,12 @@ public final class RuleGenerator {
   }
 
   private void write(ClassBuilder type) {
+    writeJoins(type);
+    writeDispatchers(type);
+  }
+
+  /** Writes the private methods, one for each join. */
+  private void writeJoins(ClassBuilder type) {
     for (int i = 0; i < joins.transients().size(); i++) {
       JoinPlans.Start start = joins.transients().get(i);
       type.withMethodBody(
@@ -162,6 +168,11 @@ public final class RuleGenerator {
       JoinPlans.Start start = joins.recursive().get(i);
       type.withMethodBody("runRecursive" + i, number, ACC_PRIVATE, code -> writeOne(code, start));
     }
+  }
+
+  /** Writes the public methods, which select the joins by the number of a rule or a store. */
+  private void writeDispatchers(ClassBuilder type) {
+    MethodTypeDesc number = MethodTypeDesc.of(CD_void, CD_int);
     type.withMethodBody(
         "runRecursive",
         MethodTypeDesc.of(CD_void, CD_int, CD_int),
