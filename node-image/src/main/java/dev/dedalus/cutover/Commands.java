@@ -5,6 +5,7 @@ import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.transfer.TransferConnection;
 import java.io.IOException;
 import java.io.InterruptedIOException;
+import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -34,14 +35,18 @@ public interface Commands {
    * @throws IOException if the action has failed or takes too long
    */
   static void await(Future<?> action) throws IOException {
+    await(action, CutoverAttempt.PAUSE_MAX);
+  }
+
+  /** Like {@link #await(Future)}, with another limit. */
+  static void await(Future<?> action, Duration limit) throws IOException {
     try {
-      var _ = action.get(CutoverAttempt.PAUSE_MAX.toMillis(), TimeUnit.MILLISECONDS);
+      var _ = action.get(limit.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
       throw new IOException(
           Causes.describe(Objects.requireNonNullElse(failed.getCause(), failed)), failed);
     } catch (TimeoutException slow) {
-      throw new IOException(
-          "it took more than " + CutoverAttempt.PAUSE_MAX.toSeconds() + " s", slow);
+      throw new IOException("it took more than " + limit.toSeconds() + " s", slow);
     } catch (InterruptedException interrupted) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("the process is shutting down");

@@ -1,6 +1,7 @@
 package dev.dedalus.cutover;
 
 import dev.dedalus.admin.cutover.ControlProtocol;
+import dev.dedalus.admin.cutover.CutoverAttempt;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.transfer.TransferConnection;
 import dev.dedalus.frame.MalformedFrameException;
@@ -56,15 +57,22 @@ public final class NetworkWarmUp {
   private final String name;
   private final Optional<PeerTls> tls;
   private final Log log;
+  private final Duration limit;
   private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicInteger batches = new AtomicInteger();
 
   /** Prepares the warm-up of the process with this physical name. */
   public NetworkWarmUp(Placement placement, String name, Optional<PeerTls> tls, Log log) {
+    this(placement, name, tls, log, CutoverAttempt.PAUSE_MAX);
+  }
+
+  /** Prepares a warm-up that fails after another time, for tests. */
+  NetworkWarmUp(Placement placement, String name, Optional<PeerTls> tls, Log log, Duration limit) {
     this.placement = placement;
     this.name = name;
     this.tls = tls;
     this.log = log;
+    this.limit = limit;
   }
 
   /** Adds the command that runs the warm-up to the commands of a control port. */
@@ -127,7 +135,7 @@ public final class NetworkWarmUp {
       first.connectTo(second);
       second.connectTo(first);
       group.execute(first::send);
-      Commands.await(done);
+      Commands.await(done, limit);
     } finally {
       var _ = group.shutdownGracefully(0, 1, TimeUnit.SECONDS);
     }

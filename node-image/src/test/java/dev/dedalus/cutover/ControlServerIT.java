@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -199,6 +200,28 @@ class ControlServerIT {
 
       assertEquals("done await", call(connection, "await"));
       assertEquals(List.of("await"), List.copyOf(calls));
+    }
+  }
+
+  /** The two networks refuse each other, because the certificate has another process's name. */
+  @Test
+  void aFailedWarmUpIsLoggedAndLeavesThePortUsable(@TempDir Path directory) throws IOException {
+    Placement placement = WireProgram.placement();
+    TestCredentials ofNode =
+        new TestCredentials(
+            directory, placement, "alpha-0-0", TestAuthority.create("ca"), TestCredentials.DOMAIN);
+    NetworkWarmUp warmUp =
+        new NetworkWarmUp(placement, "router-0", ofNode.tls(), calls::add, Duration.ofSeconds(1));
+    try (ControlServer server =
+            ControlServer.start(0, warmUp.addTo(RouterCommands.of(new Recorder())));
+        TransferConnection connection = connect(server)) {
+      assertEquals("failed warm: it took more than 1 s", call(connection, "warm"));
+      assertEquals(0, warmUp.batches());
+      assertEquals(
+          "the network's warm-up failed, so the first steps may be slow: it took more than 1 s",
+          calls.poll());
+
+      assertEquals("done await", call(connection, "await"));
     }
   }
 }
