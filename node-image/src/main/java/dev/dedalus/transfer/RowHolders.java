@@ -8,6 +8,10 @@ import java.util.SplittableRandom;
 /**
  * Records which source nodes hold which rows, so that merging a deletion needs no scan of the bulk
  * copy. It stores a 128-bit hash of each row and source, in 21 to 43 bytes.
+ *
+ * <p>The hashes are in one array that doubles, so they need half as much again while it grows. The
+ * quota does not count them. The heap limits their number, and the array's length limits it to 402
+ * million.
  */
 final class RowHolders {
   private static final int SLOTS_FIRST = 1024;

@@ -26,7 +26,9 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
   /** Whether the rows of this tick are hashed. */
   private boolean hashed;
 
+  /** Whether {@link #later} has rows. Most ticks then end without reading that table. */
   private boolean hasLater;
+
   private boolean laterHashed;
 
   /** The sizes of both tables in the tick before the one that {@link #tickAfter} names. */
