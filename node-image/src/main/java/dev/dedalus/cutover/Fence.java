@@ -41,7 +41,7 @@ public final class Fence {
    * Reads the fence of a node. The process must have locked the directory, or an earlier process
    * could still be fenced afterwards.
    *
-   * @throws IOException if the file is damaged, or a later release has written it
+   * @throws IOException if the file is corrupt, or a later release has written it
    */
   public static Fence on(Disk disk) throws IOException {
     Fence fence = new Fence(Optional.of(disk));

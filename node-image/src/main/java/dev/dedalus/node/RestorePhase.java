@@ -87,25 +87,25 @@ final class RestorePhase implements Closeable {
       Log log)
       throws IOException {
     log.info(waitsFor(backup));
-    RestorePhase rows = new RestorePhase(options, folder, backup, tls, health);
-    Optional<DeltaReceiver> late = Optional.empty();
+    RestorePhase phase = new RestorePhase(options, folder, backup, tls, health);
+    Optional<DeltaReceiver> deltas = Optional.empty();
     try {
-      out.println(new RestoreAnnouncement(options.node(), rows.receiver.port()).write());
+      out.println(new RestoreAnnouncement(options.node(), phase.receiver.port()).write());
       out.flush();
       bound.accept(
           new PortAnnouncement(
               options.node(),
               options.port(),
-              rows.healthPort,
+              phase.healthPort,
               OptionalInt.empty(),
-              OptionalInt.of(rows.receiver.port())));
-      late = rows.receiver.await();
-      late.ifPresent(follows -> follows.closeWith(rows));
-      late.ifPresent(follows -> follows.whenLoaded(RestorePhase::settle));
-      return late;
+              OptionalInt.of(phase.receiver.port())));
+      deltas = phase.receiver.await();
+      deltas.ifPresent(receiver -> receiver.closeWith(phase));
+      deltas.ifPresent(receiver -> receiver.whenLoaded(RestorePhase::settle));
+      return deltas;
     } finally {
-      if (late.isEmpty()) {
-        rows.close();
+      if (deltas.isEmpty()) {
+        phase.close();
       }
     }
   }

@@ -24,7 +24,7 @@ import java.util.concurrent.TimeoutException;
 /** A source node's side of one coordinator's connection: a full copy, and then its deltas. */
 final class CopySession implements OfferedFile {
   /** How long the server waits for the node to pause, and then for the command to resume. */
-  private static final int STAND_MILLIS_MAX = 5_000;
+  private static final int PAUSE_MILLIS_MAX = 5_000;
 
   /** How long a new client may be silent. It connects to all nodes before it asks any of them. */
   private static final int FIRST_MILLIS_MAX = 60_000;
@@ -35,7 +35,7 @@ final class CopySession implements OfferedFile {
   /** The interval of the keep-alive lines that are sent while a copy is being written. */
   private static final int WAIT_MILLIS = 5_000;
 
-  private static final int PIECE_BYTES = 64 * 1024;
+  private static final int CHUNK_BYTES = 64 * 1024;
 
   private final TransferConnection connection;
   private final PausableNode node;
@@ -120,13 +120,13 @@ final class CopySession implements OfferedFile {
 
   private void cut(PausableNode.Extent extent, Optional<CopyReporter> reporter) throws IOException {
     withdraw();
-    connection.setReadTimeout(STAND_MILLIS_MAX);
-    CompletableFuture<PausableNode.Copy> standing = node.pause(extent);
-    CompletableFuture<Disk.DiskFile> file = standing.thenCompose(PausableNode.Copy::file);
+    connection.setReadTimeout(PAUSE_MILLIS_MAX);
+    CompletableFuture<PausableNode.Copy> paused = node.pause(extent);
+    CompletableFuture<Disk.DiskFile> file = paused.thenCompose(PausableNode.Copy::file);
     try {
       Optional<String> unready;
       try {
-        var _ = standing.get(STAND_MILLIS_MAX, TimeUnit.MILLISECONDS);
+        var _ = paused.get(PAUSE_MILLIS_MAX, TimeUnit.MILLISECONDS);
         // No step runs now, so this is the readiness of the copied state.
         unready = node.unready();
         connection.writeLine(TransferProtocol.STANDS);
@@ -188,13 +188,13 @@ final class CopySession implements OfferedFile {
   @Override
   public void copy(long offset, int length, OutputStream to) throws IOException {
     Disk.DiskFile file = file();
-    byte[] piece = new byte[Math.min(PIECE_BYTES, length)];
-    for (int done = 0; done < length; done += piece.length) {
-      int wanted = Math.min(piece.length, length - done);
-      if (file.read(ByteBuffer.wrap(piece, 0, wanted), offset + done) < wanted) {
+    byte[] chunk = new byte[Math.min(CHUNK_BYTES, length)];
+    for (int done = 0; done < length; done += chunk.length) {
+      int wanted = Math.min(chunk.length, length - done);
+      if (file.read(ByteBuffer.wrap(chunk, 0, wanted), offset + done) < wanted) {
         throw new EOFException("the copy ends before byte " + (offset + done + wanted));
       }
-      to.write(piece, 0, wanted);
+      to.write(chunk, 0, wanted);
     }
   }
 
@@ -212,7 +212,7 @@ final class CopySession implements OfferedFile {
   private static String reason(Exception failed) {
     Throwable cause = failed instanceof ExecutionException ? failed.getCause() : failed;
     return cause instanceof TimeoutException
-        ? "it did not pause within " + STAND_MILLIS_MAX / 1_000 + " s"
+        ? "it did not pause within " + PAUSE_MILLIS_MAX / 1_000 + " s"
         : TransferConnection.oneLine(Causes.describe(cause == null ? failed : cause));
   }
 }

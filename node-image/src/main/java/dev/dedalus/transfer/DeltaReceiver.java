@@ -39,14 +39,14 @@ public final class DeltaReceiver implements Closeable {
   private final Conversion conversion;
 
   /** The source rows that have become each row of a relation with a many-to-one conversion. */
-  private final Map<Kept, Set<Origin>> origins = new HashMap<>();
+  private final Map<EncodedRow, Set<Origin>> origins = new HashMap<>();
 
   /** The relations of which several sources can hold the same row, by their index in the header. */
   private final Set<Integer> shared = new HashSet<>();
 
   private RowHolders holders = new RowHolders();
   private Optional<Boolean> hostsSeveralChildren = Optional.empty();
-  private Closeable with = () -> {};
+  private Closeable closedTogether = () -> {};
   private Runnable loaded = () -> {};
   private volatile boolean isEnded;
   private int passes;
@@ -57,11 +57,11 @@ public final class DeltaReceiver implements Closeable {
     void keep() throws IOException;
   }
 
-  private record Kept(int relation, ByteBuffer row) {
-    static Kept copy(int relation, WireInput row) {
+  private record EncodedRow(int relation, ByteBuffer row) {
+    static EncodedRow copy(int relation, WireInput row) {
       int from = row.position();
       byte[] bytes = Arrays.copyOfRange(row.array(), from, from + row.left());
-      return new Kept(relation, ByteBuffer.wrap(bytes));
+      return new EncodedRow(relation, ByteBuffer.wrap(bytes));
     }
 
     /** Returns the bytes of a copy. */
@@ -71,7 +71,7 @@ public final class DeltaReceiver implements Closeable {
   }
 
   /** A row of a source node. */
-  private record Origin(int copy, Kept row) {}
+  private record Origin(int copy, EncodedRow row) {}
 
   DeltaReceiver(
       FileReceiver files, Disk disk, RowAssignment assignment, int copies, Conversion conversion) {
@@ -85,7 +85,7 @@ public final class DeltaReceiver implements Closeable {
 
   /** Registers a resource to close together with this receiver. */
   public void closeWith(Closeable other) {
-    with = other;
+    closedTogether = other;
   }
 
   /** Registers an action to run once the bulk copy is loaded, while no client waits for it. */
@@ -157,7 +157,7 @@ public final class DeltaReceiver implements Closeable {
   public void await(long lifeMillis, Sink to) throws IOException {
     loaded.run();
     try {
-      hear(lifeMillis, to);
+      receiveDeltas(lifeMillis, to);
     } catch (IOException gone) {
       throw isEnded
           ? new IOException(
@@ -169,14 +169,14 @@ public final class DeltaReceiver implements Closeable {
     }
   }
 
-  private void hear(long lifeMillis, Sink to) throws IOException {
+  private void receiveDeltas(long lifeMillis, Sink to) throws IOException {
     connection.setReadTimeout(SILENCE_MILLIS_MAX);
     try {
       findSharedRelations();
       trackHolders();
       trackOrigins((relation, comes, row) -> {});
-    } catch (MalformedFrameException wrong) {
-      throw refuse(String.valueOf(wrong.getMessage()));
+    } catch (MalformedFrameException failed) {
+      throw refuse(String.valueOf(failed.getMessage()));
     }
     // Deleting large files takes too long for the cutover. Later refusals still need this answer.
     var _ = hostsSeveralChildren();
@@ -186,9 +186,9 @@ public final class DeltaReceiver implements Closeable {
     while (line.equals(TransferProtocol.CHANGES)) {
       try {
         follow(lifeMillis, to);
-      } catch (IOException | MalformedFrameException | UncheckedIOException wrong) {
-        connection.writeLine(TransferProtocol.FAILED + Causes.describe(wrong));
-        throw new IOException(Causes.describe(wrong), wrong);
+      } catch (IOException | MalformedFrameException | UncheckedIOException failed) {
+        connection.writeLine(TransferProtocol.FAILED + Causes.describe(failed));
+        throw new IOException(Causes.describe(failed), failed);
       }
       connection.writeLine(TransferProtocol.KEPT);
       deleteFiles();
@@ -240,8 +240,8 @@ public final class DeltaReceiver implements Closeable {
           for (Shard shard : filter.isManyToOne(rows) ? shards : List.<Shard>of()) {
             int number = filter.number(rows, shard);
             if (number != RowFilter.NONE) {
-              Origin origin = new Origin(copy, Kept.copy(rows.number(), rows.bytes()));
-              track(Kept.copy(number, filter.bytes(rows)), origin, rows.comes(), to);
+              Origin origin = new Origin(copy, EncodedRow.copy(rows.number(), rows.bytes()));
+              track(EncodedRow.copy(number, filter.bytes(rows)), origin, rows.comes(), to);
             }
           }
         }
@@ -249,7 +249,7 @@ public final class DeltaReceiver implements Closeable {
     }
   }
 
-  private void track(Kept row, Origin origin, boolean comes, DurableRowSink to)
+  private void track(EncodedRow row, Origin origin, boolean comes, DurableRowSink to)
       throws MalformedFrameException {
     Set<Origin> present = origins.computeIfAbsent(row, _ -> new HashSet<>());
     boolean changes = comes ? present.add(origin) : present.remove(origin);
@@ -343,7 +343,7 @@ public final class DeltaReceiver implements Closeable {
 
   @Override
   public void close() throws IOException {
-    try (Closeable _ = with;
+    try (Closeable _ = closedTogether;
         files) {
       connection.close();
     }

@@ -37,7 +37,7 @@ import java.util.function.Supplier;
  */
 public final class RestoreReceiver implements Closeable {
   /** The marker file that exists while the WAL in the same directory must not be used. */
-  private static final String HALF = "restoring";
+  private static final String MARKER = "restoring";
 
   private enum Outcome {
     /** The node continues to wait. */
@@ -99,7 +99,7 @@ public final class RestoreReceiver implements Closeable {
           hasStarted
               || names.contains(StorageFile.NAME)
               || names.stream().anyMatch(WalFileNames::isData);
-      return names.contains(HALF) || !hasRun;
+      return names.contains(MARKER) || !hasRun;
     }
   }
 
@@ -109,7 +109,7 @@ public final class RestoreReceiver implements Closeable {
    */
   public static void complete(RestoreDirectory directory) throws IOException {
     try (Disk disk = directory.lock()) {
-      if (disk.names().contains(HALF)) {
+      if (disk.names().contains(MARKER)) {
         release(disk);
       }
     }
@@ -158,7 +158,7 @@ public final class RestoreReceiver implements Closeable {
     while (true) {
       TransferConnection connection = new TransferConnection(server.accept(), SILENCE_MILLIS_MAX);
       FileReceiver files = new FileReceiver(connection, false, Optional.empty());
-      Outcome word = Outcome.WAIT;
+      Outcome outcome = Outcome.WAIT;
       try {
         String asked = connection.readLine();
         Optional<DataNetwork> own = network.get();
@@ -166,18 +166,18 @@ public final class RestoreReceiver implements Closeable {
           files = new FileReceiver(connection, true, own);
           asked = connection.readLine();
         }
-        word = hear(asked, files);
+        outcome = serve(asked, files);
       } catch (IOException gone) {
         if (server.isClosed()) {
           throw gone;
         }
       } finally {
-        if (word != Outcome.LOAD) {
+        if (outcome != Outcome.LOAD) {
           files.close();
           connection.close();
         }
       }
-      switch (word) {
+      switch (outcome) {
         case WAIT -> {}
         case GO_ON -> {
           return Optional.empty();
@@ -185,7 +185,7 @@ public final class RestoreReceiver implements Closeable {
         case LOAD -> {
           DeltaReceiver deltas =
               new DeltaReceiver(files, directory.share(), assignment(), copies, conversion);
-          threads.execute(() -> giveWay(deltas));
+          threads.execute(() -> awaitTakeover(deltas));
           return Optional.of(deltas);
         }
       }
@@ -196,7 +196,7 @@ public final class RestoreReceiver implements Closeable {
    * Waits for a new coordinator, which replaces one that may have failed silently. The node then
    * exits, and receives its rows again after its restart.
    */
-  private void giveWay(DeltaReceiver deltas) {
+  private void awaitTakeover(DeltaReceiver deltas) {
     while (!server.isClosed()) {
       try (TransferConnection connection =
           new TransferConnection(server.accept(), SILENCE_MILLIS_MAX)) {
@@ -211,7 +211,7 @@ public final class RestoreReceiver implements Closeable {
   }
 
   /** Serves one connection from a coordinator. */
-  private Outcome hear(String asked, FileReceiver files) throws IOException {
+  private Outcome serve(String asked, FileReceiver files) throws IOException {
     TransferConnection connection = files.coordinator();
     if (!asked.equals(TransferProtocol.RESTORE + backup)) {
       connection.writeLine(
@@ -273,19 +273,19 @@ public final class RestoreReceiver implements Closeable {
         disk.delete(name);
       }
     }
-    disk.delete(HALF);
+    disk.delete(MARKER);
     disk.force();
   }
 
   /** Returns whether the node has all its rows from the expected backup. */
   private boolean hasRows() throws IOException {
     try (Disk disk = directory.lock()) {
-      if (!disk.names().contains(HALF)) {
+      if (!disk.names().contains(MARKER)) {
         return false;
       }
-      try (Disk.DiskFile half = disk.open(HALF)) {
+      try (Disk.DiskFile marker = disk.open(MARKER)) {
         ByteBuffer id = ByteBuffer.allocate(NONE.length());
-        int length = half.read(id, 0);
+        int length = marker.read(id, 0);
         return new String(id.array(), 0, length, StandardCharsets.UTF_8).equals(backup);
       }
     }
@@ -347,9 +347,9 @@ public final class RestoreReceiver implements Closeable {
   }
 
   private static void mark(Disk disk, String text) throws IOException {
-    try (Disk.DiskFile half = disk.open(HALF)) {
-      half.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)), 0);
-      half.force();
+    try (Disk.DiskFile marker = disk.open(MARKER)) {
+      marker.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)), 0);
+      marker.force();
     }
     disk.force();
   }

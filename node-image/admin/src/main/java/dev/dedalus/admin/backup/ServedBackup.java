@@ -77,13 +77,13 @@ public final class ServedBackup implements SnapshotSource, Closeable {
       if (offset != position) {
         throw new IOException("expected a request for byte " + position + ", not " + offset);
       }
-      byte[] piece = new byte[Math.min(length, 64 * 1024)];
+      byte[] chunk = new byte[Math.min(length, 64 * 1024)];
       for (long end = offset + length; position < end; ) {
-        int read = in.readNBytes(piece, 0, (int) Math.min(piece.length, end - position));
+        int read = in.readNBytes(chunk, 0, (int) Math.min(chunk.length, end - position));
         if (read == 0) {
           throw new EOFException("the snapshot is shorter than its stated size");
         }
-        to.write(piece, 0, read);
+        to.write(chunk, 0, read);
         position += read;
       }
     }

@@ -34,8 +34,9 @@ final class ControlClient implements AutoCloseable {
     ByteStream stream;
     try {
       stream = endpoint.connect(CONNECT_MILLIS_MAX);
-    } catch (IOException away) {
-      throw new IOException(name + " cannot be reached: " + Causes.describe(away), away);
+    } catch (IOException unreachable) {
+      throw new IOException(
+          name + " cannot be reached: " + Causes.describe(unreachable), unreachable);
     }
     try {
       var client = new ControlClient(name, new TransferConnection(stream, CONNECT_MILLIS_MAX));

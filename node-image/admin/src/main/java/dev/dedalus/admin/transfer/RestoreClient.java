@@ -53,9 +53,9 @@ final class RestoreClient implements Closeable {
     try {
       greeting.connection().writeLine(TransferProtocol.RESTORE + backup);
       return new RestoreClient(name, greeting, greeting.connection().readLine());
-    } catch (IOException away) {
+    } catch (IOException failed) {
       greeting.connection().close();
-      throw away;
+      throw failed;
     }
   }
 
@@ -118,7 +118,7 @@ final class RestoreClient implements Closeable {
     connection.writeLine(TransferProtocol.FETCH + bytes + " " + link.words());
     long fetched;
     do {
-      String line = hear();
+      String line = readLine();
       if (line.startsWith(TransferProtocol.UNREACHABLE)) {
         return Optional.of(line.substring(TransferProtocol.UNREACHABLE.length()));
       }
@@ -196,7 +196,7 @@ final class RestoreClient implements Closeable {
     require(TransferProtocol.RUNS);
   }
 
-  private String hear() throws IOException {
+  private String readLine() throws IOException {
     try {
       return connection.readLine();
     } catch (EOFException exited) {
@@ -205,9 +205,9 @@ final class RestoreClient implements Closeable {
   }
 
   private void require(String line) throws IOException {
-    String heard = hear();
-    if (!heard.equals(line)) {
-      throw TransferConnection.unexpected(name, heard);
+    String reply = readLine();
+    if (!reply.equals(line)) {
+      throw TransferConnection.unexpected(name, reply);
     }
   }
 

@@ -91,7 +91,7 @@ public final class RestoreCoordinator {
    */
   public int run(SnapshotSource copies, Completion record) throws IOException {
     if (!record.isComplete()) {
-      hand(copies);
+      sendRows(copies);
       record.complete();
     }
     return release();
@@ -103,7 +103,7 @@ public final class RestoreCoordinator {
    * @throws SocketException if a node is unreachable for two minutes, or its connection breaks
    * @throws IOException if a node already runs with its own rows, or the rows do not fit
    */
-  private void hand(SnapshotSource copies) throws IOException {
+  private void sendRows(SnapshotSource copies) throws IOException {
     awaitAll();
     List<TransferRoute> routes = routes(copies);
     for (Map.Entry<String, ShardHost> node : nodes.entrySet()) {
@@ -254,11 +254,11 @@ public final class RestoreCoordinator {
         return node.state();
       } catch (Endpoint.ForbiddenException forbidden) {
         throw forbidden;
-      } catch (IOException away) {
+      } catch (IOException unreachable) {
         if (scheduler.nanos() > until || Thread.currentThread().isInterrupted()) {
           SocketException lost =
-              new SocketException(name + " cannot be reached: " + Causes.describe(away));
-          lost.initCause(away);
+              new SocketException(name + " cannot be reached: " + Causes.describe(unreachable));
+          lost.initCause(unreachable);
           throw lost;
         }
         scheduler.sleep(PAUSE_NANOS);

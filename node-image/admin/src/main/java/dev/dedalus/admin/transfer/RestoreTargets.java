@@ -207,9 +207,9 @@ final class RestoreTargets implements Closeable {
   }
 
   /** Performs a step with each target node in turn. */
-  void each(Exchange word) throws IOException {
+  void each(Exchange exchange) throws IOException {
     for (Target target : targets.values()) {
-      word.with(target.client());
+      exchange.with(target.client());
     }
   }
 

@@ -69,9 +69,11 @@ public final class SnapshotClient implements Closeable {
           name, greeter.greet(endpoint, CONNECT_MILLIS_MAX, SILENCE_MILLIS_MAX));
     } catch (Endpoint.ForbiddenException forbidden) {
       throw new IOException(name + " cannot be reached: " + forbidden.getMessage(), forbidden);
-    } catch (IOException away) {
+    } catch (IOException unreachable) {
       throw new NodeUnavailableException(
-          name, new IOException(name + " cannot be reached: " + Causes.describe(away), away));
+          name,
+          new IOException(
+              name + " cannot be reached: " + Causes.describe(unreachable), unreachable));
     }
   }
 
@@ -112,7 +114,7 @@ public final class SnapshotClient implements Closeable {
     watch = rows;
     watched = consumer;
     for (String line : greeting.hasWindows() ? rows.lines() : List.<String>of()) {
-      say(line);
+      send(line);
     }
   }
 
@@ -123,7 +125,7 @@ public final class SnapshotClient implements Closeable {
   public void ask(String what) throws IOException {
     wantsReport |= what.startsWith(TransferProtocol.COPY_AND_REPORT);
     maxima.clear();
-    say(what);
+    send(what);
   }
 
   /** Blocks until the node has paused. */
@@ -133,7 +135,7 @@ public final class SnapshotClient implements Closeable {
 
   /** Tells the node to resume. All nodes must have paused. */
   void release() throws IOException {
-    say(TransferProtocol.GO_ON);
+    send(TransferProtocol.GO_ON);
   }
 
   /** Verifies that the node stayed paused until it was told to resume. */
@@ -141,7 +143,7 @@ public final class SnapshotClient implements Closeable {
     require(TransferProtocol.STOOD);
   }
 
-  private void say(String line) throws IOException {
+  private void send(String line) throws IOException {
     try {
       connection.writeLine(line);
     } catch (IOException gone) {
@@ -150,13 +152,13 @@ public final class SnapshotClient implements Closeable {
   }
 
   private void require(String line) throws IOException {
-    String heard = hear();
-    if (!heard.equals(line)) {
-      throw TransferConnection.unexpected(name, heard);
+    String reply = readReply();
+    if (!reply.equals(line)) {
+      throw TransferConnection.unexpected(name, reply);
     }
   }
 
-  private String hear() throws IOException {
+  private String readReply() throws IOException {
     try {
       String line = connection.readLine();
       if (line.startsWith(TransferProtocol.FAILED)) {
@@ -194,9 +196,9 @@ public final class SnapshotClient implements Closeable {
     if (wantsReport) {
       readReadiness();
     }
-    String line = hear();
+    String line = readReply();
     while (line.equals(TransferProtocol.WAIT) || takeMaximum(line) || takeRow(line)) {
-      line = hear();
+      line = readReply();
     }
     if (!line.startsWith(TransferProtocol.BYTES)) {
       throw TransferConnection.unexpected(name, line);
@@ -209,7 +211,7 @@ public final class SnapshotClient implements Closeable {
   }
 
   private void readReadiness() throws IOException {
-    String line = hear();
+    String line = readReply();
     if (line.startsWith(TransferProtocol.UNREADY)) {
       unready = Optional.of(line.substring(TransferProtocol.UNREADY.length()));
     } else if (line.equals(TransferProtocol.READY)) {
@@ -276,8 +278,8 @@ public final class SnapshotClient implements Closeable {
 
   /** Lets the owner of a certificate read this node's copies directly. */
   DataLink link(String fingerprint) throws IOException {
-    say(TransferProtocol.GRANT + fingerprint);
-    String line = hear();
+    send(TransferProtocol.GRANT + fingerprint);
+    String line = readReply();
     if (line.startsWith(TransferProtocol.UNREACHABLE)) {
       throw new IOException(line.substring(TransferProtocol.UNREACHABLE.length()));
     }

@@ -18,7 +18,7 @@ public final class TransferConnection implements Closeable {
   public static final int WINDOW_BYTES = 1 << 20;
 
   private static final int LINE_BYTES_MAX = 1024;
-  private static final int PIECE_BYTES = 64 * 1024;
+  private static final int CHUNK_BYTES = 64 * 1024;
   private static final int REASON_CHARS_MAX = 330;
 
   private final ByteStream stream;
@@ -76,11 +76,11 @@ public final class TransferConnection implements Closeable {
 
   /** Reads the bytes that follow a size line in version 1, and writes them to a stream. */
   public void receive(long size, OutputStream to) throws IOException {
-    byte[] piece = new byte[(int) Math.min(PIECE_BYTES, size)];
-    for (long at = 0; at < size; at += piece.length) {
-      int length = (int) Math.min(piece.length, size - at);
-      readFully(piece, length);
-      to.write(piece, 0, length);
+    byte[] chunk = new byte[(int) Math.min(CHUNK_BYTES, size)];
+    for (long at = 0; at < size; at += chunk.length) {
+      int length = (int) Math.min(chunk.length, size - at);
+      readFully(chunk, length);
+      to.write(chunk, 0, length);
     }
   }
 
