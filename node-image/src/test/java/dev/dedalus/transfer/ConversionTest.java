@@ -24,6 +24,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,5 +124,24 @@ class ConversionTest {
     assertFalse(received.read("copies 1"));
     assertThrows(IOException.class, () -> received.read("convert replica.data"));
     assertEquals(List.of(), ConversionLines.of(Conversion.NONE));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"113, 1", "114, 2", "1000, 9"})
+  void manyDiscardedTablesTakeSeveralLines(int tables, int expectedLines) throws IOException {
+    Set<String> discard =
+        IntStream.range(1_000, 1_000 + tables)
+            .mapToObj(n -> "c.t_" + n)
+            .collect(Collectors.toSet());
+    List<String> lines =
+        ConversionLines.of(new Conversion(discard, new TreeMap<>(), Optional.empty()));
+    ConversionLines received = new ConversionLines();
+
+    for (String line : lines) {
+      assertTrue(line.length() <= 1_024 && received.read(line), line);
+    }
+
+    assertEquals(expectedLines, lines.size());
+    assertEquals(discard, received.conversion().discard());
   }
 }

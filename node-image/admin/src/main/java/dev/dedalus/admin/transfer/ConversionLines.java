@@ -19,12 +19,24 @@ public final class ConversionLines {
 
   /** Returns the lines of a conversion. There are none if it changes nothing. */
   public static List<String> of(Conversion conversion) {
-    List<String> lines = new ArrayList<>();
-    if (!conversion.discard().isEmpty()) {
-      lines.add(TransferProtocol.DISCARD + String.join(" ", new TreeSet<>(conversion.discard())));
-    }
+    List<String> lines = discardLines(conversion.discard());
     conversion.tables().forEach((name, table) -> lines.add(line(name + " " + table.name(), table)));
     conversion.cloned().ifPresent(component -> lines.add(TransferProtocol.CLONE + component));
+    return lines;
+  }
+
+  /** Uses as few lines as possible, because nodes of earlier releases read only one. */
+  private static List<String> discardLines(Set<String> relations) {
+    List<String> lines = new ArrayList<>();
+    for (String relation : new TreeSet<>(relations)) {
+      if (!lines.isEmpty()
+          && lines.getLast().length() + 1 + relation.length()
+              <= TransferConnection.LINE_BYTES_MAX) {
+        lines.add(lines.removeLast() + " " + relation);
+      } else {
+        lines.add(TransferProtocol.DISCARD + relation);
+      }
+    }
     return lines;
   }
 

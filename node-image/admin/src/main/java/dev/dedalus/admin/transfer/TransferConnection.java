@@ -17,7 +17,7 @@ public final class TransferConnection implements Closeable {
   /** The most bytes of a file that are in flight on a connection in version 2. */
   public static final int WINDOW_BYTES = 1 << 20;
 
-  private static final int LINE_BYTES_MAX = 1024;
+  static final int LINE_BYTES_MAX = 1024;
   private static final int CHUNK_BYTES = 64 * 1024;
   private static final int REASON_CHARS_MAX = 330;
 

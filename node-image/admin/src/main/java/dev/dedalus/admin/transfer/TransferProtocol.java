@@ -72,7 +72,10 @@ public final class TransferProtocol {
    */
   public static final String RESIZE = "resize";
 
-  /** Coordinator: the node must skip the relations whose names follow, separated by spaces. */
+  /**
+   * Coordinator: the node must skip the relations whose names follow, separated by spaces. A long
+   * list takes several lines.
+   */
   public static final String DISCARD = "discard ";
 
   /**
