@@ -35,7 +35,6 @@ import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientTimeoutException;
 import io.fabric8.kubernetes.client.informers.ResourceEventHandler;
 import io.javaoperatorsdk.operator.Operator;
@@ -158,7 +157,7 @@ final class OperatorFixture implements AutoCloseable {
             : Optional.empty();
     this.config = config(cluster);
     this.apiPort = port;
-    client = new KubernetesClientBuilder().withConfig(config).build();
+    client = TestClients.builder(config).build();
     Definitions.install(client);
     client
         .resource(

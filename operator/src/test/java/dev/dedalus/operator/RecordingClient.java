@@ -2,7 +2,6 @@ package dev.dedalus.operator;
 
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.http.BasicBuilder;
 import io.fabric8.kubernetes.client.http.HttpRequest;
 import io.fabric8.kubernetes.client.http.Interceptor;
@@ -23,8 +22,7 @@ record RecordingClient(KubernetesClient client, List<String> writes) {
           }
         };
     KubernetesClient client =
-        new KubernetesClientBuilder()
-            .withConfig(config)
+        TestClients.builder(config)
             .withHttpClientBuilderConsumer(
                 builder -> builder.addOrReplaceInterceptor("count", counter))
             .build();
