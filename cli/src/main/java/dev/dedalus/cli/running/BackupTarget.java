@@ -9,6 +9,9 @@ import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.s3.BackupStore;
 import dev.dedalus.admin.s3.S3Url;
 import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.Scheduler;
+import dev.dedalus.admin.transfer.Spool;
+import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
@@ -17,6 +20,7 @@ import dev.dedalus.process.ExitStatus;
 import dev.dedalus.transfer.Backup;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The file or object that a backup is written to, and the report about it. */
@@ -54,7 +58,7 @@ public final class BackupTarget {
       throws CommandException {
     BackupWriter.Taken taken;
     try {
-      taken = store(new BackupWriter(name, plan, endpoints));
+      taken = store(new BackupWriter(name, plan, endpoints, context(terminal)));
     } catch (IOException e) {
       throw CommandException.failed("cannot back up " + name + ": " + Causes.describe(e));
     }
@@ -64,6 +68,14 @@ public final class BackupTarget {
       case json -> terminal.print(json(taken) + "\n");
     }
     return ExitStatus.DONE;
+  }
+
+  private static TransferContext context(Terminal terminal) {
+    return new TransferContext(
+        Scheduler.SYSTEM,
+        new Spool(Long.MAX_VALUE),
+        Optional.empty(),
+        warning -> terminal.errors().println("warning: " + warning));
   }
 
   private BackupWriter.Taken store(BackupWriter writer) throws IOException, CommandException {
