@@ -1,12 +1,12 @@
 package dev.dedalus.cli.kubectl;
 
 import dev.dedalus.admin.failure.Causes;
-import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.admin.transfer.TransferProtocol;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.crds.DedalusProtocol;
+import dev.dedalus.crds.resource.PackedPlan;
 import dev.dedalus.crds.resource.PlanPods;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.PodEndpoint;
@@ -24,11 +24,8 @@ import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,33 +105,22 @@ final class Cluster implements AutoCloseable {
   }
 
   /**
-   * The whole plan, out of its ConfigMap.
+   * Reads the full plan from its ConfigMap.
    *
-   * @throws CommandException if it is gone or not to be read, or the API server does not answer
+   * @throws CommandException if it is missing or unreadable, or the API server does not answer
    */
   Plan wholePlan(String name) throws CommandException {
-    return read(name, PlanFile::read);
-  }
-
-  /** The same as JSON, which is not looked at. */
-  String planJson(String name) throws CommandException {
-    return read(name, PlanFile::text);
-  }
-
-  /** Reads a plan from bytes that go by a name. */
-  private interface PlanReader<T> {
-    T read(InputStream bytes, String name) throws IOException;
-  }
-
-  private <T> T read(String name, PlanReader<T> reader) throws CommandException {
-    String packed =
-        configMap(name)
-            .map(map -> map.getBinaryData().get(PlanResource.WHOLE_PLAN))
-            .orElseThrow(
-                () -> CommandException.input("there is no ConfigMap " + name + " with a plan"));
     try {
-      return reader.read(
-          new ByteArrayInputStream(Base64.getDecoder().decode(packed)), "ConfigMap " + name);
+      return PackedPlan.require(name, configMap(name)).read();
+    } catch (IOException e) {
+      throw CommandException.input(Causes.describe(e));
+    }
+  }
+
+  /** Like {@link #wholePlan}, but returns the JSON without parsing it. */
+  String planJson(String name) throws CommandException {
+    try {
+      return PackedPlan.require(name, configMap(name)).text();
     } catch (IOException e) {
       throw CommandException.input(Causes.describe(e));
     }

@@ -1,15 +1,12 @@
 package dev.dedalus.operator.fetch;
 
-import dev.dedalus.admin.plan.PlanFile;
-import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.crds.resource.PackedPlan;
 import dev.dedalus.plan.PlanFormatException;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.RecentFeatures;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.List;
 
 /** Names the features for which a stored plan needs the operator's own node image. */
@@ -25,7 +22,7 @@ public final class PlanFeatures {
     return map == null ? "" : hint(map);
   }
 
-  /** The same for a plan's ConfigMap. */
+  /** Returns the hint for a ConfigMap that has already been read. */
   public static String hint(ConfigMap map) {
     List<String> features = features(map);
     return features.isEmpty()
@@ -34,13 +31,8 @@ public final class PlanFeatures {
   }
 
   private static List<String> features(ConfigMap map) {
-    String packed = map.getBinaryData().getOrDefault(PlanResource.WHOLE_PLAN, "");
     try {
-      String text =
-          PlanFile.text(
-              new ByteArrayInputStream(Base64.getDecoder().decode(packed)),
-              map.getMetadata().getName());
-      return RecentFeatures.of(PlanJson.readProgram(text));
+      return RecentFeatures.of(PlanJson.readProgram(new PackedPlan(map).text()));
     } catch (IOException | PlanFormatException _) {
       // The message that the hint belongs to already says that the plan is unreadable.
       return List.of();

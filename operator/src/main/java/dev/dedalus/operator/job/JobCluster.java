@@ -1,18 +1,15 @@
 package dev.dedalus.operator.job;
 
-import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.TransferProtocol;
 import dev.dedalus.crds.resource.ClusterRestore;
+import dev.dedalus.crds.resource.PackedPlan;
 import dev.dedalus.crds.resource.PlanPods;
-import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.PodEndpoint;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.plan.Plan;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -51,15 +48,10 @@ record JobCluster(ApiRequests api, JobSettings settings) implements ClusterResto
   }
 
   Nodes nodes(String planName) throws IOException {
-    ConfigMap map =
-        configMap(planName)
-            .filter(found -> found.getBinaryData().containsKey(PlanResource.WHOLE_PLAN))
-            .orElseThrow(
-                () -> new IOException("there is no ConfigMap " + planName + " with a plan"));
-    byte[] packed = Base64.getDecoder().decode(map.getBinaryData().get(PlanResource.WHOLE_PLAN));
-    Plan plan = PlanFile.read(new ByteArrayInputStream(packed), "ConfigMap " + planName);
+    PackedPlan packed = PackedPlan.require(planName, configMap(planName));
+    Plan plan = packed.read();
     Map<String, Endpoint> endpoints = new TreeMap<>();
-    PlanPods.of(map)
+    PlanPods.of(packed.map())
         .forEach((node, pod) ->
             endpoints.put(
                 node,

@@ -1,6 +1,5 @@
 package dev.dedalus.operator.migrate;
 
-import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.admin.plan.RecordedProgram;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
@@ -10,7 +9,7 @@ import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.Spool;
 import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.admin.transfer.TransferProtocol;
-import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.crds.resource.PackedPlan;
 import dev.dedalus.crds.resource.PodEndpoint;
 import dev.dedalus.inputs.RecordedState;
 import dev.dedalus.operator.build.Blueprint;
@@ -24,9 +23,7 @@ import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.value.Value.NodeValue;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,12 +81,7 @@ record PodTransfers(KubernetesClient client) {
   private String planText(Blueprint blueprint) throws IOException {
     String name = blueprint.planName();
     ConfigMap map = client.configMaps().inNamespace(blueprint.namespace()).withName(name).get();
-    String packed = map == null ? null : map.getBinaryData().get(PlanResource.WHOLE_PLAN);
-    if (packed == null) {
-      throw new IOException("there is no ConfigMap " + name + " with a plan");
-    }
-    return PlanFile.text(
-        new ByteArrayInputStream(Base64.getDecoder().decode(packed)), "in ConfigMap " + name);
+    return PackedPlan.require(name, Optional.ofNullable(map)).text();
   }
 
   private static String id(Blueprint to) {

@@ -1,13 +1,10 @@
 package dev.dedalus.operator.page;
 
-import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.admin.watch.PlanOutline;
+import dev.dedalus.crds.resource.PackedPlan;
 import dev.dedalus.crds.resource.PlanPods;
-import dev.dedalus.crds.resource.PlanResource;
 import io.fabric8.kubernetes.api.model.ConfigMap;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.util.Base64;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -26,16 +23,11 @@ final class StoredPlan {
   /** Empty if it holds no plan. */
   static Optional<StoredPlan> of(ConfigMap map) {
     try {
-      return PlanOutline.read(PlanFile.text(packed(map), map.getMetadata().getName()))
+      return PlanOutline.read(new PackedPlan(map).text())
           .map(outline -> new StoredPlan(map, outline));
     } catch (IOException damaged) {
       return Optional.empty();
     }
-  }
-
-  private static ByteArrayInputStream packed(ConfigMap map) {
-    String entry = map.getBinaryData().getOrDefault(PlanResource.WHOLE_PLAN, "");
-    return new ByteArrayInputStream(Base64.getDecoder().decode(entry));
   }
 
   PlanOutline outline() {
@@ -52,7 +44,7 @@ final class StoredPlan {
     if (!isCompared) {
       isCompared = true;
       try {
-        written = PlanOutline.written(PlanFile.read(packed(map), map.getMetadata().getName()));
+        written = PlanOutline.written(new PackedPlan(map).read());
       } catch (IOException damaged) {
         return Optional.empty();
       }
