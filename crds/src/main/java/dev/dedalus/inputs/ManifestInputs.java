@@ -124,8 +124,8 @@ public final class ManifestInputs {
     }
   }
 
-  /** A warning: the manifest is right, and one way to apply it fails. */
-  private void copy(String inline) {
+  /** The manifest is valid, but a client-side {@code kubectl apply} fails. */
+  private void warnIfTooLong(String inline) {
     if (AppliedCopy.isTooLarge(inline)) {
       String path = "spec.program.inline";
       ManifestProblem problem =
@@ -151,30 +151,10 @@ public final class ManifestInputs {
     String library = program.library();
     String inline = program.inline();
     if (library != null) {
-      Optional<String> text = ProgramLibrary.text(library, revision);
-      if (text.isEmpty() && ProgramLibrary.names().contains(library)) {
-        add(
-            ManifestCode.UNKNOWN_PROGRAM,
-            "spec.program.library",
-            "library revision " + revision.number() + " has no program \"" + library + "\"",
-            "set spec.program.libraryRevision to " + LibraryRevision.LATEST.number());
-        return Optional.empty();
-      }
-      if (text.isEmpty()) {
-        add(
-            ManifestCode.UNKNOWN_PROGRAM,
-            "spec.program.library",
-            "the library has no program \"" + library + "\"",
-            Suggestion.listing(library, ProgramLibrary.names()));
-        return Optional.empty();
-      }
-      return check(
-          new SourceText("library:" + library, text.get()),
-          new LibraryFiles(revision),
-          UnaryOperator.identity());
+      return libraryProgram(library);
     }
     if (inline != null) {
-      copy(inline);
+      warnIfTooLong(inline);
       Optional<InlineProgram> lines = InlineProgram.find(source, manifest, inline);
       SourceText text = new SourceText(source.name() + " (inline program)", inline);
       return check(
@@ -191,6 +171,30 @@ public final class ManifestInputs {
         "a ConfigMap can only be read in a cluster",
         "for local commands, save the program next to the manifest in a file named after the key,"
             + " or add the ConfigMap to the manifest file");
+    return Optional.empty();
+  }
+
+  private Optional<CheckedProgram> libraryProgram(String name) {
+    Optional<String> text = ProgramLibrary.text(name, revision);
+    if (text.isPresent()) {
+      return check(
+          new SourceText("library:" + name, text.get()),
+          new LibraryFiles(revision),
+          UnaryOperator.identity());
+    }
+    if (ProgramLibrary.names().contains(name)) {
+      add(
+          ManifestCode.UNKNOWN_PROGRAM,
+          "spec.program.library",
+          "library revision " + revision.number() + " has no program \"" + name + "\"",
+          "set spec.program.libraryRevision to " + LibraryRevision.LATEST.number());
+    } else {
+      add(
+          ManifestCode.UNKNOWN_PROGRAM,
+          "spec.program.library",
+          "the library has no program \"" + name + "\"",
+          Suggestion.listing(name, ProgramLibrary.names()));
+    }
     return Optional.empty();
   }
 

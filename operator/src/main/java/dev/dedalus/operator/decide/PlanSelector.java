@@ -223,16 +223,7 @@ public final class PlanSelector {
       return keep(new Verdict.Refused(name(wanted), message), running, spec);
     }
     if (spec.plan().approval() == PlanPolicy.Approval.Manual && !wanted.getSpec().hasApproval()) {
-      String message =
-          "approval of plan %s%s: run kubectl dedalus approve %s%s"
-              .formatted(
-                  name(wanted),
-                  migrates ? split(now.orElseThrow(), next) : "",
-                  wanted.getSpec().protocol(),
-                  now.filter(_ -> migrates)
-                      .flatMap(plan -> RecordedState.ruleWarning(plan, next))
-                      .map(warning -> "; warning: " + warning)
-                      .orElse(""));
+      String message = approvalRequest(wanted, now.filter(_ -> migrates));
       return keep(new Verdict.AwaitingApproval(name(wanted), message), running, spec);
     }
     if (migrates) {
@@ -261,8 +252,17 @@ public final class PlanSelector {
         : StateLoss.ofRecreate(name(running.get()), now);
   }
 
-  private static String split(PlanContent now, PlanContent next) {
-    return RecordedState.split(now, next).map(", which "::concat).orElse("");
+  /** Says how to approve a plan, and what a migration from {@code source} would change. */
+  private static String approvalRequest(PlanResource wanted, Optional<PlanContent> source) {
+    PlanContent next = wanted.getSpec().plan();
+    Optional<String> split = source.flatMap(now -> RecordedState.split(now, next));
+    Optional<String> warning = source.flatMap(now -> RecordedState.ruleWarning(now, next));
+    return "approval of plan %s%s: run kubectl dedalus approve %s%s"
+        .formatted(
+            name(wanted),
+            split.map(", which "::concat).orElse(""),
+            wanted.getSpec().protocol(),
+            warning.map("; warning: "::concat).orElse(""));
   }
 
   private static boolean allowsLoss(

@@ -63,12 +63,7 @@ public final class ProtocolTls {
     String uid = protocol.getMetadata().getUid();
     KubernetesClient client = context.getClient();
     TlsNames names = names(protocol, action);
-    String account = new ObjectNames(names.protocol()).account();
-    List<PodReport> pods =
-        allPods.stream()
-            .filter(pod -> account.equals(pod.getSpec().getServiceAccountName()))
-            .map(pod -> PodReport.of(pod, answers))
-            .toList();
+    List<PodReport> pods = reports(names, allPods, answers);
     Instant now = services.clock.instant();
     ApiTlsStore store = new ApiTlsStore(context, protocol, writer, services.secrets, now);
     try {
@@ -94,6 +89,14 @@ public final class ProtocolTls {
           TlsReport.refused(Optional.ofNullable(protocol.getStatus().tls()), problem),
           workload.flatMap(TlsWorkload::blockade).orElse(null));
     }
+  }
+
+  private static List<PodReport> reports(TlsNames names, List<Pod> pods, PodAnswers answers) {
+    String account = new ObjectNames(names.protocol()).account();
+    return pods.stream()
+        .filter(pod -> account.equals(pod.getSpec().getServiceAccountName()))
+        .map(pod -> PodReport.of(pod, answers))
+        .toList();
   }
 
   /** Adds certificates and access rules to a desired object. */
