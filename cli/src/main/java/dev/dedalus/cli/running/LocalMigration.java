@@ -37,11 +37,11 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
 
   private final LocalProtocol from;
   private final Plan to;
-  private final DataDirectory folder;
+  private final DataDirectory directory;
   private final Conversion conversion;
   private final Optional<PaxosResize> resize;
   private final DataDirectory.Generation target;
-  private Optional<PreCopyTransfer> handover = Optional.empty();
+  private Optional<PreCopyTransfer> preCopy = Optional.empty();
   private final Timeline timeline = new Timeline(System::nanoTime);
   private long attempt;
 
@@ -56,11 +56,11 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
    * @param discard relations whose rows may be lost
    * @throws IOException if rows of other relations would be lost
    */
-  LocalMigration(LocalProtocol from, Plan to, DataDirectory folder, Collection<String> discard)
+  LocalMigration(LocalProtocol from, Plan to, DataDirectory directory, Collection<String> discard)
       throws IOException {
     this.from = from;
     this.to = to;
-    this.folder = folder;
+    this.directory = directory;
     var change = DataDirectory.change(from.plan(), to);
     var refusal = change.refusal(discard);
     if (refusal.isPresent()) {
@@ -68,7 +68,7 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
     }
     this.conversion = change.conversion();
     this.resize = change.resize();
-    this.target = folder.next(to);
+    this.target = directory.next(to);
   }
 
   /** The directory for the WALs of the new nodes. */
@@ -89,13 +89,13 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
   @Override
   public void prepare(Map<String, Endpoint> waiting) throws IOException {
     timeline.end(Stage.StartingNodes);
-    PreCopyTransfer early =
+    PreCopyTransfer transfer =
         new PreCopyTransfer(
             new RestoreCoordinator(id(), Backup.hosts(to.placement()), waiting, conversion),
             resize,
             new RuleChange(from.plan().program(), to.program()).logs());
-    handover = Optional.of(early);
-    early.begin(
+    preCopy = Optional.of(transfer);
+    transfer.begin(
         Backup.hosts(from.plan().placement()),
         TransferPorts.of(from.planFile(), from.reach().copyPorts()));
     timeline.end(Stage.Copying);
@@ -104,7 +104,7 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
   @Override
   public void cutOver(List<String> routers) throws IOException {
     timeline.end(Stage.StartingRouters);
-    PreCopyTransfer transfer = handover.orElseThrow();
+    PreCopyTransfer transfer = preCopy.orElseThrow();
     transfer.catchUp();
     try (CutoverAttempt cutover =
         CutoverAttempt.connect(
@@ -125,14 +125,14 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
   @Override
   public void commit() throws IOException {
     isInDoubt = true;
-    folder.commit(target);
+    directory.commit(target);
     isDone = true;
   }
 
   /** The plan file may have been replaced before a commit failed. */
   @Override
   public void abort() throws IOException {
-    isDone = folder.isCurrent(target);
+    isDone = directory.isCurrent(target);
     if (isDone) {
       throw new IOException("the data directory records the new plan");
     }
@@ -162,8 +162,8 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
   /** Closes the state transfer, which stops following the changes of the old nodes. */
   @Override
   public void close() throws IOException {
-    if (handover.isPresent()) {
-      handover.get().close();
+    if (preCopy.isPresent()) {
+      preCopy.get().close();
     }
   }
 

@@ -14,10 +14,7 @@ public final class ApiErrors {
 
   private ApiErrors() {}
 
-  /**
-   * Whether what was to be written is gone, or goes with its namespace: nothing is left to do, and
-   * informers tell what comes after.
-   */
+  /** Whether the object or its namespace is being deleted, so that a retry is pointless. */
   public static boolean isGone(KubernetesClientException refusal) {
     Status status = refusal.getStatus();
     return refusal.getCode() == NOT_FOUND
@@ -28,10 +25,10 @@ public final class ApiErrors {
   }
 
   /**
-   * What is said of a refusal.
+   * Describes a permanent refusal for the status.
    *
-   * @throws KubernetesClientException the same, if it is none: the API server is not there, or too
-   *     busy, or somebody was faster
+   * @throws KubernetesClientException the argument, if it is a deletion, an outage, an overload or
+   *     a conflict
    */
   public static Applied.Held held(ObjectKey key, KubernetesClientException refusal) {
     if (isGone(refusal)) {

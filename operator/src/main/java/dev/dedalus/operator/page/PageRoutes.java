@@ -43,7 +43,7 @@ public final class PageRoutes {
     route(router, HOME + PICTURE)
         .handler(context -> send(context, "application/json", snapshots.all()));
     route(router, ONE).handler(context -> send(context, "text/html", page.html()));
-    route(router, ONE + PICTURE).handler(this::picture);
+    route(router, ONE + PICTURE).handler(this::snapshot);
     var _ = clock.scheduleWithFixedDelay(snapshots::tick, 0, 1, TimeUnit.SECONDS);
   }
 
@@ -67,11 +67,11 @@ public final class PageRoutes {
             + " every client of this port, set the chart value dashboard.expose to true.");
   }
 
-  private void picture(RoutingContext context) {
+  private void snapshot(RoutingContext context) {
     String namespace = context.pathParam("namespace");
     String name = context.pathParam("name");
     snapshots
-        .picture(new ResourceID(name, namespace))
+        .snapshot(new ResourceID(name, namespace))
         .ifPresentOrElse(
             json -> send(context, "application/json", json),
             () -> {

@@ -38,7 +38,7 @@ public final class StatusSnapshots {
   static final Duration OFTEN = Duration.ofSeconds(2);
   static final Duration SELDOM = Duration.ofSeconds(30);
 
-  /** Who has asked so long ago still looks. */
+  /** How long a page counts as being viewed after its last request. */
   static final Duration INTEREST = Duration.ofSeconds(15);
 
   static final int WATCHED_MAX = 50;
@@ -75,7 +75,7 @@ public final class StatusSnapshots {
   public void tick() {
     if (!clock.instant().isBefore(listTried.plus(listPause()))) {
       listTried = clock.instant();
-      attempt(() -> know(protocols.all()));
+      attempt(() -> setProtocols(protocols.all()));
     }
     Map<ResourceID, Watching> all;
     synchronized (this) {
@@ -140,7 +140,7 @@ public final class StatusSnapshots {
     }
   }
 
-  private synchronized void know(List<ProtocolResource> all) {
+  private synchronized void setProtocols(List<ProtocolResource> all) {
     known = all;
     listed = clock.instant();
     List<ResourceID> ids = all.stream().map(ResourceID::fromResource).toList();
@@ -156,8 +156,8 @@ public final class StatusSnapshots {
     return watched.computeIfAbsent(id, first -> new Watching(id.getName(), clock));
   }
 
-  /** The picture of a protocol as JSON; empty if there is none of this name. */
-  public synchronized Optional<String> picture(ResourceID id) {
+  /** Returns a protocol's snapshot as JSON; empty if the protocol is unknown. */
+  public synchronized Optional<String> snapshot(ResourceID id) {
     if (known.stream().map(ResourceID::fromResource).noneMatch(id::equals)) {
       return Optional.empty();
     }

@@ -104,7 +104,7 @@ class StatusSnapshotsTest {
     add("kv");
     pass(Duration.ofSeconds(60));
     assertEquals(2, looks.size());
-    assertTrue(snapshots.picture(id("kv")).isPresent());
+    assertTrue(snapshots.snapshot(id("kv")).isPresent());
     looks.clear();
     pass(StatusSnapshots.INTEREST);
     assertEquals(8, looks.size(), 1);
@@ -122,7 +122,7 @@ class StatusSnapshotsTest {
     looks.clear();
     pass(Duration.ofSeconds(60));
     assertEquals(List.of(), looks);
-    assertEquals(Optional.empty(), snapshots.picture(id("kv")));
+    assertEquals(Optional.empty(), snapshots.snapshot(id("kv")));
   }
 
   @Test
@@ -133,7 +133,7 @@ class StatusSnapshotsTest {
     pass(Duration.ofSeconds(10));
     assertEquals(StatusSnapshots.WATCHED_MAX, looks.size());
     String last = "p" + (2 * StatusSnapshots.WATCHED_MAX - 1);
-    assertTrue(snapshots.picture(id(last)).isPresent());
+    assertTrue(snapshots.snapshot(id(last)).isPresent());
     looks.clear();
     pass(Duration.ofSeconds(31));
     assertTrue(looks.contains(last));
@@ -154,7 +154,7 @@ class StatusSnapshotsTest {
     looks.clear();
     pass(Duration.ofSeconds(40));
     assertTrue(looks.contains("kv"));
-    assertTrue(snapshots.picture(id("kv")).isPresent());
+    assertTrue(snapshots.snapshot(id("kv")).isPresent());
   }
 
   @Test
