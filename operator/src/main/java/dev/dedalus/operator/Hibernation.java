@@ -10,6 +10,7 @@ import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.StatefulSetState;
 import dev.dedalus.operator.migrate.MigrationFinalizer;
+import dev.dedalus.operator.migrate.RouterSelector;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import java.util.List;
@@ -32,7 +33,8 @@ record Hibernation(Fetched fetched, PlanResource plan, ObjectWriter writer) {
   Applied advance() {
     List<StatefulSet> sets = fetched.ownSets();
     // The nodes must outlive the routers, which drain the requests in flight.
-    List<StatefulSet> routers = sets.stream().filter(set -> isRouter(set) && hasPods(set)).toList();
+    List<StatefulSet> routers =
+        RouterSelector.routers(fetched).stream().filter(Hibernation::hasPods).toList();
     if (!routers.isEmpty()) {
       routers.forEach(this::stop);
       return waitingFor(routers);
@@ -57,12 +59,7 @@ record Hibernation(Fetched fetched, PlanResource plan, ObjectWriter writer) {
       if (MigrationFinalizer.isMigrationTarget(set)
           && !set.getSpec().getVolumeClaimTemplates().isEmpty()) {
         // The migration has just been committed, so these volumes are no longer disposable.
-        writer.patch(
-            set,
-            Durability.WhenDeleted.Retain.name(),
-            "spec",
-            "persistentVolumeClaimRetentionPolicy",
-            "whenDeleted");
+        writer.setClaimRetention(set, Durability.WhenDeleted.Retain);
       }
       Fingerprint.remove(set, writer);
       writer.patch(set, 0, "spec", "replicas");
@@ -72,10 +69,6 @@ record Hibernation(Fetched fetched, PlanResource plan, ObjectWriter writer) {
   /** Whether a StatefulSet belongs to a migration that has not been committed. */
   private boolean isAbandoned(StatefulSet set) {
     return MigrationFinalizer.isMigrationTarget(set) && !ObjectLabels.belongsTo(set, plan);
-  }
-
-  private static boolean isRouter(StatefulSet set) {
-    return "router".equals(set.getSpec().getSelector().getMatchLabels().get(ObjectLabels.ROLE));
   }
 
   private static boolean hasPods(StatefulSet set) {

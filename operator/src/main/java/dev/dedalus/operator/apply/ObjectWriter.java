@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.crds.Durability;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.ObjectKey;
@@ -97,7 +98,7 @@ public final class ObjectWriter {
     return Fingerprint.stamp(desired, client().getKubernetesSerialization());
   }
 
-  /** Whether all that we want of an object is so, and nothing that we wanted once is left. */
+  /** Whether an object has all desired fields, and none that the operator no longer sets. */
   boolean matches(HasMetadata actual, HasMetadata desired) {
     return SSABasedGenericKubernetesResourceMatcher.<HasMetadata>getInstance()
         .matches(actual, desired, context);
@@ -117,7 +118,7 @@ public final class ObjectWriter {
     return matches(actual, resized);
   }
 
-  /** Which fields that we want otherwise someone else applies, and who: a phrase for each. */
+  /** Describes each field to which another field manager applies a different value. */
   List<String> foreignFields(HasMetadata actual, HasMetadata desired) {
     KubernetesSerialization serialization = client().getKubernetesSerialization();
     return ForeignFields.of(
@@ -126,7 +127,7 @@ public final class ObjectWriter {
         serialization.convertValue(desired, JsonNode.class));
   }
 
-  /** The object as the API server has it now, past the informers, which see our labels only. */
+  /** Reads from the API server, because the informers see only the operator's labels. */
   public @Nullable HasMetadata read(HasMetadata desired) {
     return client().resource(desired).get();
   }
@@ -242,6 +243,11 @@ public final class ObjectWriter {
         path[path.length - 1],
         client().getKubernetesSerialization().convertValue(value, JsonNode.class));
     counted(client().resource(actual).patch(MERGE, root.toString()));
+  }
+
+  /** Sets whether the deletion of a StatefulSet also deletes its claims. */
+  public void setClaimRetention(StatefulSet set, Durability.WhenDeleted policy) {
+    patch(set, policy.name(), "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted");
   }
 
   /** Deletes an object after everything that it owns, so that no successor runs beside its pods. */

@@ -1,6 +1,5 @@
 package dev.dedalus.operator.backup;
 
-import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.JobFailure;
 import dev.dedalus.operator.apply.ApiErrors;
@@ -12,6 +11,7 @@ import dev.dedalus.operator.build.BackupJobs;
 import dev.dedalus.operator.build.ObjectKey;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.build.ObjectNames;
+import dev.dedalus.operator.fetch.Fetch;
 import dev.dedalus.operator.job.JobResult;
 import dev.dedalus.operator.job.JobTask;
 import io.fabric8.kubernetes.api.model.ContainerStateTerminated;
@@ -91,9 +91,7 @@ final class JobApi {
 
   /** Whether it is recorded that all nodes have received their backup. */
   boolean isRestored() {
-    String record = Restore.record(protocol.getName(), protocol.getUid());
-    return client().configMaps().inNamespace(protocol.getNamespace()).withName(record).get()
-        != null;
+    return Fetch.isRestored(client(), protocol);
   }
 
   private List<Pod> pods(Job job) {

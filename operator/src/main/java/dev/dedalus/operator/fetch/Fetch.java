@@ -2,6 +2,7 @@ package dev.dedalus.operator.fetch;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.inputs.ConfigMapProgram;
@@ -9,6 +10,7 @@ import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.syntax.SourceText;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -53,6 +55,12 @@ public final class Fetch {
             .sorted()
             .toList(),
         List.of());
+  }
+
+  /** Asks the API server whether all nodes of a protocol have received their backup. */
+  public static boolean isRestored(KubernetesClient client, ObjectMeta protocol) {
+    String record = Restore.record(protocol.getName(), protocol.getUid());
+    return client.configMaps().inNamespace(protocol.getNamespace()).withName(record).get() != null;
   }
 
   /** Lists the pods of a protocol's nodes and routers. No informer watches pods. */

@@ -1,6 +1,5 @@
 package dev.dedalus.operator.fetch;
 
-import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.JobFailure;
@@ -63,7 +62,7 @@ public final class PodProblems {
 
     boolean isAwaited =
         pods.stream().anyMatch(pod -> awaitingBackup(pod, resource).isPresent())
-            && !isRestored(client, owner);
+            && !Fetch.isRestored(client, owner);
     List<PodProblem> unscheduled = new ArrayList<>();
     for (Pod pod : pods) {
       String hint = replacementHint(pod, sets);
@@ -83,16 +82,6 @@ public final class PodProblems {
                 Stream.concat(problems.stream(), catchingUp.stream()).limit(others)),
             active.flatMap(plan -> ShardAvailability.of(plan.getSpec(), pods)).stream())
         .toList();
-  }
-
-  /** Whether the restore is recorded as complete. */
-  private static boolean isRestored(KubernetesClient client, ObjectMeta owner) {
-    return client
-            .configMaps()
-            .inNamespace(owner.getNamespace())
-            .withName(Restore.record(owner.getName(), owner.getUid()))
-            .get()
-        != null;
   }
 
   /** A node that waits for a backup. */

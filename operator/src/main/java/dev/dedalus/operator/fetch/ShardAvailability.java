@@ -7,6 +7,7 @@ import dev.dedalus.inputs.RecordedState;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.placement.ShardRange;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -85,7 +86,6 @@ final class ShardAvailability {
     return label(pod, ObjectLabels.INSTANCE) != null
         && pod.getMetadata().getName().contains("-")
         && !pod.isMarkedForDeletion()
-        && pod.getStatus().getConditions().stream()
-            .anyMatch(one -> "Ready".equals(one.getType()) && "True".equals(one.getStatus()));
+        && Readiness.isPodReady(pod);
   }
 }

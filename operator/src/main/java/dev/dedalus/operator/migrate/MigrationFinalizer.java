@@ -69,13 +69,7 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
     if (isReady()) {
       fetched.ownSets().stream()
           .filter(set -> isOfPreviousPlan(set) && !deletesItsVolumes(set))
-          .forEach(set ->
-              writer.patch(
-                  set,
-                  Durability.WhenDeleted.Delete.name(),
-                  "spec",
-                  "persistentVolumeClaimRetentionPolicy",
-                  "whenDeleted"));
+          .forEach(set -> writer.setClaimRetention(set, Durability.WhenDeleted.Delete));
     }
     return Optional.empty();
   }

@@ -59,7 +59,7 @@ public final class RouterSelector {
   }
 
   /** The router StatefulSets of all plans. */
-  static List<StatefulSet> routers(Fetched fetched) {
+  public static List<StatefulSet> routers(Fetched fetched) {
     return fetched.ownSets().stream()
         .filter(set ->
             "router".equals(set.getSpec().getSelector().getMatchLabels().get(ObjectLabels.ROLE)))

@@ -2,6 +2,7 @@ package dev.dedalus.operator.poll;
 
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -29,18 +30,12 @@ public record PodAnswers(Map<String, PodAnswer> byProcess, Instant now, boolean 
 
   /** The same, unless the pod has become ready or unready since it was asked. */
   public Optional<PodAnswer> current(Pod pod) {
-    return of(pod).filter(answer -> answer.wasReady() == isReady(pod));
+    return of(pod).filter(answer -> answer.wasReady() == Readiness.isPodReady(pod));
   }
 
   /** Whether an answer is recent enough to base an irreversible step on it. */
   public boolean isFresh(PodAnswer answer) {
     return !now.isAfter(answer.time().plus(FRESH));
-  }
-
-  /** Whether a pod has the condition {@code Ready}. */
-  public static boolean isReady(Pod pod) {
-    return pod.getStatus().getConditions().stream()
-        .anyMatch(one -> "Ready".equals(one.getType()) && "True".equals(one.getStatus()));
   }
 
   static boolean isRunning(Pod pod) {

@@ -4,6 +4,7 @@ import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.operator.build.ObjectLabels;
 import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
@@ -110,7 +111,7 @@ public final class PodPoller {
     PodAnswers answers = new PodAnswers(known.answers, now, false);
     // After a restart of the operator, and before a protocol turns ready, the status needs them.
     boolean isMissing =
-        (known.answers.isEmpty() || current.stream().allMatch(PodAnswers::isReady))
+        (known.answers.isEmpty() || current.stream().allMatch(Readiness::isPodReady))
             && current.stream()
                 .anyMatch(pod -> PodAnswers.isRunning(pod) && answers.current(pod).isEmpty());
     Instant since = Objects.requireNonNullElse(known.awaitedSince, now);
@@ -198,7 +199,8 @@ public final class PodPoller {
         pending.put(
             PodAnswers.process(pod),
             () ->
-                new PodAnswer(now, PodAnswers.isReady(pod), tls.resultNow(), storage.resultNow()));
+                new PodAnswer(
+                    now, Readiness.isPodReady(pod), tls.resultNow(), storage.resultNow()));
       }
     }
     Map<String, PodAnswer> answers = new TreeMap<>();

@@ -1,5 +1,7 @@
 package dev.dedalus.operator.status;
 
+import static io.fabric8.kubernetes.client.readiness.Readiness.isPodReady;
+
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.operator.fetch.Fetch;
 import dev.dedalus.operator.fetch.StatefulSetState;
@@ -25,7 +27,7 @@ final class TerminatingPods {
     long live =
         pods.stream()
             .filter(pod -> pod.hasOwnerReferenceFor(set) && !pod.isMarkedForDeletion())
-            .filter(TerminatingPods::isReady)
+            .filter(pod -> isPodReady(pod))
             .count();
     return live >= StatefulSetState.of(set).ready()
         ? set
@@ -34,10 +36,5 @@ final class TerminatingPods {
             .withReadyReplicas((int) live)
             .endStatus()
             .build();
-  }
-
-  private static boolean isReady(Pod pod) {
-    return pod.getStatus().getConditions().stream()
-        .anyMatch(one -> "Ready".equals(one.getType()) && "True".equals(one.getStatus()));
   }
 }

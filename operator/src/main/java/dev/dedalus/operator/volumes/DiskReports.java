@@ -7,6 +7,7 @@ import dev.dedalus.operator.poll.PodAnswer;
 import dev.dedalus.operator.poll.PodAnswers;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.client.readiness.Readiness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,7 @@ record DiskReports(List<Claim> claims, List<Pod> pods, PodAnswers answers, Volum
     List<NodeDisk> disks = new ArrayList<>();
     for (VolumeSet.Member member : volumes.members()) {
       Optional<Pod> pod = Optional.ofNullable(byClaim.get(member.claim()));
-      boolean isReady = pod.filter(PodAnswers::isReady).isPresent();
+      boolean isReady = pod.filter(Readiness::isPodReady).isPresent();
       boolean mounts = pod.filter(one -> NodeTemplates.mountsRecord(one.getSpec())).isPresent();
       if (!isReady || isOpen.test(member)) {
         disks.add(

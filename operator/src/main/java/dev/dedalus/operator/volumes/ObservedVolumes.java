@@ -5,6 +5,7 @@ import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.RestoreStatus;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.build.ObjectLabels;
+import dev.dedalus.operator.fetch.Fetch;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.StatefulSetState;
 import dev.dedalus.operator.validate.Validated;
@@ -90,7 +91,7 @@ public final class ObservedVolumes {
             .getItems(),
         maps.withLabelSelector(ObjectLabels.VOLUMES + "," + selector).list().getItems(),
         true,
-        mayRestore && maps.withName(Restore.record(owner.getName(), owner.getUid())).get() != null);
+        mayRestore && Fetch.isRestored(client, owner));
   }
 
   boolean isLive() {

@@ -53,8 +53,7 @@ record RecordKeeper(
     for (StatefulSet set : fetched.setsOf(plan)) {
       var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
       if (policy != null && !retain.equals(policy.getWhenDeleted())) {
-        api.writer()
-            .patch(set, retain, "spec", "persistentVolumeClaimRetentionPolicy", "whenDeleted");
+        api.writer().setClaimRetention(set, Durability.WhenDeleted.Retain);
       }
     }
     api.refresh();
