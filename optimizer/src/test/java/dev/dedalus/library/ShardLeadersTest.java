@@ -12,6 +12,8 @@ import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
@@ -40,6 +42,18 @@ class ShardLeadersTest {
       leadsFirst(KV, new Shard(2, 4), 0, seed);
       takesBackAfterARestart(seed);
     }
+  }
+
+  /** The wait for heartbeats after a start must not add to the first election timeout. */
+  @Test
+  void aProposerThatStartedUnderALeaderTakesOverInTime() {
+    PaxosCluster group = new PaxosCluster(KV, SHARD, 0);
+    group.network().crash(proposer(0));
+    group.network().start(proposer(0));
+    group.deliver();
+    group.fire(PREFERRED, new Fact("paxos::beat", Row.EMPTY));
+
+    failOver(group);
   }
 
   @Test
