@@ -154,7 +154,7 @@ class HandoverTest {
     group.cut(server(0), others, false);
     group.network().lose(server(1), server(0));
     group.fire(server(0), new Fact("raft::hesitates", Row.of(server(1))));
-    group.fire(server(0), new Fact("raft::beat", Row.EMPTY));
+    group.fire(server(0), new Fact("raft::hurry", Row.EMPTY));
     assertTrue(group.leaders(group.network()).getFirst() > 1);
     assertFalse(isBusy(group, server(0)));
   }
@@ -169,7 +169,7 @@ class HandoverTest {
       stopUnderLoad(group, leader);
       group.network().start(leader);
       group.deliver();
-      group.fire(server(group.leader()), new Fact("raft::beat", Row.EMPTY));
+      group.fire(server(group.leader()), new Fact("raft::hurry", Row.EMPTY));
     }
   }
 }
