@@ -12,6 +12,9 @@ import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
 import dev.dedalus.value.Sha256;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -122,6 +125,27 @@ class LibraryRevisionsTest {
   void theFilesOfTheThirdRevisionAreAsReleased(String name, String hash) {
     String text = ProgramLibrary.file(name, new LibraryRevision(3)).orElseThrow();
     assertEquals(hash, Sha256.hex(text, 8));
+  }
+
+  /** A change of the library needs a new {@link LibraryRevision}. */
+  @Test
+  void theFourthRevisionIsAsReleased() throws IOException {
+    LibraryRevision fourth = new LibraryRevision(4);
+    List<String> pinned =
+        Files.readAllLines(Path.of("src/test/resources/dev/dedalus/library/revision-4.txt"));
+    List<String> names = pinned.stream().map(line -> line.substring(0, line.indexOf(' '))).toList();
+
+    assertTrue(names.containsAll(ProgramLibrary.names(fourth)), names::toString);
+    assertEquals(pinned, names.stream().map(name -> name + " " + hash(name, fourth)).toList());
+  }
+
+  /** Returns the hash of an includable file, or of the text that a plan has for a program. */
+  private static String hash(String name, LibraryRevision revision) {
+    return Sha256.hex(
+        name.startsWith("lib/")
+            ? ProgramLibrary.file(name, revision).orElseThrow()
+            : ProgramText.of(program(name, revision, revision)),
+        8);
   }
 
   /** Without this, the planner could not partition the rules that count votes. */
