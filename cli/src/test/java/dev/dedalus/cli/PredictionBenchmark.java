@@ -44,6 +44,12 @@ class PredictionBenchmark {
   /** These samples divide their load by client, so a few clients would leave some nodes idle. */
   private static final Map<String, Integer> CONNECTIONS = Map.of("twopc", 48, "quorum-write", 24);
 
+  /**
+   * With the usual load, a large plan of {@code twopc} would lock most of its 10,000 accounts, and
+   * refuse most transfers cheaply. It would then do other work than the program as written.
+   */
+  private static final Map<String, String> LOADS = Map.of("twopc", " --outstanding 300");
+
   /** These samples keep their WALs, as in the README. A CPU quota does not limit the disk. */
   private static final Set<String> DURABLE = Set.of("raft", "store");
 
@@ -68,7 +74,8 @@ class PredictionBenchmark {
         "bench --compare --threads --warmup 1 --seconds 5 --output json --machine "
             + cores
             + " --connections "
-            + CONNECTIONS.getOrDefault(words[0], BenchOptions.CONNECTIONS);
+            + CONNECTIONS.getOrDefault(words[0], BenchOptions.CONNECTIONS)
+            + LOADS.getOrDefault(words[0], "");
     Outcome bench =
         Outcome.of(
             Stream.concat(Stream.of(options.split(" ", -1)), Stream.of(file.toString()))

@@ -36,7 +36,7 @@ class MeasuredPlansTest {
     assertShape(
         "voting",
         26,
-        "pods 25, shards 1, routers 4, leader 8, leader_committed 3, leader_ask 4, participant 2");
+        "pods 24, shards 1, routers 4, leader 7, leader_committed 3, leader_ask 4, participant 2");
   }
 
   @Test
@@ -45,9 +45,8 @@ class MeasuredPlansTest {
     assertShape(
         "benchmark-twopc",
         46,
-        "pods 44, shards 1, routers 4, coordinator 8, coordinator_commit 5, coordinator_prepare 4,"
-            + " coordinator_committed 8, coordinator_committed_2 3, participant 2,"
-            + " participant_vote 2");
+        "pods 38, shards 1, routers 4, coordinator 7, coordinator_commit 5, coordinator_prepare 4,"
+            + " coordinator_committed 6, participant 2, participant_vote 2");
   }
 
   private static void assertShape(String sample, int maxPods, String shape) throws IOException {

@@ -39,7 +39,7 @@ public record MachineProfile(
           0.26,
           1.0,
           0.0018,
-          new RowKindVector(0.27, 0.14, 0.54, 1.6),
+          new RowKindVector(0.27, 0.05, 0.54, 1.6),
           0.65,
           0.4,
           300,

@@ -121,7 +121,7 @@ class PlanJsonTest {
             Planner.base(larger(), workload, Goals.NONE).hash(),
             Planner.base(program, workload, twoRouters()).hash(),
             Programs.plan("benchmark/voting", Aims.pods(8)).hash(),
-            Programs.plan("benchmark/voting", Aims.pods(9)).hash(),
+            Programs.plan("benchmark/voting", Aims.pods(10)).hash(),
             Programs.published().hash(),
             Programs.plan("quorum-write", Goals.NONE).hash());
     assertEquals(different.size(), different.stream().distinct().count());

@@ -58,7 +58,7 @@ class PlannerTest {
     Plan plan = Programs.plan("benchmark/voting", Aims.pods(8));
     assertEquals(Map.of("leader", 4, "participant", 1), partitions(plan));
     assertEquals(1, plan.routers());
-    assertGain(3.5, plan);
+    assertGain(3.4, plan);
     assertEquals(0, plan.predicted().addedHops());
   }
 
@@ -118,7 +118,7 @@ class PlannerTest {
     assertEquals(1, plan.placement().part("leader").partitions());
     assertEquals(4, plan.placement().parts().size());
     assertEquals(1, plan.predicted().addedHops());
-    assertGain(3.8, plan);
+    assertGain(3.7, plan);
   }
 
   @Test
@@ -199,7 +199,7 @@ class PlannerTest {
 
   @Test
   void changesThatBringLittleAloneAreMadeTogether() {
-    assertGain(11, plan(Programs.checked(Programs.TWO_PHASES).ephemeral(), Aims.pods(46)));
+    assertGain(10.6, plan(Programs.checked(Programs.TWO_PHASES).ephemeral(), Aims.pods(46)));
   }
 
   @Test
