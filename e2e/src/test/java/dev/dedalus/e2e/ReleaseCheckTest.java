@@ -43,12 +43,13 @@ class ReleaseCheckTest {
 
   @BeforeEach
   void createRepository() throws Exception {
-    for (String directory : List.of("e2e", ".ci", "dist", "target")) {
-      Files.createDirectory(clone.resolve(directory));
+    String installed = "target/dist/dedalus-1.0.0/bin";
+    for (String directory : List.of("e2e", ".ci", "dist", installed)) {
+      Files.createDirectories(clone.resolve(directory));
     }
     String script = "e2e/release-check";
     Files.copy(Repository.ROOT.resolve(script), clone.resolve(script), COPY_ATTRIBUTES);
-    for (String command : List.of("build", "dedalus", ".ci/run", "dist/make")) {
+    for (String command : List.of("build", installed + "/dedalus", ".ci/run", "dist/make")) {
       assertTrue(Files.writeString(clone.resolve(command), CHECK).toFile().setExecutable(true));
     }
     Files.writeString(clone.resolve(".gitignore"), "target\n");
