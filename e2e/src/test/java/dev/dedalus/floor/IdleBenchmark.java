@@ -3,7 +3,6 @@ package dev.dedalus.floor;
 import static dev.dedalus.floor.SideBySide.ROOT;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
@@ -20,16 +19,12 @@ class IdleBenchmark {
   private static final Duration WARM_UP = Duration.ofMinutes(Long.getLong("minutes", 10));
   private static final Duration MEASURED = Duration.ofMinutes(1);
   private static final double RATIO_MAX = 1 / 3.0;
-  private static final String STEPS = "[{\"rewrite\": \"sharding\", \"shards\": 16}]";
 
   @Test
   void idleShardsCostAThirdOfTheThirdRelease(@TempDir Path directory) throws Exception {
-    String steps = "--steps=" + Files.writeString(directory.resolve("steps.json"), STEPS);
     Path checkout = CommitBenchmark.checkOut(RELEASE);
-    try (LocalStore release =
-            new LocalStore(checkout, "raft", directory.resolve("idle-release"), steps);
-        LocalStore current =
-            new LocalStore(ROOT, "raft", directory.resolve("idle-current"), steps)) {
+    try (LocalStore release = LocalStore.shardedRaft(checkout, directory.resolve("idle-release"));
+        LocalStore current = LocalStore.shardedRaft(ROOT, directory.resolve("idle-current"))) {
       current.runFor(WARM_UP);
       Processes ofRelease = release.measure();
       Processes ofCurrent = current.measure();

@@ -1,9 +1,11 @@
 package dev.dedalus.floor;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,8 +39,34 @@ final class LocalStore implements AutoCloseable {
     router = URI.create(new JsonMapper().readTree(line).path("urls").path(0).asText());
   }
 
+  /** Starts the sample {@code raft} of a checkout with 16 shards on three servers. */
+  static LocalStore shardedRaft(Path checkout, Path directory) throws IOException {
+    Path steps = Files.createDirectories(directory).resolve("steps.json");
+    Files.writeString(steps, "[{\"rewrite\": \"sharding\", \"shards\": 16}]");
+    return new LocalStore(checkout, "raft", directory, "--steps=" + steps);
+  }
+
   URI router() {
     return router;
+  }
+
+  /** Sends a signal, such as {@code STOP}, to the process of a node. */
+  void signal(String signal, String node) throws IOException, InterruptedException {
+    long process =
+        command.children().filter(child -> hasData(child, node)).findFirst().orElseThrow().pid();
+    Process kill =
+        Processes.launch(List.of("/bin/sh", "-c", "kill -" + signal + " " + process), Path.of("."));
+    assertEquals(0, kill.waitFor());
+  }
+
+  /** {@code ProcessHandle.Info} omits the arguments after a long class path. */
+  private static boolean hasData(ProcessHandle process, String node) {
+    try {
+      return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"))
+          .contains("/" + node + "\0");
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** Lets the store run for some time, and fails if it exits. */
