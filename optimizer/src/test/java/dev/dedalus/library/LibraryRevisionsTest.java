@@ -61,8 +61,7 @@ class LibraryRevisionsTest {
           twopc, a23ed45b123600f2
           """)
   void theFirstRevisionIsAsReleased(String name, String hash) {
-    CheckedProgram program = program(name, LibraryRevision.FIRST, LibraryRevision.FIRST);
-    assertEquals(hash, Sha256.hex(ProgramText.of(program), 8));
+    assertEquals(hash, hash(name, LibraryRevision.FIRST));
   }
 
   /** The hashes are those of the programs that the next revision changed. */
@@ -74,8 +73,7 @@ class LibraryRevisionsTest {
     "log, c6056b1b734a3fbd"
   })
   void theSecondRevisionIsFrozen(String name, String hash) {
-    LibraryRevision second = new LibraryRevision(2);
-    assertEquals(hash, Sha256.hex(ProgramText.of(program(name, second, second)), 8));
+    assertEquals(hash, hash(name, new LibraryRevision(2)));
   }
 
   /** The hashes are those of the texts that commit abb0351 writes into plans. */
@@ -104,8 +102,7 @@ class LibraryRevisionsTest {
           twopc, 54d81b233b5bf0ec
           """)
   void theThirdRevisionIsAsReleased(String name, String hash) {
-    LibraryRevision third = new LibraryRevision(3);
-    assertEquals(hash, Sha256.hex(ProgramText.of(program(name, third, third)), 8));
+    assertEquals(hash, hash(name, new LibraryRevision(3)));
   }
 
   /** Users' programs also include files that no library program does. */
@@ -123,8 +120,7 @@ class LibraryRevisionsTest {
           lib/quorum.ded, 21bf6889ad7c936d
           """)
   void theFilesOfTheThirdRevisionAreAsReleased(String name, String hash) {
-    String text = ProgramLibrary.file(name, new LibraryRevision(3)).orElseThrow();
-    assertEquals(hash, Sha256.hex(text, 8));
+    assertEquals(hash, hash(name, new LibraryRevision(3)));
   }
 
   /** A change of the library needs a new {@link LibraryRevision}. */
