@@ -167,6 +167,9 @@ public final class PodProblems {
             // By UID: the events of a deleted StatefulSet with the same name outlive it.
             .map(set -> set.getMetadata().getUid())
             .toList();
+    if (lacking.isEmpty()) {
+      return List.of();
+    }
     for (Event event :
         client
             .events()
