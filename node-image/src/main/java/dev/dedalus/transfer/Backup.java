@@ -1,9 +1,7 @@
 package dev.dedalus.transfer;
 
 import dev.dedalus.admin.backup.BackupDestination;
-import dev.dedalus.admin.backup.BackupWriter;
 import dev.dedalus.admin.backup.DurableNodes;
-import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.placement.PhysicalNode;
@@ -21,7 +19,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 
 /** Backups to local files. */
@@ -38,19 +35,6 @@ public final class Backup {
   /** Returns the logical node and shards of each node with a WAL, by physical name. */
   public static SortedMap<String, ShardHost> hosts(Placement placement) {
     return DurableNodes.of(placement);
-  }
-
-  /**
-   * Takes a backup of the available nodes.
-   *
-   * @param protocol the protocol's name
-   * @param endpoints the state transfer port of each of the {@link #nodes}, by name
-   * @throws IOException if a necessary node cannot be copied, or the file cannot be written
-   */
-  public static BackupWriter.Taken take(
-      String protocol, Plan plan, Map<String, Endpoint> endpoints, Path file) throws IOException {
-    return new BackupWriter(protocol, plan, endpoints)
-        .take(BackupWriter.Coverage.AVAILABLE_NODES, to(file));
   }
 
   /** Returns a destination that replaces a file atomically once the backup is complete. */

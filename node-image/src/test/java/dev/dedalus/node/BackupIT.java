@@ -195,7 +195,9 @@ class BackupIT {
             log.getKey(),
             new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port().orElseThrow()));
       }
-      BackupWriter.Taken taken = Backup.take("test", plan, Endpoint.at(addresses), file);
+      BackupWriter.Taken taken =
+          new BackupWriter("test", plan, Endpoint.at(addresses))
+              .take(BackupWriter.Coverage.AVAILABLE_NODES, Backup.to(file));
       assertEquals(addresses.keySet(), taken.contents().nodes().keySet());
       assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
     } finally {

@@ -55,7 +55,7 @@ final class BackupSources implements AutoCloseable {
   }
 
   BackupWriter.Taken take(Path file) throws IOException {
-    return Backup.take("store", plan, endpoints, file);
+    return writer().take(BackupWriter.Coverage.AVAILABLE_NODES, Backup.to(file));
   }
 
   @Override

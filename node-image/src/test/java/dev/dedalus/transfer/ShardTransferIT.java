@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.admin.backup.BackupWriter;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.placement.Placement;
@@ -123,7 +124,9 @@ class ShardTransferIT {
             .plan();
     SourceNodes sources = new SourceNodes(plan.placement(), scratch).change(CHANGES, KEYS);
     Path file = scratch.resolve("store.backup");
-    var _ = Backup.take("store", plan, nodes.serve(sources), file);
+    var _ =
+        new BackupWriter("store", plan, nodes.serve(sources))
+            .take(BackupWriter.Coverage.AVAILABLE_NODES, Backup.to(file));
     if (Boolean.getBoolean("accept") && !Files.exists(STORED)) {
       Files.copy(file, STORED);
     }

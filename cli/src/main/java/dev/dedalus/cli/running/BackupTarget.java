@@ -10,7 +10,6 @@ import dev.dedalus.admin.s3.BackupStore;
 import dev.dedalus.admin.s3.S3Url;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.Scheduler;
-import dev.dedalus.admin.transfer.Spool;
 import dev.dedalus.admin.transfer.TransferContext;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
@@ -20,7 +19,6 @@ import dev.dedalus.process.ExitStatus;
 import dev.dedalus.transfer.Backup;
 import java.io.IOException;
 import java.util.Map;
-import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The file or object that a backup is written to, and the report about it. */
@@ -71,11 +69,8 @@ public final class BackupTarget {
   }
 
   private static TransferContext context(Terminal terminal) {
-    return new TransferContext(
-        Scheduler.SYSTEM,
-        new Spool(Long.MAX_VALUE),
-        Optional.empty(),
-        warning -> terminal.errors().println("warning: " + warning));
+    return TransferContext.ofCommand(
+        Scheduler.SYSTEM, warning -> terminal.errors().println("warning: " + warning));
   }
 
   private BackupWriter.Taken store(BackupWriter writer) throws IOException, CommandException {

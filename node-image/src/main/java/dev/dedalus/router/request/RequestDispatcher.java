@@ -16,7 +16,6 @@ final class RequestDispatcher {
    */
   RequestDispatcher(List<RequestType> entries, Placement placement, NodeLinks nodes) {
     this.nodes = nodes;
-
     Routing routing = new Routing(placement);
     routes =
         entries.stream()

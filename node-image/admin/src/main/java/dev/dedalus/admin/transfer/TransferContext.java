@@ -14,7 +14,12 @@ public record TransferContext(
 
   /** Returns the context of a command, which reaches nodes only through their endpoints. */
   public static TransferContext ofCommand(Scheduler scheduler) {
-    return new TransferContext(scheduler, new Spool(Long.MAX_VALUE), Optional.empty(), _ -> {});
+    return ofCommand(scheduler, _ -> {});
+  }
+
+  /** Returns the context of a command that shows the warnings to its user. */
+  public static TransferContext ofCommand(Scheduler scheduler, Consumer<String> warnings) {
+    return new TransferContext(scheduler, new Spool(Long.MAX_VALUE), Optional.empty(), warnings);
   }
 
   /** Reports that the files between two processes pass through the coordinator's endpoints. */
