@@ -9,9 +9,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * What a child process of the local cluster runs: {@code ChildMain MAIN_CLASS ARGUMENTS}. It calls
- * the main class and ends the process when its standard input ends, which happens when the parent
- * ends, however it ends. What a parent that was killed could not delete, its children do.
+ * The main class of a local cluster's child processes: {@code ChildMain MAIN_CLASS ARGUMENTS}. It
+ * calls the main class and ends the process when its standard input ends, which happens whenever
+ * the parent exits. If the parent was killed, its children delete the run directory.
  */
 public final class ChildMain {
   /** Exit status of a child whose parent is gone. */

@@ -9,6 +9,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -74,7 +75,7 @@ final class ChildProcess {
     return announced;
   }
 
-  /** Completes with the port where the process takes the rows that it waits for, if it does. */
+  /** Completes with the state transfer port, if the process waits for a restore or a migration. */
   CompletableFuture<Integer> waiting() {
     return waiting;
   }
@@ -149,7 +150,7 @@ final class ChildProcess {
 
   private NodeFailure describeEnd(Thread reader) {
     try {
-      var _ = reader.join(java.time.Duration.ofMillis(500));
+      var _ = reader.join(Duration.ofMillis(500));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

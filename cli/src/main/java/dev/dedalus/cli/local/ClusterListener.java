@@ -4,7 +4,7 @@ import dev.dedalus.admin.health.StorageStatus;
 import java.nio.file.Path;
 import java.util.SortedMap;
 
-/** Hears what happens to a local cluster. Called by any thread. */
+/** Receives the events of a local cluster. Any thread may call it. */
 public interface ClusterListener {
   /**
    * Progress of the start.
@@ -22,13 +22,13 @@ public interface ClusterListener {
    */
   void waiting(SortedMap<String, String> processes);
 
-  /** A process ended that nobody asked to end, and is started again. Called within a second. */
+  /** A process has exited unexpectedly, and is restarted. Called within a second. */
   void restarting(NodeFailure failure);
 
-  /** A process that was started again is ready. */
+  /** A restarted process is ready. */
   void restarted(String name, long process);
 
-  /** A process ended that nobody asked to end, and is not started again; the others go on. */
+  /** A process has exited unexpectedly, and is not restarted. The others continue. */
   void failed(NodeFailure failure);
 
   /**
@@ -38,7 +38,7 @@ public interface ClusterListener {
    */
   default void lostDisk(String name, Path directory, StorageStatus status) {}
 
-  /** Hears nothing. */
+  /** Ignores all events. */
   ClusterListener NONE =
       new ClusterListener() {
         @Override

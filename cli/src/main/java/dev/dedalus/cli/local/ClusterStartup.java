@@ -27,7 +27,7 @@ import java.util.function.Predicate;
  * are ready.
  */
 final class ClusterStartup {
-  /** How long nobody is told that processes are not ready yet. */
+  /** The time after which the listener is told that processes are not ready yet. */
   static final long PATIENT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private static final int EXIT_SECONDS_MAX = 5;
@@ -148,7 +148,7 @@ final class ClusterStartup {
     deadlineNanos = System.nanoTime() + options.startMax().toNanos();
   }
 
-  /** However many rows there are, each group of processes has as much time as any start. */
+  /** Each group of processes has its own deadline, so the duration of the copy does not count. */
   private void startBeside(MigrationSource migration) throws LocalClusterException, IOException {
     Set<String> waiting = migration.nodes();
 

@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Where Linux lets us limit the processor time of processes, and how: version 2 of its control
- * groups has one tree for everything, version 1 a tree for each resource. Both may be there; one of
- * them has the processor.
+ * The Linux control groups that can limit CPU time. Version 2 has one tree for all controllers, and
+ * version 1 a tree for each. If both are mounted, only one has the CPU controller.
  *
  * @param version 1 or 2
  * @param own the group that this process, and each one it starts, is in
@@ -30,9 +29,9 @@ record ControlGroups(int version, Path own, Path parent) {
   private static final int MOUNT_POINT = 4;
   private static final int SUPER_OPTIONS = 2;
 
-  /** A tree: its mount point, and which of its groups stands there. */
+  /** A mounted tree, with the group that is visible at its mount point. */
   private record Tree(Path mountPoint, String root) {
-    /** The folder of a group; the mount point if the group lies outside. */
+    /** Returns a group's directory, or the mount point if the group is outside the mount. */
     Path folder(String group) {
       String below = group.startsWith(root) ? group.substring(root.length()) : "";
       return mountPoint.resolve(below.replaceFirst("^/+", ""));
@@ -40,9 +39,9 @@ record ControlGroups(int version, Path own, Path parent) {
   }
 
   /**
-   * Finds them.
+   * Finds the tree with the CPU controller.
    *
-   * @param process the folder of this process under {@code /proc}
+   * @param process the directory of this process under {@code /proc}
    * @throws LocalClusterException if there are none, with what is missing
    */
   static ControlGroups find(Path process) throws LocalClusterException {
@@ -84,7 +83,7 @@ record ControlGroups(int version, Path own, Path parent) {
     return "/";
   }
 
-  /** The nearest group above a process of ours whose groups may share out the processor. */
+  /** Returns the nearest enclosing group whose children may use the CPU controller. */
   private static Path parent(Path mountPoint, Path own) throws IOException {
     for (Path group = own; group != null; group = group.getParent()) {
       if (group.equals(mountPoint) || has(group, "cgroup.subtree_control")) {

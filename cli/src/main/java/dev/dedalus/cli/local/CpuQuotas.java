@@ -16,10 +16,10 @@ import java.util.stream.Stream;
  * {@link #close} removes. Groups that a killed process left behind are removed by the next run.
  */
 public final class CpuQuotas implements AutoCloseable {
-  /** The least share: the kernel gives no less than a millisecond at a time. */
+  /** The smallest quota. The kernel grants at least a millisecond per period. */
   public static final double CORES_MIN = 0.01;
 
-  /** Which part of all cores the processes may have together; the rest is for what drives them. */
+  /** The fraction of all cores that the quotas may add up to. The load generator needs the rest. */
   private static final double PROCESSES_PART = 0.8;
 
   private static final String PREFIX = "dedalus-machines-";
@@ -49,7 +49,7 @@ public final class CpuQuotas implements AutoCloseable {
   }
 
   /**
-   * Prepares machines.
+   * Creates the parent of the control groups.
    *
    * @param cores the share of a core that each process gets; not less than {@link #CORES_MIN}
    * @throws LocalClusterException if that is not possible here, with the reason
@@ -82,7 +82,7 @@ public final class CpuQuotas implements AutoCloseable {
   }
 
   /**
-   * From now on these have their share each, until {@link #end}.
+   * Applies the quota to each target, until {@link #end}.
    *
    * @throws IOException if a process has ended, or the kernel refuses
    */
@@ -91,8 +91,8 @@ public final class CpuQuotas implements AutoCloseable {
   }
 
   /**
-   * Until they have their shares, all threads among these together have half of the cores. Else the
-   * one compiler of their process would get no more than each of them.
+   * Limits the targets' threads to half of the cores in total, until {@link #begin}. Otherwise the
+   * JIT compiler of their process would get no more CPU time than one of these threads.
    *
    * @throws IOException if the kernel refuses
    */
@@ -157,7 +157,7 @@ public final class CpuQuotas implements AutoCloseable {
     }
   }
 
-  /** From now on no process has less than it wants. */
+  /** Lifts all quotas. */
   public synchronized void end() {
     if (removed) {
       return;
@@ -173,7 +173,7 @@ public final class CpuQuotas implements AutoCloseable {
     }
   }
 
-  /** Removes the groups of benches that have ended without doing so. */
+  /** Removes the groups that killed benchmarks have left behind. */
   private void removeLeftovers() throws IOException {
     for (Path left : children(groups.parent(), PREFIX)) {
       String process = left.getFileName().toString().substring(PREFIX.length());
@@ -212,7 +212,7 @@ public final class CpuQuotas implements AutoCloseable {
     try {
       ControlGroups.move(thread, groups.own());
     } catch (IOException e) {
-      // It has ended meanwhile; otherwise its group cannot be removed, and that is told.
+      // It has ended meanwhile; otherwise the removal of its group reports an error.
     }
   }
 
@@ -235,7 +235,7 @@ public final class CpuQuotas implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException e) {
-      // The machine is going down and the hook is running.
+      // The JVM is shutting down, and the hook is running.
       return;
     }
   }

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The command line that starts one of our processes with the Java that runs us. The process does
- * not hear the interrupt that a terminal sends to all processes in front: who started the cluster
- * hears it, and ends the others in order.
+ * The command line that starts a node or router with this process's JDK. The child ignores the
+ * interrupt that a terminal sends to all foreground processes. The parent receives it, and stops
+ * the children in order.
  */
 final class JavaCommand {
   /** Heap of all processes together, in MiB, so that 27 of them fit into 24 GiB with the rest. */
@@ -19,9 +19,7 @@ final class JavaCommand {
   private static final int HEAP_MIB_MAX = 2048;
   private static final int STARTING_MIB_MAX = 24;
 
-  /**
-   * Others may be slow to start, or wait for rows; whoever starts them all has a limit for that.
-   */
+  /** Peers may start slowly or wait for their state. The parent enforces its own deadline. */
   private static final int ADDRESSES_SECONDS_MAX = 60 * 60;
 
   /**
@@ -70,7 +68,7 @@ final class JavaCommand {
   private static final List<String> HUGE_PAGES =
       List.of("-XX:+UseTransparentHugePages", "-Xlog:pagesize=off");
 
-  /** What is ignored when Java starts stays ignored. */
+  /** A signal that is ignored when the JVM starts stays ignored. */
   private static final String IGNORE_TERMINAL = "trap '' INT HUP; exec \"$0\" \"$@\"";
 
   private final int heapMiB;
@@ -83,8 +81,8 @@ final class JavaCommand {
   }
 
   /**
-   * A distribution has a cache of the classes that nodes and routers use. Of one that does not fit
-   * Java would complain where the node's announcement is expected.
+   * A distribution has a cache of the classes that nodes and routers use. The JVM's warnings about
+   * an incompatible cache are disabled, because they would precede the node's announcement.
    */
   private static List<String> classes() {
     String cache = System.getProperty("dedalus.local.classes", "");

@@ -55,7 +55,7 @@ public final class LocalCluster implements AutoCloseable {
   /**
    * Starts all processes and waits until they are ready.
    *
-   * @param listener hears progress, and later of processes that ended by themselves
+   * @param listener receives the progress, and later the unexpected exits
    * @throws LocalClusterException if a process did not start; nothing is left running
    */
   public static LocalCluster start(LocalOptions options, ClusterListener listener)
@@ -111,7 +111,7 @@ public final class LocalCluster implements AutoCloseable {
     return directory.plan();
   }
 
-  /** Processes that have ended although nobody asked them to, and were not started again. */
+  /** The processes that have exited unexpectedly and were not restarted. */
   public List<NodeFailure> failures() {
     synchronized (failures) {
       return List.copyOf(failures);
@@ -136,7 +136,7 @@ public final class LocalCluster implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(shutdownHook);
     } catch (IllegalStateException e) {
-      // The machine is going down and the hook is running.
+      // The JVM is shutting down, and the hook is running.
       return;
     }
   }
@@ -196,7 +196,7 @@ public final class LocalCluster implements AutoCloseable {
   private synchronized void stopAll() {
     closing = true;
     var _ = scheduler.shutdownNow();
-    // Routers first: what is under way can still be answered.
+    // Routers stop first, so that the nodes can still answer the requests in flight.
     List<String> routers = options.routers();
     boolean interrupted = stop(child -> routers.contains(child.name()), ChildProcess::drain);
     interrupted |= stop(child -> true, ChildProcess::stop);

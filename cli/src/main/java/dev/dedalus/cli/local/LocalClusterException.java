@@ -1,6 +1,6 @@
 package dev.dedalus.cli.local;
 
-/** The cluster could not be started; the message is for the person who wants to start it. */
+/** The cluster could not be started. The message is meant for the user. */
 public final class LocalClusterException extends Exception {
   private static final long serialVersionUID = 1;
 

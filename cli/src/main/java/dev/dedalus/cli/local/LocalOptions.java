@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
  *
  * @param planJson the plan, as all processes read it
  * @param processes nodes first, then routers
- * @param data the folder of the nodes' logs; absent: they are deleted with the run
+ * @param data the directory of the nodes' WALs; if empty, they are deleted after the run
  * @param clientPorts ports that must be free because routers were told to use them
  * @param startMax how long the start may take
  * @param restartsMax how often within a minute a process that ends is started again
- * @param takeover how nodes begin with what others have; absent: they begin by themselves
+ * @param takeover the source of the nodes' state in a live migration
  * @param clientAddress where routers listen for clients; all other ports are on loopback
  */
 public record LocalOptions(
@@ -43,7 +43,7 @@ public record LocalOptions(
     clientPorts = List.copyOf(clientPorts);
   }
 
-  /** What runs by itself. */
+  /** Creates the options of a cluster on loopback that is not the target of a migration. */
   public LocalOptions(
       String planJson,
       List<ProcessSpec> processes,
@@ -63,12 +63,12 @@ public record LocalOptions(
   }
 
   /**
-   * Nodes and routers of a plan on loopback; one that ends is not started again. They have a minute
-   * to start, and 5 seconds more for each of them.
+   * Returns the options for a plan's nodes and routers on loopback, without restarts. The start may
+   * take a minute, plus 5 seconds for each process.
    *
    * @param nodes names of the physical nodes
    * @param routers how many routers
-   * @param clientPorts where routers take clients; any free ones where there are too few
+   * @param clientPorts the client ports of the first routers; the others use free ports
    */
   public static LocalOptions of(
       String planJson, List<String> nodes, int routers, List<Integer> clientPorts) {
@@ -91,9 +91,9 @@ public record LocalOptions(
   }
 
   /**
-   * Ports for routers, one after the other.
+   * Returns consecutive client ports for the routers.
    *
-   * @param first absent: any free ones
+   * @param first empty to let the routers choose free ports
    */
   public static List<Integer> ports(OptionalInt first, int routers) {
     return first.isPresent()
@@ -101,7 +101,7 @@ public record LocalOptions(
         : List.of();
   }
 
-  /** The same, but web pages of these origins may send requests. */
+  /** Returns a copy whose routers accept requests from web pages of these origins. */
   public LocalOptions allowing(List<String> origins) {
     return origins.isEmpty()
         ? this
@@ -130,14 +130,14 @@ public record LocalOptions(
     return copy.build();
   }
 
-  /** The same, but nodes have their logs in a folder, and begin with what it has. */
+  /** Returns a copy whose nodes recover from the WALs in a directory, and write them there. */
   public LocalOptions keepingIn(Path folder) {
     Copy copy = new Copy();
     copy.data = Optional.of(folder);
     return copy.build();
   }
 
-  /** The same, but its nodes take over from those of a cluster that runs. */
+  /** Returns a copy whose nodes receive their state from a running cluster. */
   public LocalOptions takingOver(MigrationSource from) {
     List<ProcessSpec> waiting = new ArrayList<>();
     for (ProcessSpec process : processes) {
@@ -153,7 +153,7 @@ public record LocalOptions(
     return copy.build();
   }
 
-  /** Those of the processes that clients are connected to. */
+  /** The names of the routers. */
   List<String> routers() {
     return processes.stream()
         .filter(process -> process.mainClass().equals(ROUTER))
@@ -161,7 +161,7 @@ public record LocalOptions(
         .toList();
   }
 
-  /** The same, but processes that end are started again. */
+  /** Returns a copy that restarts processes that exit. */
   public LocalOptions restarting() {
     Copy copy = new Copy();
     copy.restartsMax = RESTARTS_MAX;

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A process ended that nobody asked to end.
+ * The unexpected exit of a process.
  *
  * @param name of the node or router
  * @param exitStatus as the system reports it; 128 + n after signal n

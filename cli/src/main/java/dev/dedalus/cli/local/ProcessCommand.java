@@ -18,9 +18,9 @@ final class ProcessCommand {
   private final ClusterListener listener;
 
   /**
-   * Commands.
+   * Prepares the commands of one run.
    *
-   * @param data the folder of the nodes' logs
+   * @param data the directory of the nodes' WALs
    */
   ProcessCommand(JavaCommand java, RunDirectory directory, Path data, ClusterListener listener) {
     this.listener = listener;

@@ -21,7 +21,7 @@ final class ProcessLog implements AutoCloseable {
   private final ArrayDeque<String> last = new ArrayDeque<>();
   private long written;
 
-  /** Goes on with a file that is there. */
+  /** Opens the file, and appends to it if it exists. */
   ProcessLog(Path path) throws IOException {
     written = Files.exists(path) ? Files.size(path) : 0;
     file =

@@ -17,7 +17,7 @@ public record ProcessSpec(String name, String mainClass, List<String> arguments)
     arguments = List.copyOf(arguments);
   }
 
-  /** Whether it may have something to keep. */
+  /** Whether the process is a node, and may therefore have durable state. */
   boolean isNode() {
     return mainClass.equals(NODE);
   }

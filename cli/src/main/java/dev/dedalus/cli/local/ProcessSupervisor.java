@@ -22,9 +22,9 @@ final class ProcessSupervisor {
   private final ScheduledExecutorService scheduler;
 
   /**
-   * A keeper that does nothing yet.
+   * Creates a supervisor, which begins with {@link #watch}.
    *
-   * @param scheduler does what has to wait; one thread
+   * @param scheduler runs the delayed restarts and the readiness checks, on one thread
    */
   ProcessSupervisor(
       LocalCluster cluster,
@@ -41,7 +41,7 @@ final class ProcessSupervisor {
     this.scheduler = scheduler;
   }
 
-  /** Looks after a process of the cluster from now on. */
+  /** Supervises a process that has been started. */
   void watch(ChildProcess child) {
     var _ =
         child
@@ -81,7 +81,7 @@ final class ProcessSupervisor {
   /**
    * A process that answers is left to catch up, however long that takes.
    *
-   * @param told whether people know already that it is not ready yet
+   * @param told whether the listener already knows that it is not ready yet
    */
   private void awaitReady(ChildProcess child, long startNanos, boolean told) {
     if (child.ended().isDone()) {

@@ -17,12 +17,12 @@ public sealed interface QuotaTarget {
     /** What the kernel keeps of {@code C2 CompilerThread0}. */
     private static final Pattern COMPILER = Pattern.compile("C[12] Compiler");
 
-    /** The process that asks. */
+    /** Returns this process. */
     public static Whole current() {
       return new Whole(ProcessHandle.current().pid());
     }
 
-    /** Its threads; none where the system does not tell. */
+    /** Returns its threads, or none on a system without {@code /proc}. */
     public List<Long> threads() throws IOException {
       if (!Files.isDirectory(tasks())) {
         return List.of();
@@ -32,7 +32,7 @@ public sealed interface QuotaTarget {
       }
     }
 
-    /** Whether one of its threads is a compiler of Java; one that has ended is none. */
+    /** Whether one of its threads is a JIT compiler that is still running. */
     boolean isCompiler(long thread) {
       try {
         return COMPILER.matcher(Files.readString(tasks().resolve(thread + "/comm"))).lookingAt();

@@ -6,8 +6,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How often a process that ends is started again: so many times within a minute, after 100 ms, 200
- * ms, 400 ms and so on, and then no more.
+ * Limits the restarts of a process within a minute. The delays are 100 ms, 200 ms, 400 ms and so
+ * on.
  */
 final class RestartBudget {
   static final long WINDOW_MILLIS = TimeUnit.SECONDS.toMillis(60);
@@ -17,7 +17,7 @@ final class RestartBudget {
   private final Deque<Long> restarts = new ArrayDeque<>();
 
   /**
-   * A budget that is not used yet.
+   * Creates an unused budget.
    *
    * @param restartsMax within a minute; at most 10
    */
@@ -26,10 +26,10 @@ final class RestartBudget {
   }
 
   /**
-   * The process has ended.
+   * Records that the process has exited.
    *
    * @param nowMillis of a monotonic clock
-   * @return after how many milliseconds to start it again; empty: not at all
+   * @return the delay of the restart in milliseconds, or empty if the budget is used up
    */
   OptionalLong next(long nowMillis) {
     while (!restarts.isEmpty() && nowMillis - restarts.getFirst() >= WINDOW_MILLIS) {

@@ -62,7 +62,7 @@ final class RunDirectory {
     return root.resolve(name + ".log");
   }
 
-  /** Where nodes have their logs, if no other folder is given: they last as long as the run. */
+  /** The default directory of the nodes' WALs, which is deleted after the run. */
   Path data() {
     return root.resolve("data");
   }

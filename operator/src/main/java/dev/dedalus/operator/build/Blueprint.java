@@ -8,10 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Everything that a protocol's objects are built from.
  *
- * @param owner the protocol: what it owns is deleted with it
- * @param plan recorded when it was accepted, so that another version builds the same from it
- * @param spec how pods look and how clients get in
- * @param platform what the cluster is
+ * @param owner the protocol, with which its objects are deleted
+ * @param plan as recorded when it was accepted, so that every operator version builds the same
+ *     objects
+ * @param spec provides the pod settings and the clients' access
+ * @param platform the properties of the cluster
  * @param move the id of the migration or of the new volumes (see {@code PlanSpec.move}), or null
  */
 public record Blueprint(

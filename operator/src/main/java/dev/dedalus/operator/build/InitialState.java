@@ -15,7 +15,7 @@ import java.util.Objects;
  * state unless a ConfigMap records that all nodes have already received it.
  */
 public final class InitialState {
-  /** An annotation of pods: the backup that they begin with. */
+  /** An annotation of pods with the backup that they start from. */
   public static final String RESTORE = "dedalus.dev/restore";
 
   /** The end of the name of the record that a migration has transferred the state. */
@@ -25,7 +25,7 @@ public final class InitialState {
 
   private InitialState() {}
 
-  /** The pod of a node that waits for those of a backup. */
+  /** Makes a node wait for the state in a backup. */
   static PodTemplateSpec ofBackup(Blueprint blueprint, Restore restore, PodTemplateSpec template) {
     String record = Restore.record(blueprint.protocol(), blueprint.owner().getUid());
     return new PodTemplateSpecBuilder(
@@ -36,19 +36,19 @@ public final class InitialState {
         .build();
   }
 
-  /** The pod of a node that waits for those of the plan before. */
+  /** Makes a node wait for the state of the previous plan. */
   static PodTemplateSpec ofMove(Blueprint blueprint, String move, PodTemplateSpec template) {
     return awaited(move, name(blueprint), template);
   }
 
   private static String name(Blueprint blueprint) {
-    return blueprint.names().plan(blueprint.plan().hash()) + MOVED;
+    return blueprint.planName() + MOVED;
   }
 
   /**
-   * The record that all nodes of a moved plan have had their rows.
+   * Builds the record that all nodes of a migration's target have received their state.
    *
-   * @param owner the plan's object: the record goes with it
+   * @param owner the plan's object, with which the record is deleted
    */
   public static ConfigMap record(Blueprint blueprint, OwnerReference owner) {
     return new ConfigMapBuilder()

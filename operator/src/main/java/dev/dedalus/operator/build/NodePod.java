@@ -5,16 +5,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Which pod a node is.
+ * A physical node and its pod.
  *
  * @param node its physical name
- * @param part that it is a partition of
+ * @param part the part of which the node is a partition
  * @param instance the logical node
  * @param partition its number among the partitions of its part
  * @param pod its name
  */
 public record NodePod(String node, PlannedPart part, int instance, int partition, String pod) {
-  /** All of a plan. */
+  /** Returns the pods of all nodes of a plan. */
   public static List<NodePod> of(Blueprint blueprint) {
     List<NodePod> pods = new ArrayList<>();
     for (PlannedPart part : blueprint.plan().components()) {
@@ -29,7 +29,7 @@ public record NodePod(String node, PlannedPart part, int instance, int partition
     return pods;
   }
 
-  /** Those of nodes that have a log. */
+  /** Returns the pods of the nodes with a WAL. */
   public static List<NodePod> ofLogged(Blueprint blueprint) {
     return of(blueprint).stream().filter(pod -> pod.part().hasLogs()).toList();
   }

@@ -13,16 +13,16 @@ import java.util.List;
 
 /** Builds the StatefulSet of one part of a logical node. A pod's ordinal is its partition. */
 public final class NodeStatefulSet {
-  /** An annotation of pods: the relation that says when they count among the living. */
+  /** An annotation of pods with the relation that says when the node is ready. */
   public static final String READY = "dedalus.dev/ready";
 
-  /** As long as the liveness probe takes to end a process that does not answer. */
+  /** The time that the liveness probe takes to kill an unresponsive process. */
   private static final int SILENT_SECONDS = 30;
 
   private NodeStatefulSet() {}
 
   static StatefulSet of(Blueprint blueprint, PlannedPart part, int instance) {
-    // A name that ends in a hyphen goes on with the ordinal of the pod.
+    // The process appends the pod's ordinal to a name that ends in a hyphen.
     List<String> program =
         new ArrayList<>(
             List.of("dev.dedalus.node.NodeMain", "--node", part.name() + "-" + instance + "-"));
@@ -62,8 +62,8 @@ public final class NodeStatefulSet {
   }
 
   /**
-   * A pod that is not ready may always be evicted, as it has nothing that others lack. So it is
-   * asked every second, and one that is slow to answer stays ready.
+   * An unready pod may always be evicted, because it provides no redundancy. The probe therefore
+   * runs every second, and a pod that answers slowly stays ready.
    */
   private static PodTemplateSpec catchingUp(PodTemplateSpec template, String ready) {
     return new PodTemplateSpecBuilder(template)

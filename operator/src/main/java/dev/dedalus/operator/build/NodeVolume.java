@@ -21,12 +21,12 @@ public final class NodeVolume {
 
   private NodeVolume() {}
 
-  /** Arguments by which a node finds its volume. */
+  /** The arguments that name a node's data directory. */
   static List<String> arguments() {
     return List.of("--data", FOLDER);
   }
 
-  /** The pod with its volume, which its user may write. */
+  /** Mounts the volume, and makes it writable for the pod's user. */
   static PodTemplateSpec mounted(Blueprint blueprint, PodTemplateSpec template) {
     return new PodTemplateSpecBuilder(template)
         .editSpec()
@@ -44,7 +44,7 @@ public final class NodeVolume {
         .build();
   }
 
-  /** The set with a volume for each of its pods. */
+  /** Adds the claim template to a StatefulSet. */
   static StatefulSet claimed(Blueprint blueprint, StatefulSet set) {
     Durability durability = blueprint.spec().durability();
     return new StatefulSetBuilder(set)

@@ -2,9 +2,9 @@ package dev.dedalus.operator.build;
 
 import io.fabric8.kubernetes.api.model.HasMetadata;
 
-/** Names an object of a namespace. */
+/** Identifies an object within a namespace. */
 public record ObjectKey(String kind, String name) {
-  /** Of an object. */
+  /** Returns an object's key. */
   public static ObjectKey of(HasMetadata object) {
     return new ObjectKey(object.getKind(), object.getMetadata().getName());
   }

@@ -7,13 +7,13 @@ import java.util.TreeMap;
 
 /** Labels of a protocol's objects and pods. */
 public record ObjectLabels(String protocol) {
-  /** Says that an object is ours; informers select by it. */
+  /** Marks the objects that the operator manages. */
   public static final String MANAGED_BY = "app.kubernetes.io/managed-by";
 
-  /** Its value. */
+  /** The value of {@link #MANAGED_BY}. */
   public static final String OPERATOR = "dedalus-operator";
 
-  /** What informers select. */
+  /** The label selector of the informers. */
   public static final String SELECTOR = MANAGED_BY + "=" + OPERATOR;
 
   /** The protocol's name. */
@@ -43,13 +43,13 @@ public record ObjectLabels(String protocol) {
   /** The ordinal of the logical node. */
   public static final String INSTANCE = "dedalus.dev/instance";
 
-  /** The move by which a pod takes over from those of another plan. */
+  /** The ID of the migration that created a pod. */
   public static final String MOVE = "dedalus.dev/move";
 
   /** The name of the plan that a StatefulSet belongs to. */
   public static final String PLAN = "dedalus.dev/plan";
 
-  /** By which Kubernetes tells the pods of a StatefulSet from those that it had before a change. */
+  /** The revision of its StatefulSet's template that a pod was created from. Kubernetes sets it. */
   public static final String REVISION = "controller-revision-hash";
 
   /** Whether an object is labeled as part of a plan. */
@@ -57,7 +57,7 @@ public record ObjectLabels(String protocol) {
     return plan.getMetadata().getName().equals(object.getMetadata().getLabels().get(PLAN));
   }
 
-  /** Of every object. */
+  /** The labels of every object. */
   public Map<String, String> ofObject() {
     Map<String, String> labels = new TreeMap<>(ofProtocol());
     labels.put("app.kubernetes.io/name", "dedalus");
@@ -66,29 +66,29 @@ public record ObjectLabels(String protocol) {
     return labels;
   }
 
-  /** What all pods of the protocol have, and no others. */
+  /** Selects all pods of the protocol. */
   Map<String, String> ofProtocol() {
     return Map.of(PROTOCOL, protocol);
   }
 
-  /** What the routers' pods have, and no others. */
+  /** Selects the routers' pods. */
   Map<String, String> ofRouters() {
     return sorted(Map.of(PROTOCOL, protocol, ROLE, "router"));
   }
 
-  /** What the pods of a component have, and no others. */
+  /** Selects the pods of a component. */
   Map<String, String> ofComponent(String component) {
     return sorted(Map.of(PROTOCOL, protocol, ROLE, "node", COMPONENT, value(component)));
   }
 
-  /** What the pods of a part have, and no others. */
+  /** Selects the pods of a part. */
   Map<String, String> ofPart(String component, String part) {
     Map<String, String> labels = new TreeMap<>(ofComponent(component));
     labels.put(PART, value(part));
     return labels;
   }
 
-  /** What the pods of a logical node's part have, and no others. */
+  /** Selects the pods of one part of a logical node. */
   Map<String, String> ofNode(String component, String part, int instance) {
     Map<String, String> labels = new TreeMap<>(ofPart(component, part));
     labels.put(INSTANCE, Integer.toString(instance));
@@ -96,8 +96,8 @@ public record ObjectLabels(String protocol) {
   }
 
   /**
-   * The label of a name. Names of the language may begin or end with an underscore and be long,
-   * labels may not.
+   * Converts a name to a label value. Unlike a name in a program, a label value is short, and
+   * cannot begin or end with an underscore.
    */
   public static String value(String name) {
     return name.matches("[A-Za-z0-9]([A-Za-z0-9_]{0,61}[A-Za-z0-9])?")
@@ -105,7 +105,7 @@ public record ObjectLabels(String protocol) {
         : "x" + new ObjectNames("x").component(name).substring(1) + "x";
   }
 
-  /** In an order that does not change from process to process: objects are compared by hash. */
+  /** Objects are compared by hash, so the order must be the same in every process. */
   private static Map<String, String> sorted(Map<String, String> labels) {
     return new TreeMap<>(labels);
   }

@@ -4,11 +4,11 @@ import dev.dedalus.value.Sha256;
 import java.util.Locale;
 
 /**
- * Names of a protocol's objects: DNS labels of at most 40 characters, so that pods, whose names
- * have an ordinal too, have labels for names as well. A name that does not fit, or that is not
- * unique once it is one, ends in a piece of a hash of what it stands for.
+ * Names of a protocol's objects: DNS labels of at most 40 characters, which leaves room for a pod's
+ * ordinal. A name that is too long, or would be ambiguous as a DNS label, ends in a hash of the
+ * original.
  *
- * @param move by which nodes take over from others, which have names of their own; may be empty
+ * @param move the ID of the migration, which distinguishes the new nodes from the old; may be empty
  * @param keepsPartNames whether the names of StatefulSets shorten the protocol before the part
  */
 public record ObjectNames(String protocol, String move, boolean keepsPartNames) {
@@ -18,12 +18,12 @@ public record ObjectNames(String protocol, String move, boolean keepsPartNames) 
   private static final int MOVE_DIGITS = 4;
   private static final int PART_LENGTH_MAX = 16;
 
-  /** Of what no move has made. */
+  /** Creates the names of a plan that no migration has started. */
   public ObjectNames(String protocol) {
     this(protocol, "", false);
   }
 
-  /** Of a logical node's part: its StatefulSet. */
+  /** Names the StatefulSet of one part of a logical node. */
   public String nodes(String part, int instance) {
     return fitSet(part, instance + (move.isEmpty() ? "" : "-" + moved()));
   }
@@ -32,37 +32,37 @@ public record ObjectNames(String protocol, String move, boolean keepsPartNames) 
     return move.substring(Math.max(0, move.length() - MOVE_DIGITS));
   }
 
-  /** Of the routers' StatefulSet. */
+  /** Names the routers' StatefulSet. */
   public String routerSet() {
     return fitSet("router", move.isEmpty() ? "" : moved());
   }
 
-  /** Of the routers: their disruption budget and policy. */
+  /** Names the routers' disruption budget and NetworkPolicy. */
   public String routers() {
     return fit("router", "");
   }
 
-  /** Of the Service that gives pods their names. */
+  /** Names the headless Service. */
   public String peers() {
     return fit("peers", "");
   }
 
-  /** Of the Service that clients use. */
+  /** Names the Service that clients use. */
   public String clients() {
     return protocol;
   }
 
-  /** Of a component's disruption budget. */
+  /** Names a component's disruption budget. */
   public String component(String component) {
     return fit(component, "nodes");
   }
 
-  /** Of the disruption budget of one partition of a sharded component. */
+  /** Names the disruption budget of one partition of a sharded component. */
   String partition(String component, int partition) {
     return fit(component, "nodes-" + partition);
   }
 
-  /** Of a part's network policy. */
+  /** Names a part's NetworkPolicy. */
   public String part(String part) {
     return fit(part, "part");
   }
@@ -72,7 +72,7 @@ public record ObjectNames(String protocol, String move, boolean keepsPartNames) 
     return fit(kind, end);
   }
 
-  /** Of the account that pods run under. */
+  /** Names the pods' ServiceAccount. */
   public String account() {
     return fit("node", "");
   }
@@ -87,7 +87,7 @@ public record ObjectNames(String protocol, String move, boolean keepsPartNames) 
     return fit("restore", "");
   }
 
-  /** Of a plan and its ConfigMap. */
+  /** Names a plan and its ConfigMap. */
   public String plan(String hash) {
     String name = protocol + "-" + hash.substring(0, PLAN_DIGITS);
     return move.isEmpty() ? name : name + "-" + moved();

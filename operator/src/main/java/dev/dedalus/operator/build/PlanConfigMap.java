@@ -20,24 +20,24 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.zip.GZIPOutputStream;
 
-/** The whole plan for its nodes, packed, with the names under which they find each other. */
+/** Builds the ConfigMap with the compressed plan and the addresses of its nodes and routers. */
 public final class PlanConfigMap {
-  /** What a ConfigMap holds, in bytes; what is packed counts as it was before base64. */
+  /** The capacity of a ConfigMap. Binary data counts with its size before base64. */
   public static final int BYTES_MAX = 1 << 20;
 
-  /** The most bytes of an address beside the name of its part, with all that JSON adds. */
+  /** An upper bound on the JSON of an address, without the name of its part. */
   private static final int ADDRESS_BYTES_MAX = 160;
 
   private PlanConfigMap() {}
 
   /**
-   * The ConfigMap.
+   * Builds the ConfigMap.
    *
-   * @param owner the plan's object: the ConfigMap goes with it
+   * @param owner the plan's object, with which the ConfigMap is deleted
    * @param packed of {@link #pack}
    */
   public static ConfigMap of(Blueprint blueprint, OwnerReference owner, String packed) {
-    String name = blueprint.names().plan(blueprint.plan().hash());
+    String name = blueprint.planName();
     return new ConfigMapBuilder()
         .withMetadata(
             new ObjectMetaBuilder(CommonMetadata.of(blueprint, name))
@@ -60,7 +60,7 @@ public final class PlanConfigMap {
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
   }
 
-  /** How many bytes a plan's ConfigMap has at most, whatever the protocol is called. */
+  /** Returns an upper bound on the size of a plan's ConfigMap, for any protocol name. */
   public static int bytes(PlanContent plan, String packed) {
     int addresses = Access.ROUTERS_MAX * ADDRESS_BYTES_MAX;
     for (PlannedPart part : plan.components()) {
@@ -74,7 +74,7 @@ public final class PlanConfigMap {
   private static String addresses(Blueprint blueprint) {
     ObjectNode addresses = JsonNodeFactory.instance.objectNode();
     NodePod.of(blueprint).forEach(pod -> addresses.put(pod.node(), address(blueprint, pod.pod())));
-    // More than there are now: routers are added without a change of what is mounted in nodes.
+    // Lists all possible routers, so that adding one does not change the nodes' ConfigMap.
     for (int router = 0; router < Access.ROUTERS_MAX; router++) {
       addresses.put("router-" + router, address(blueprint, blueprint.routerSet() + "-" + router));
     }

@@ -5,23 +5,22 @@ import dev.dedalus.crds.resource.PlanSpec;
 import dev.dedalus.crds.resource.PlanSpec.Sizing;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
 
-/** The plan as people see it. */
+/** Builds a {@code DedalusPlan}. */
 public final class PlanObject {
-  /** Annotation: hash of what the plan was last made from; the same inputs need no new search. */
+  /** An annotation with the hash of the planner's inputs. The same inputs need no new search. */
   public static final String INPUTS = "dedalus.dev/inputs";
 
   private PlanObject() {}
 
   /**
-   * The object, without its approval: that is not ours to write.
+   * Builds the object without its approval, which only a user writes.
    *
-   * @param sizing what changes in place; what is as the plan has it is left out
+   * @param sizing the sizes that can change in place; omitted if they equal the plan's
    */
   public static PlanResource of(Blueprint blueprint, Sizing sizing, String inputs) {
     PlanResource plan = new PlanResource();
     plan.setMetadata(
-        new ObjectMetaBuilder(
-                CommonMetadata.of(blueprint, blueprint.names().plan(blueprint.plan().hash())))
+        new ObjectMetaBuilder(CommonMetadata.of(blueprint, blueprint.planName()))
             .addToAnnotations(INPUTS, inputs)
             .build());
     boolean asPlanned = sizing.equals(Sizing.of(blueprint.plan()));

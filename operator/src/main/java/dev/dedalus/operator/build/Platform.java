@@ -5,18 +5,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What differs between clusters.
+ * The properties in which clusters differ.
  *
  * @param openShift whether it is OpenShift. Its policies see the port on which the DNS pods listen,
- *     not that of their Service; and each namespace has a range of user ids, of which pods that
- *     name none get one
- * @param operatorNamespace where the operator runs, which asks pods how they do; empty if it runs
- *     outside
+ *     not that of their Service; and it assigns user IDs from a range for each namespace
+ * @param operatorNamespace the namespace from which the operator polls the pods; empty if it runs
+ *     outside the cluster
  * @param scraper the pods that may read the metrics of nodes and routers
  */
 public record Platform(
     boolean openShift, Optional<String> operatorNamespace, Optional<MetricsScraper> scraper) {
-  /** Any other than OpenShift. */
+  /** Any cluster other than OpenShift. */
   public static final Platform KUBERNETES = new Platform(false, Optional.empty(), Optional.empty());
 
   /** OpenShift. */
@@ -26,7 +25,7 @@ public record Platform(
   private static final int DNS_PODS = 5353;
   private static final long USER = 65532;
 
-  /** The same with the operator in a namespace. */
+  /** Returns a copy with the operator's namespace. */
   public Platform withOperatorIn(Optional<String> namespace) {
     return new Platform(openShift, namespace, scraper);
   }
@@ -36,12 +35,12 @@ public record Platform(
     return new Platform(openShift, operatorNamespace, other);
   }
 
-  /** Where names are looked up. */
+  /** The ports of the cluster's DNS. */
   List<Integer> dnsPorts() {
     return openShift ? List.of(DNS, DNS_PODS) : List.of(DNS);
   }
 
-  /** Whom pods run as; null: whom the cluster says. */
+  /** The user ID of the pods, or null if the cluster assigns it. */
   @Nullable Long user() {
     return openShift ? null : Long.valueOf(USER);
   }

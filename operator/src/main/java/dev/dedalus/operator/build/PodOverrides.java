@@ -19,7 +19,7 @@ final class PodOverrides {
 
   private PodOverrides() {}
 
-  /** Adds it to a template that has an affinity. */
+  /** Adds the settings to a template, which must have an affinity. */
   static void add(PodSettings.PodTemplate settings, PodTemplateSpecBuilder template) {
     template
         .editMetadata()

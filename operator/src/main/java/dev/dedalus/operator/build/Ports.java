@@ -3,7 +3,10 @@ package dev.dedalus.operator.build;
 import dev.dedalus.admin.health.ProcessHealth;
 import dev.dedalus.admin.transfer.TransferProtocol;
 
-/** Ports of nodes and routers: the same in every pod, so that addresses are known beforehand. */
+/**
+ * The ports of nodes and routers. They are the same in every pod, so addresses are known in
+ * advance.
+ */
 public final class Ports {
   /** Where peers connect. */
   public static final int PEERS = 7400;

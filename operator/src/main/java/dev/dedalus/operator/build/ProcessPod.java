@@ -25,11 +25,11 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A pod with one process of ours.
+ * Builds the pod of a node or router.
  *
- * @param labels by which policies, budgets and Services find it
- * @param settings what the spec says of such pods; what stands later wins
- * @param resources what it asks for where the spec says nothing
+ * @param labels the labels that policies, budgets and Services select
+ * @param settings the spec's settings for this pod; later ones take precedence
+ * @param resources the default requests and limits
  */
 record ProcessPod(
     Blueprint blueprint,
@@ -44,7 +44,7 @@ record ProcessPod(
   /**
    * The pod's template.
    *
-   * @param program its main class and arguments; where plan and ports are is added
+   * @param program the main class and its arguments, without those for the plan and the ports
    * @param ports beyond those that every process has
    */
   PodTemplateSpec template(List<String> program, List<ContainerPort> ports) {
@@ -64,7 +64,7 @@ record ProcessPod(
             .addNewVolume()
             .withName("plan")
             .withNewConfigMap()
-            .withName(blueprint.names().plan(blueprint.plan().hash()))
+            .withName(blueprint.planName())
             .endConfigMap()
             .endVolume()
             .endSpec();

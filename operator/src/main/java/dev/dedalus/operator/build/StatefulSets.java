@@ -17,7 +17,7 @@ final class StatefulSets {
   static StatefulSet of(Blueprint blueprint, String name, int pods, PodTemplateSpec template) {
     ObjectMeta head =
         new ObjectMetaBuilder(CommonMetadata.of(blueprint, name))
-            .addToLabels(ObjectLabels.PLAN, blueprint.names().plan(blueprint.plan().hash()))
+            .addToLabels(ObjectLabels.PLAN, blueprint.planName())
             .build();
     return new StatefulSetBuilder()
         .withMetadata(head)
@@ -37,7 +37,7 @@ final class StatefulSets {
         .build();
   }
 
-  /** Ours only: users may change theirs, a selector never changes. */
+  /** A selector is immutable, so it omits the labels that users can change. */
   private static Map<String, String> selector(PodTemplateSpec template) {
     Map<String, String> labels = new TreeMap<>();
     template

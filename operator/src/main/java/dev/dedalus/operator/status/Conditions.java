@@ -9,7 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects conditions; one whose status stays as it was keeps the time of its last change. */
+/** Collects conditions. A condition whose status is unchanged keeps its last transition time. */
 final class Conditions {
   private final List<Condition> before;
   private final long generation;

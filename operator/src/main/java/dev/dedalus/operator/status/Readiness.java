@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * How many of the plan's pods are ready.
  *
- * @param late names of sets that are not as they should be
+ * @param late the names of the StatefulSets that have not settled
  * @param current whether every pod is of the newest revision
  */
 record Readiness(int ready, int wanted, List<String> late, boolean current) {

@@ -13,16 +13,16 @@ import java.util.Set;
 
 /** Decides when to reconcile a protocol again even if no informer reports a change. */
 public final class RequeuePolicy {
-  /** Pods that find no host, refused writes: no informer sees what is in their way. */
+  /** No informer reports the removal of an obstacle to scheduling or to a write. */
   private static final Duration WAITING = Duration.ofSeconds(10);
 
-  /** A plan takes another's place: no informer sees pods that run and wait for their rows. */
+  /** During a migration, no informer reports that the new pods wait for their state. */
   private static final Duration MOVING = Duration.ofSeconds(2);
 
-  /** Objects of others that are in the way. */
+  /** While an object of another owner is in the way. */
   private static final Duration BLOCKED = Duration.ofSeconds(30);
 
-  /** ConfigMaps with programs are other people's, and not watched. */
+  /** ConfigMaps with programs belong to users, so the operator does not watch them. */
   private static final Duration PROGRAM = Duration.ofMinutes(1);
 
   private static final Set<String> OTHERS =

@@ -21,9 +21,9 @@ import java.util.Optional;
  * Everything that a status is computed from.
  *
  * @param before the last status
- * @param generation of the spec that was looked at
- * @param verdict what came of it
- * @param running the plan whose objects are there, of whatever spec
+ * @param generation the generation of the reconciled spec
+ * @param verdict the result of the reconcile
+ * @param running the active plan, which may come from an earlier spec
  * @param proposed name of a plan that may not run yet
  * @param effective values that the spec leaves out, as far as they are known
  * @param goal the goals in short form; empty if the spec is not usable
