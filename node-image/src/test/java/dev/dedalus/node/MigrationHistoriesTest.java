@@ -216,6 +216,7 @@ class MigrationHistoriesTest {
 
   /** After each mistake, accounts have impossible balances or a request has two answers. */
   @Test
+  @Tag("slow-simulation")
   void everyIncorrectMigrationIsDetected() {
     Service service = new Bank();
     PlacementPool placements = new PlacementPool(service.program());
