@@ -55,10 +55,10 @@ class FailoverBenchmark {
     }
 
     String result =
-        "medians of %d ms against %d ms: %s against %s"
-            .formatted(median(ofCurrent), median(ofRelease), ofCurrent, ofRelease);
+        "means of %.0f ms against %.0f ms: %s against %s"
+            .formatted(mean(ofCurrent), mean(ofRelease), ofCurrent, ofRelease);
     System.err.println(result);
-    assertTrue(median(ofCurrent) <= RATIO_MAX * median(ofRelease), result);
+    assertTrue(mean(ofCurrent) <= RATIO_MAX * mean(ofRelease), result);
   }
 
   private static long failoverMillis(HttpClient http, LocalStore store, String server)
@@ -92,7 +92,8 @@ class FailoverBenchmark {
         .build();
   }
 
-  private static long median(List<Long> values) {
-    return values.stream().sorted().toList().get(values.size() / 2);
+  /** The times cluster at multiples of the timers' periods, so a median would jump between them. */
+  private static double mean(List<Long> values) {
+    return values.stream().mapToLong(Long::longValue).average().orElseThrow();
   }
 }
