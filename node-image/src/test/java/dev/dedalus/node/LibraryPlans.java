@@ -39,7 +39,10 @@ public final class LibraryPlans {
 
   /** Returns the plan for a number of pods, without shards. */
   public static Plan planned(String name, int pods) {
-    CheckedProgram program = program(name);
+    return planned(program(name), pods);
+  }
+
+  static Plan planned(CheckedProgram program, int pods) {
     PlanResult result =
         Planner.plan(
             program,

@@ -145,12 +145,16 @@ class MigrationHistoriesTest {
   void aReplicatedServiceEvolves(boolean splits, TestReporter reporter) {
     EvolvingStore store = new EvolvingStore(splits);
     PlacementPool placements = PlacementPool.evolving(store);
-    List<Seeds> runs = VERSION_SEEDS.slow();
-    MigrationEvents fixed = check(store, placements, runs.getFirst(), reporter);
-    var _ = check(store, placements, runs.getLast(), reporter);
+    VERSION_SEEDS.slow().forEach(seeds -> check(store, placements, seeds, reporter));
     assertTrue(
-        fixed.count(MigrationEvents.Event.COMMIT) > 2 * runs.getFirst().count(),
+        LongStream.range(0, WRONG_SEEDS).anyMatch(seed -> commits(store, placements, seed) == 3),
         "no run reached the last version");
+  }
+
+  private static int commits(Service service, PlacementPool placements, long seed) {
+    MigrationEvents events = new MigrationEvents();
+    var _ = checkedHistory(service, placements, events, seed);
+    return events.count(MigrationEvents.Event.COMMIT);
   }
 
   private static void answersAsIfItHadNotMoved(

@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.history.Service;
 import dev.dedalus.history.ShardedService;
 import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.RandomPlacements;
 import dev.dedalus.semantics.CheckedProgram;
@@ -26,7 +27,6 @@ final class PlacementPool {
   private static final int PODS = 12;
   private static final int PARTITIONS_MAX = 3;
 
-  private final String name;
   private final Optional<PlacementPool> larger;
   private final Placement written;
   private final RandomPlacements random;
@@ -35,26 +35,35 @@ final class PlacementPool {
 
   /** Of a program of the library. */
   PlacementPool(String name) {
-    this(name, LibraryPlans.program(name), Optional.empty());
+    this(withLastingAnswers(name), Optional.empty());
+  }
+
+  /**
+   * A quiet round skips to the next timer. Where no heartbeat runs, ten simulated minutes can thus
+   * pass before a client retries, and the program would rightly execute the request again.
+   */
+  private static CheckedProgram withLastingAnswers(String name) {
+    String text = ProgramLibrary.text(name).orElseThrow();
+    return LibraryPlans.program(
+        name, text.replace("const minutes = 10;", "const minutes = 1000000;"));
   }
 
   /** Returns a pool of a state machine on Paxos, in which every migration changes {@code f}. */
   static PlacementPool resizing(String name) {
     CheckedProgram program = LibraryPlans.program(name, Map.of("f", Value.of(2)));
-    PlacementPool larger = new PlacementPool(name, program, Optional.empty());
-    // The planned placement has the default f.
+    PlacementPool larger = new PlacementPool(program, Optional.empty());
+    // The budget of the planned placement is meant for the default f.
     larger.made.put(0, larger.written);
-    return new PlacementPool(name, LibraryPlans.program(name), Optional.of(larger));
+    return new PlacementPool(LibraryPlans.program(name), Optional.of(larger));
   }
 
   /** Returns a pool for the versions of a replicated store. */
   static PlacementPool evolving(EvolvingStore store) {
-    return new PlacementPool(store.program(), store.version(0), Optional.empty());
+    return new PlacementPool(store.version(0), Optional.empty());
   }
 
-  private PlacementPool(String name, CheckedProgram program, Optional<PlacementPool> larger) {
+  private PlacementPool(CheckedProgram program, Optional<PlacementPool> larger) {
     this.larger = larger;
-    this.name = name;
     this.written = Placement.asWritten(program);
     this.random = new RandomPlacements(program);
   }
@@ -95,7 +104,7 @@ final class PlacementPool {
           store.version(
               version, version < released ? new LibraryRevision(3) : LibraryRevision.LATEST);
       int shards = store.splits() ? Math.min(4, 1 << version) : 1;
-      versions.add(new PlacementPool(name, program, Optional.empty()).sharded(shards, choice));
+      versions.add(new PlacementPool(program, Optional.empty()).sharded(shards, choice));
     }
     return versions;
   }
@@ -104,7 +113,7 @@ final class PlacementPool {
   private Placement evolved(EvolvingStore store, int version, SplittableRandom choice) {
     PlacementPool pool =
         versions.computeIfAbsent(
-            version, _ -> new PlacementPool(name, store.version(version), Optional.empty()));
+            version, _ -> new PlacementPool(store.version(version), Optional.empty()));
     if (store.splits()) {
       return pool.sharded(Math.min(4, 1 << version), choice);
     }
@@ -148,7 +157,7 @@ final class PlacementPool {
 
   private Placement make(int number) {
     if (number == 0) {
-      Placement planned = LibraryPlans.planned(name, PODS).placement();
+      Placement planned = LibraryPlans.planned(written.program(), PODS).placement();
       if (planned.gates().isEmpty()) {
         return planned;
       }
