@@ -194,7 +194,9 @@ class QuotaIT {
       running.kill("shelf-0-0");
       running.awaitAgain("shelf-0-0", 1, "stops").orElseThrow();
       assertEquals(value.apply(0), get(client, 0));
-      assertTrue(usedShare(running) < 0.05, running::toString);
+      running.command().await(() -> usedShare(running) > 0, "a measurement");
+      double share = usedShare(running);
+      assertTrue(share < 0.05, share + " of the quota is used");
     }
   }
 

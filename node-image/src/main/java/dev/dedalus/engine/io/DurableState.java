@@ -50,6 +50,7 @@ public final class DurableState implements DurableRowSink {
   private final Preloader preloader;
   private final List<RetentionTracker> loaded = new ArrayList<>();
   private long loadedBytes;
+  private long loadedBytesMax;
   private long deletedBytes;
   private boolean hasUnpropagatedRows;
 
@@ -118,15 +119,29 @@ public final class DurableState implements DurableRowSink {
 
   @Override
   public void row(int relation, boolean comes, WireInput row) throws MalformedFrameException {
+    if (comes && loadedBytesMax > DELETED_BYTES_MIN && loadedBytes < loadedBytesMax / 4) {
+      releaseCapacity();
+    }
     long bytes = (long) row.left() + ROW_OVERHEAD_BYTES;
     rows.get(relation - firstNumber).start(comes, row);
     hasUnpropagatedRows = true;
     loadedBytes = Math.max(0, loadedBytes + (comes ? bytes : -bytes));
+    loadedBytesMax = Math.max(loadedBytesMax, loadedBytes);
     deletedBytes += comes ? 0 : bytes;
     // The log can hold many times more bytes than the state that it leads to.
     if (deletedBytes > Math.max(DELETED_BYTES_MIN, loadedBytes / DELETED_SHARE)) {
       endBatch();
     }
+  }
+
+  /**
+   * Shrinks the tables after a large deletion. The next row would otherwise take the place of the
+   * last deleted one, and keep all space before that place allocated.
+   */
+  private void releaseCapacity() {
+    endBatch();
+    stores.memory().trim();
+    loadedBytesMax = loadedBytes;
   }
 
   @Override

@@ -129,9 +129,14 @@ public final class NodeMemory {
       if (changes >= Capacity.RETAINED) {
         owners.forEach(MemoryOwner::trim);
       } else {
-        lasting.forEach(MemoryOwner::trim);
-        preloaded.forEach(MemoryOwner::trim);
+        trim();
       }
     }
+  }
+
+  /** Releases the excessive capacity of the relations that hold rows between steps. */
+  public void trim() {
+    lasting.forEach(MemoryOwner::trim);
+    preloaded.forEach(MemoryOwner::trim);
   }
 }

@@ -43,6 +43,8 @@ public final class BlobPool {
   private final IntList unreferenced = new IntList();
   private int top = 1;
   private int free;
+  private int sizeAtTrim;
+  private long removalsSinceTrim;
 
   /** Returns the handle of some bytes, adding them if necessary. */
   public int intern(byte[] bytes, int from, int size) {
@@ -101,7 +103,15 @@ public final class BlobPool {
     unreferenced.trim();
     if (allocator.freeBytes() > FREE_BYTES_TOLERATED + allocator.usedBytes() / 4) {
       compact();
+    } else if (hasExcessHandles()) {
+      trimHandles();
     }
+  }
+
+  /** Trimming takes time in proportion to {@code top}, so it waits until much has changed. */
+  private boolean hasExcessHandles() {
+    return Capacity.isExcessive(top, size())
+        && (size() <= sizeAtTrim / 2 || removalsSinceTrim >= top / 2);
   }
 
   /**
@@ -143,6 +153,8 @@ public final class BlobPool {
     }
     resize(Pages.trimmedCapacity(capacity, top));
     chains.trim(top);
+    sizeAtTrim = size();
+    removalsSinceTrim = 0;
   }
 
   private void resize(int handles) {
@@ -275,6 +287,7 @@ public final class BlobPool {
   }
 
   private void free(int handle) {
+    removalsSinceTrim++;
     chains.remove(handle);
     allocator.release(address(handle), length(handle));
     set(handle, LENGTH, -1);

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class BlobPoolTest {
@@ -36,6 +38,23 @@ class BlobPoolTest {
         assertEquals(handle, pool.intern(bytes));
       });
     }
+  }
+
+  /** These blobs are too small for their release to cause a compaction. */
+  @Test
+  void handlesAreReleasedAfterGradualDeletions() {
+    int survivor = add(8);
+    int[] handles = IntStream.range(0, 4 * Capacity.RETAINED).map(_ -> add(8)).toArray();
+    long full = pool.allocatedBytes();
+
+    for (int handle : handles) {
+      release(handle);
+      pool.sweep();
+    }
+
+    assertTrue(pool.allocatedBytes() < full / 2, pool.allocatedBytes() + " of " + full);
+    assertEquals(survivor, pool.intern(Objects.requireNonNull(retained.get(survivor))));
+    assertEquals(survivor + 1, add(8));
   }
 
   @Test
