@@ -41,10 +41,9 @@ public final class BlobPool {
   private int[] firstFields = fields[0];
   private final HashChains chains = new HashChains();
   private final IntList unreferenced = new IntList();
+  private final TrimSchedule trimSchedule = new TrimSchedule();
   private int top = 1;
   private int free;
-  private int sizeAtTrim;
-  private long removalsSinceTrim;
 
   /** Returns the handle of some bytes, adding them if necessary. */
   public int intern(byte[] bytes, int from, int size) {
@@ -103,15 +102,9 @@ public final class BlobPool {
     unreferenced.trim();
     if (allocator.freeBytes() > FREE_BYTES_TOLERATED + allocator.usedBytes() / 4) {
       compact();
-    } else if (hasExcessHandles()) {
+    } else if (trimSchedule.isDue(top, size())) {
       trimHandles();
     }
-  }
-
-  /** Trimming takes time in proportion to {@code top}, so it waits until much has changed. */
-  private boolean hasExcessHandles() {
-    return Capacity.isExcessive(top, size())
-        && (size() <= sizeAtTrim / 2 || removalsSinceTrim >= top / 2);
   }
 
   /**
@@ -153,8 +146,7 @@ public final class BlobPool {
     }
     resize(Pages.trimmedCapacity(capacity, top));
     chains.trim(top);
-    sizeAtTrim = size();
-    removalsSinceTrim = 0;
+    trimSchedule.recordTrim(size());
   }
 
   private void resize(int handles) {
@@ -287,7 +279,7 @@ public final class BlobPool {
   }
 
   private void free(int handle) {
-    removalsSinceTrim++;
+    trimSchedule.recordRemoval();
     chains.remove(handle);
     allocator.release(address(handle), length(handle));
     set(handle, LENGTH, -1);

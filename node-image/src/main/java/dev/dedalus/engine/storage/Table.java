@@ -30,14 +30,10 @@ public final class Table implements StoredRows {
   private final HashChains chains = new HashChains();
   private final AdaptiveHash hasher;
   private final IntList free = new IntList();
+  private final TrimSchedule trimSchedule = new TrimSchedule();
 
   /** Whether a row was hashed since the last {@link #clear}. Most transient tables only append. */
   private boolean hashed;
-
-  /** The number of rows after the last attempt to lower {@link #top}, and the removals since. */
-  private int sizeAtTrim;
-
-  private long removalsSinceTrim;
 
   /** Creates an empty table whose rows have the given number of leaves. */
   public Table(int width) {
@@ -141,7 +137,7 @@ public final class Table implements StoredRows {
   public void remove(int row) {
     chains.remove(row);
     free.add(row);
-    removalsSinceTrim++;
+    trimSchedule.recordRemoval();
   }
 
   /** Removes all rows, in time proportional to their number. */
@@ -202,9 +198,7 @@ public final class Table implements StoredRows {
    * space after the last row can be released.
    */
   public void trim(Index... indexes) {
-    // The scan takes time in proportion to "top", so it is not repeated until much has changed.
-    if (Capacity.isExcessive(top, size())
-        && (size() <= sizeAtTrim / 2 || removalsSinceTrim >= top / 2)) {
+    if (trimSchedule.isDue(top, size())) {
       lowerTop();
     }
     resize(Pages.trimmedCapacity(capacity, top));
@@ -226,7 +220,6 @@ public final class Table implements StoredRows {
     for (int row = unused.previousSetBit(top - 1); row >= 0; row = unused.previousSetBit(row - 1)) {
       free.add(row);
     }
-    sizeAtTrim = size();
-    removalsSinceTrim = 0;
+    trimSchedule.recordTrim(size());
   }
 }
