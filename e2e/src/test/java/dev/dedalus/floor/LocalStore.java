@@ -3,20 +3,23 @@ package dev.dedalus.floor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** A sample that {@code dedalus run} runs with WALs, as separate processes. */
 final class LocalStore implements AutoCloseable {
   private final Processes processes = new Processes();
+  private final Map<String, Long> processIds = new HashMap<>();
   private final Process command;
   private final URI router;
 
@@ -36,7 +39,11 @@ final class LocalStore implements AutoCloseable {
     words.addAll(List.of("--data=" + directory.resolve("data"), manifest.toString()));
     command = processes.start(words, checkout);
     String line = Objects.requireNonNull(command.inputReader().readLine(), sample + " has exited");
-    router = URI.create(new JsonMapper().readTree(line).path("urls").path(0).asText());
+    JsonNode description = new JsonMapper().readTree(line);
+    router = URI.create(description.path("urls").path(0).asText());
+    for (JsonNode member : description.path("processes")) {
+      processIds.put(member.path("name").asText(), member.path("process").asLong());
+    }
   }
 
   /** Starts the sample {@code raft} of a checkout with 16 shards on three servers. */
@@ -52,21 +59,10 @@ final class LocalStore implements AutoCloseable {
 
   /** Sends a signal, such as {@code STOP}, to the process of a node. */
   void signal(String signal, String node) throws IOException, InterruptedException {
-    long process =
-        command.children().filter(child -> hasData(child, node)).findFirst().orElseThrow().pid();
+    long process = Objects.requireNonNull(processIds.get(node), node);
     Process kill =
         Processes.launch(List.of("/bin/sh", "-c", "kill -" + signal + " " + process), Path.of("."));
     assertEquals(0, kill.waitFor());
-  }
-
-  /** {@code ProcessHandle.Info} omits the arguments after a long class path. */
-  private static boolean hasData(ProcessHandle process, String node) {
-    try {
-      return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"))
-          .contains("/" + node + "\0");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /** Lets the store run for some time, and fails if it exits. */

@@ -82,7 +82,7 @@ public final class LibraryVariant {
    */
   static Placement withLastingSessions(String library, boolean smallLimits) {
     Map<String, String> changes = new TreeMap<>(smallLimits ? SMALL_LIMITS : Map.of());
-    changes.put("const minutes = 10;", "const minutes = 1000000;");
+    changes.putAll(RaftVariant.LASTING_REPLIES);
     Map<String, Integer> parameters = smallLimits ? Map.of("retention", 1) : Map.of();
     return check(ProgramLibrary.text(library).orElseThrow(), parameters, MACHINE, changes);
   }
