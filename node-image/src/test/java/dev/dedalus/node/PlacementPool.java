@@ -4,7 +4,6 @@ import dev.dedalus.history.Service;
 import dev.dedalus.history.ShardedService;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.library.ProgramLibrary;
-import dev.dedalus.library.RaftVariant;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.RandomPlacements;
 import dev.dedalus.semantics.CheckedProgram;
@@ -45,10 +44,8 @@ final class PlacementPool {
    */
   private static CheckedProgram withLastingAnswers(String name) {
     String text = ProgramLibrary.text(name).orElseThrow();
-    for (Map.Entry<String, String> change : RaftVariant.LASTING_REPLIES.entrySet()) {
-      text = text.replace(change.getKey(), change.getValue());
-    }
-    return LibraryPlans.program(name, text);
+    return LibraryPlans.program(
+        name, text.replace("const minutes = 10;", "const minutes = 1000000;"));
   }
 
   /** Returns a pool of a state machine on Paxos, in which every migration changes {@code f}. */
