@@ -108,6 +108,7 @@ final class ApplyCommand implements Callable<Integer> {
       AlignedCopy.warn(new RuleChange(now.program(), next.program()), terminal);
       if (output == OutputFormat.text) {
         terminal.print(PlanTable.of(name, next) + "\n");
+        terminal.print("Migrating. The old plan keeps serving while the new processes warm up.\n");
       }
       new NextPlan(next, discard).ask(reach.plan().get());
       LastMigration timeline = await(name, reach.plan().get(), next);
