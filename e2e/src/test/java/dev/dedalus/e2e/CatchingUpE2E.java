@@ -125,6 +125,7 @@ class CatchingUpE2E {
   private void drainAll(Store store) throws Exception {
     fill(store);
     List<String> before = pods(store, "{.metadata.uid}");
+    List<String> names = kubectl("get", "pods", "--output=name").lines().toList();
     for (int node = 1; node <= 3; node++) {
       cluster.kubectl(
           "drain",
@@ -133,6 +134,11 @@ class CatchingUpE2E {
           "--delete-emptydir-data",
           "--timeout=240s");
       cluster.kubectl("uncordon", "node-" + node);
+    }
+    // The operator was evicted too, so the protocol's Ready condition can be out of date.
+    for (String pod : names) {
+      kubectl("wait", "--for=create", pod, "--timeout=240s");
+      kubectl("wait", "--for=condition=Ready", pod, "--timeout=240s");
     }
     assertAllReplacedAndAllThere(store, before);
   }
