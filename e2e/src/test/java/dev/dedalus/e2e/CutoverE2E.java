@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients of {@code raft} during a cutover, without faults and with them. */
-@Tag("slow-cluster-changes")
+@Tag("slow-cluster-cutover")
 @NeedsCluster(nodes = 3)
 class CutoverE2E {
   private static final String NAMESPACE = "cutover";

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Stores are scaled by their manifests alone: every key comes along, and clients are answered. */
-@Tag("slow-cluster-changes")
+@Tag("slow-cluster-migrations")
 @NeedsCluster(nodes = 3)
 class MoveE2E {
   private static final String NAMESPACE = "move";

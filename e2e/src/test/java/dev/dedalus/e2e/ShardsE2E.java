@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * The durable {@code kv} gains shards by a change of {@code maxPods}, and keeps them afterwards.
  */
-@Tag("slow-cluster-changes")
+@Tag("slow-cluster-migrations")
 @NeedsCluster(nodes = 3)
 class ShardsE2E {
   private static final String NAMESPACE = "shards";
