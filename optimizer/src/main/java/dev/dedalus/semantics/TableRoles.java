@@ -13,11 +13,21 @@ public record TableRoles(List<Declaration.TableRole> declarations) {
 
   /** Returns the roles that a component declares, and those that its library revision implies. */
   public static TableRoles of(CheckedProgram program, String component) {
-    List<Declaration.TableRole> roles =
-        new ArrayList<>(program.source().statements(component, Declaration.TableRole.class));
+    return of(
+        program.source().statements(component, Declaration.TableRole.class),
+        program.component(component));
+  }
+
+  /** Like {@link #of(CheckedProgram, String)}, but does not search the program's components. */
+  public static TableRoles of(Declaration.Component written, Component checked) {
+    return of(written.statements(Declaration.TableRole.class), checked);
+  }
+
+  private static TableRoles of(List<Declaration.TableRole> declared, Component component) {
+    List<Declaration.TableRole> roles = new ArrayList<>(declared);
     if (roles.stream().noneMatch(one -> one.role() == Role.POSITION || one.role() == Role.START)) {
       List<String> tables =
-          program.component(component).relations().values().stream()
+          component.relations().values().stream()
               .filter(relation -> relation.table().isPresent())
               .map(Relation::name)
               .toList();

@@ -129,9 +129,17 @@ final class LargePrograms {
         in(
             repeat(RULES, i -> "table t" + i + "(x: int); ")
                 + rules(i -> "t" + i + "(x) :- c(x). ")));
+    texts.put(
+        "renamed tables", in(fill(i -> "table t%d(); renames u%d to t%d; ".formatted(i, i, i))));
+    texts.put("durable tables", in(fill(i -> "table t%d(); durable t%d; ".formatted(i, i))));
+    texts.put(
+        "unknown durable tables", in(fill(i -> "table t%d(); durable u%d; ".formatted(i, i))));
     texts.put("channels", "program p; " + fill(i -> "channel c" + i + "(x: int); "));
     texts.put("requests", "program p; " + fill(i -> "request c" + i + "(id: int) to any x -> r; "));
     texts.put("components", "program p; " + fill(i -> "component c" + i + " { } "));
+    texts.put(
+        "components with tables",
+        "program p; " + fill(i -> "component c" + i + " keeps t { table t(); } "));
     texts.put(
         "requests and components",
         "program p; "

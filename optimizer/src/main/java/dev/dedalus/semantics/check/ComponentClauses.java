@@ -1,6 +1,6 @@
 package dev.dedalus.semantics.check;
 
-import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TableRoles;
 import dev.dedalus.syntax.Declaration;
@@ -50,23 +50,20 @@ final class ComponentClauses {
    * is no such list: the node then restarts blank, and does not mistake a part of its state for the
    * whole.
    */
-  static void warnOfOmissions(CheckedProgram program, DiagnosticCollector report) {
-    for (Declaration declaration : program.source().declarations()) {
-      if (declaration instanceof Declaration.Component component) {
-        List<String> kept = component.keeps().orElse(List.of());
-        List<String> omitted =
-            TableRoles.of(program, component.name()).all().stream()
-                .filter(table -> !kept.contains(table))
-                .toList();
-        if (!kept.isEmpty() && !omitted.isEmpty()) {
-          report.add(
-              DiagnosticCode.NOT_KEPT,
-              component.nameSpan(),
-              "`%s` does not keep `%s`, so a crash can lose acknowledged writes or make replicas diverge"
-                  .formatted(component.name(), String.join("`, `", omitted)),
-              "complete the `keeps` list, or remove it so that the component keeps every table");
-        }
-      }
+  static void warnOfOmissions(
+      Declaration.Component written, Component checked, DiagnosticCollector report) {
+    List<String> kept = written.keeps().orElse(List.of());
+    List<String> omitted =
+        TableRoles.of(written, checked).all().stream()
+            .filter(table -> !kept.contains(table))
+            .toList();
+    if (!kept.isEmpty() && !omitted.isEmpty()) {
+      report.add(
+          DiagnosticCode.NOT_KEPT,
+          written.nameSpan(),
+          "`%s` does not keep `%s`, so a crash can lose acknowledged writes or make replicas diverge"
+              .formatted(written.name(), String.join("`, `", omitted)),
+          "complete the `keeps` list, or remove it so that the component keeps every table");
     }
   }
 

@@ -62,6 +62,7 @@ final class ComponentNames {
         names.relations,
         names.facts,
         names.tables,
+        new TableIndex(component, names.tables),
         names.registers);
   }
 

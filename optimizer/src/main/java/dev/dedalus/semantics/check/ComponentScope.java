@@ -20,6 +20,7 @@ record ComponentScope(
     SortedMap<String, Signature> relations,
     List<Declaration.Fact> facts,
     List<Declaration.Table> tables,
+    TableIndex tableIndex,
     SortedMap<String, Relation.Register> registers) {
   String name() {
     return source.name();

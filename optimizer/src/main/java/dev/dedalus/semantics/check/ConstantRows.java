@@ -86,9 +86,7 @@ final class ConstantRows {
 
   private static Optional<Declaration.Rename> rename(
       ComponentScope component, Declaration.Table table) {
-    return component.statements(Declaration.Rename.class).stream()
-        .filter(rename -> rename.table().equals(table.name()))
-        .findFirst();
+    return component.tableIndex().rename(table.name());
   }
 
   private void row(List<Term> row) {
@@ -134,10 +132,7 @@ final class ConstantRows {
             .flatMap(Declaration.Rename::replacement)
             .map(row -> Row.of(row.stream().map(this::evaluated).toList())),
         defaults,
-        component.statements(Declaration.TableKey.class).stream()
-            .filter(key -> key.table().equals(table.name()))
-            .map(Declaration.TableKey::columns)
-            .findFirst());
+        component.tableIndex().key(table.name()).map(Declaration.TableKey::columns));
   }
 
   private Value evaluated(Term term) {

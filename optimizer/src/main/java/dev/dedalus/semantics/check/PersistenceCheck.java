@@ -73,7 +73,7 @@ final class PersistenceCheck {
   }
 
   private String remedy(String name) {
-    if (component.scope().tables().stream().anyMatch(table -> table.name().equals(name))) {
+    if (component.scope().tableIndex().table(name).isPresent()) {
       return "remove the table's `until` clause and any `:+` rules that derive it";
     }
     boolean local =

@@ -20,13 +20,13 @@ final class TableRoleCheck {
     checkRenames(component, report);
     Set<String> positioned = new HashSet<>();
     List<Declaration.TableRole> roles = component.statements(Declaration.TableRole.class);
+    Set<String> positions = Set.copyOf(new TableRoles(roles).with(Declaration.Role.POSITION));
     boolean hasPosition = roles.stream().anyMatch(one -> one.role() == Declaration.Role.POSITION);
     for (Declaration.TableRole declared : roles) {
       Declaration.Role role = declared.role();
       for (String name : declared.tables()) {
         checkTable(component, declared, name, report);
-        if (role == Declaration.Role.RESIZABLE
-            && !new TableRoles(roles).with(Declaration.Role.POSITION).contains(name)) {
+        if (role == Declaration.Role.RESIZABLE && !positions.contains(name)) {
           report.add(
               DiagnosticCode.TABLE_ROLE,
               declared.span(),
@@ -86,7 +86,7 @@ final class TableRoleCheck {
         continue;
       }
       int arity = table.get().columns().size();
-      if (find(component, rename.former()).isPresent()) {
+      if (component.tableIndex().table(rename.former()).isPresent()) {
         report.add(
             code,
             rename.span(),
@@ -108,10 +108,6 @@ final class TableRoleCheck {
     }
   }
 
-  private static Optional<Declaration.Table> find(ComponentScope component, String name) {
-    return component.tables().stream().filter(one -> one.name().equals(name)).findFirst();
-  }
-
   /** Finds the table that a statement names, and reports an error if there is none. */
   private static Optional<Declaration.Table> require(
       ComponentScope component,
@@ -119,9 +115,12 @@ final class TableRoleCheck {
       DiagnosticCode code,
       Span span,
       DiagnosticCollector report) {
-    Optional<Declaration.Table> table = find(component, name);
+    Optional<Declaration.Table> table = component.tableIndex().table(name);
     if (table.isEmpty()) {
-      List<String> tables = component.tables().stream().map(Declaration.Table::name).toList();
+      List<String> tables =
+          report.isFull()
+              ? List.of()
+              : component.tables().stream().map(Declaration.Table::name).toList();
       report.add(
           code,
           span,

@@ -24,6 +24,7 @@ final class UnusedRelations {
   private final CheckedProgram program;
   private final DiagnosticCollector report;
   private final Set<String> readGlobals = new HashSet<>();
+  private final Set<String> readByTests = new HashSet<>();
   private final Set<String> sentGlobals = new HashSet<>();
 
   UnusedRelations(CheckedProgram program, DiagnosticCollector report) {
@@ -31,17 +32,14 @@ final class UnusedRelations {
     this.report = report;
   }
 
-  void check() {
-    Map<String, Declaration.Component> written = new HashMap<>();
-    for (Declaration declaration : program.source().declarations()) {
-      if (declaration instanceof Declaration.Component component) {
-        written.put(component.name(), component);
-      }
+  void check(Map<String, Declaration.Component> written) {
+    for (Declaration.Test test : program.source().declarations(Declaration.Test.class)) {
+      test.rules().forEach(rule -> use(rule, false, readByTests, new HashSet<>()));
     }
     for (Component component : program.components()) {
       Declaration.Component declaration = written.get(component.name());
       if (declaration != null) {
-        check(component, places(declaration));
+        check(component, declaration);
       }
     }
     for (Declaration declaration : program.source().declarations()) {
@@ -68,10 +66,11 @@ final class UnusedRelations {
     return places;
   }
 
-  private void check(Component component, Map<String, Span> places) {
+  private void check(Component component, Declaration.Component written) {
+    Map<String, Span> places = places(written);
     Set<String> read = testedOf(component);
     component.ready().ifPresent(read::add);
-    read.addAll(TableRoles.of(program, component.name()).with(Declaration.Role.POSITION));
+    read.addAll(TableRoles.of(written, component).with(Declaration.Role.POSITION));
     Set<String> derived = new HashSet<>();
     for (CheckedRule rule : component.rules()) {
       if (rule.written().isPresent()) {
@@ -97,16 +96,10 @@ final class UnusedRelations {
 
   /** The relations of a component that tests read. */
   private Set<String> testedOf(Component component) {
-    Set<String> read = new HashSet<>();
-    for (Declaration declaration : program.source().declarations()) {
-      if (declaration instanceof Declaration.Test test) {
-        test.rules().forEach(rule -> use(rule, false, read, new HashSet<>()));
-      }
-    }
     Set<String> own = new HashSet<>(component.relations().keySet());
     own.removeIf(name ->
-        !read.contains(ObservedRelations.name(component.name(), name))
-            && !read.contains(ObservedRelations.ever(component.name(), name)));
+        !readByTests.contains(ObservedRelations.name(component.name(), name))
+            && !readByTests.contains(ObservedRelations.ever(component.name(), name)));
     return own;
   }
 
