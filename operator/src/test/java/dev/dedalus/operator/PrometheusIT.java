@@ -115,7 +115,10 @@ class PrometheusIT {
 
   private static void assertPoliciesAdmitPrometheus(OperatorFixture fixture) {
     List<NetworkPolicy> policies =
-        fixture.client.resources(NetworkPolicy.class).inNamespace(NAMESPACE).list().getItems();
+        new ArrayList<>(
+            fixture.client.resources(NetworkPolicy.class).inNamespace(NAMESPACE).list().getItems());
+    // This policy only adds the backup Jobs to the clients of the nodes.
+    policies.removeIf(policy -> policy.getMetadata().getName().endsWith("-backup-ingress"));
     assertEquals(2, policies.size());
     for (NetworkPolicy policy : policies) {
       assertEquals(
