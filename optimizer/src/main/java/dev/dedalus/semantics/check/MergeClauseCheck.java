@@ -62,8 +62,7 @@ final class MergeClauseCheck {
   private void table(Declaration.Merge clause) {
     String name = clause.table();
     boolean plain =
-        component.tables().stream()
-            .anyMatch(table -> table.name().equals(name) && table.keep().isEmpty());
+        component.tableIndex().table(name).filter(table -> table.keep().isEmpty()).isPresent();
     boolean durable = component.source().keeps().map(kept -> kept.contains(name)).orElse(true);
     if (!plain || !durable) {
       error(

@@ -21,7 +21,6 @@ final class TableRoleCheck {
     Set<String> positioned = new HashSet<>();
     List<Declaration.TableRole> roles = component.statements(Declaration.TableRole.class);
     Set<String> positions = Set.copyOf(new TableRoles(roles).with(Declaration.Role.POSITION));
-    boolean hasPosition = roles.stream().anyMatch(one -> one.role() == Declaration.Role.POSITION);
     for (Declaration.TableRole declared : roles) {
       Declaration.Role role = declared.role();
       for (String name : declared.tables()) {
@@ -41,7 +40,8 @@ final class TableRoleCheck {
               "name only the table that says how far the replica has applied the log");
         }
       }
-      if (!hasPosition && (role == Declaration.Role.STATE || role == Declaration.Role.TRANSFER)) {
+      if (positions.isEmpty()
+          && (role == Declaration.Role.STATE || role == Declaration.Role.TRANSFER)) {
         report.add(
             DiagnosticCode.TABLE_ROLE,
             declared.span(),
