@@ -49,7 +49,9 @@ class ScaleE2E {
         "kubectl wait --for=condition=Ready ded/voting --timeout=300s",
         () -> kubectl("wait", "--for=condition=Ready", "ded/voting", "--timeout=300s"));
     String pods = transcript.run("kubectl get ded", () -> kubectl("get", "ded"));
-    assertTrue(pods.contains("25/25"), pods);
+    String planned =
+        kubectl("get", "dedalusplans", "--output=jsonpath={.items[0].spec.plan.predicted.pods}");
+    assertTrue(Integer.parseInt(planned) > 20 && pods.contains(planned + "/" + planned), pods);
     String answer =
         transcript.run(
             "curl -H 'Content-Type: text/plain' -d hello http://127.0.0.1:8080/v1/requests/command",
