@@ -34,6 +34,8 @@
     <argLine/>
     <!-- Further JVM options for unit tests. -->
     <test.jvm/>
+    <!-- Whether a module's unit test classes run concurrently. The methods of one class always run in turn. -->
+    <test.concurrent>false</test.concurrent>
     <!-- Of one test; continuous integration allows less. -->
     <test.timeout>2h</test.timeout>
     <!-- The JUnit tags that unit and integration tests must match. Tests tagged slow-* run only in ./build slow. -->
@@ -374,6 +376,15 @@
         <configuration>
           <argLine>-XX:+UseSerialGC ${test.jvm}</argLine>
           <groups>${test.tags}</groups>
+          <!-- The longest classes have @Order and start first, so that none is left to run alone at the end. -->
+          <properties>
+            <configurationParameters>
+              junit.jupiter.execution.parallel.enabled = ${test.concurrent}
+              junit.jupiter.execution.parallel.mode.classes.default = concurrent
+              junit.jupiter.execution.parallel.config.executor-service = WORKER_THREAD_POOL
+              junit.jupiter.testclass.order.default = org.junit.jupiter.api.ClassOrderer$OrderAnnotation
+            </configurationParameters>
+          </properties>
           <excludes>
             <exclude>**/*$*</exclude>
             <exclude>**/*IT.java</exclude>

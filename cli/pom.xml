@@ -10,6 +10,10 @@
   <artifactId>cli</artifactId>
   <description>The dedalus command.</description>
 
+  <properties>
+    <test.concurrent>true</test.concurrent>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.dedalus</groupId>

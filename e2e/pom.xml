@@ -10,6 +10,10 @@
   <artifactId>e2e</artifactId>
   <description>Tests that see every module: architecture, tidiness, whole systems.</description>
 
+  <properties>
+    <test.concurrent>true</test.concurrent>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.dedalus</groupId>

@@ -10,6 +10,10 @@
   <artifactId>optimizer</artifactId>
   <description>Language, step function, analyses, rewrites, planner. No network, no Kubernetes, no threads.</description>
 
+  <properties>
+    <test.concurrent>true</test.concurrent>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.dedalus</groupId>

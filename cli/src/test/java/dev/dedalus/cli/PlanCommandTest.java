@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 
+@Order(1)
 class PlanCommandTest {
   private static final Path FOLDER = Golden.FOLDER.resolve("plan");
   private static final String SMALL = "../crds/samples/voting-small.yaml";

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Checks the dependencies between modules and packages against {@link ProductModule}. A rule that
  * names a package without classes fails, so renaming a package cannot switch a rule off.
  */
+@Order(1)
 class ArchitectureTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()

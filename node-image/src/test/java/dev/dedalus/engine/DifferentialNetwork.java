@@ -1,5 +1,7 @@
 package dev.dedalus.engine;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import dev.dedalus.engine.operators.CogroupOperator;
 import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.evaluate.Message;
@@ -26,14 +28,18 @@ import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Runs every node of a placement on both the compiled engine and the reference evaluator. In each
@@ -278,23 +284,25 @@ final class DifferentialNetwork {
           function.readsClock() && !given.isEmpty() ? clock.addedTo(given) : given;
       StepResult expected = function.step(state, arrivals, batch, fact -> true);
       state = expected.state();
-      String at = node + " step " + steps + " of " + arrivals;
+      Supplier<String> at = () -> node + " step " + steps + " of " + arrivals;
       CompiledNode.Result found;
       try {
         found = compiled.step(arrivals, batch);
       } catch (StepException stricter) {
-        throw new AssertionError("only the compiled engine exceeds a limit at " + at, stricter);
+        throw new AssertionError(
+            "only the compiled engine exceeds a limit at " + at.get(), stricter);
       }
       if (found.ticks() > expected.counts().ticks() + TickLoop.BOOKKEEPING_TICKS) {
-        throw new AssertionError("the compiled engine takes too many ticks at " + at);
+        throw new AssertionError("the compiled engine takes too many ticks at " + at.get());
       }
-      equal(at, sorted(expected.sends()), sorted(found.sends()));
-      equal(at, ordered(expected.standing()), ordered(found.standing()));
-      equal(at, entries(expected.batches()), entries(found.batches()));
+      assertSameElements("messages", at, expected.sends(), found.sends());
+      assertSameElements("timers", at, expected.standing(), found.standing());
+      assertEquals(entries(expected.batches()), entries(found.batches()), at);
       for (String relation : relations) {
-        equal(relation + " at " + at, rows(state.rows(relation)), rows(compiled.rows(relation)));
+        assertSameElements(relation, at, state.rows(relation), compiled.rows(relation));
       }
-      equal("what is kept at " + at, kept.expected(state), kept.facts());
+      Set<Fact> logged = kept.facts();
+      assertSameElements("durable rows", at, kept.expected(state, logged), logged);
       steps++;
       messages += expected.sends().size();
       expected.sends().forEach(DifferentialNetwork.this::send);
@@ -310,27 +318,27 @@ final class DifferentialNetwork {
     }
 
     private static List<List<String>> entries(List<StepBatch> batches) {
-      return batches.stream()
-          .map(batch -> batch.entries().stream().map(StepBatch.Entry::toString).sorted().toList())
-          .toList();
+      return batches.stream().map(batch -> sorted(batch.entries())).toList();
     }
 
-    private static List<String> rows(List<Row> rows) {
-      return rows.stream().map(Row::toString).sorted().toList();
-    }
-
-    private static List<String> ordered(List<TimerRowChange> changes) {
-      return changes.stream().map(TimerRowChange::toString).sorted().toList();
-    }
-
-    private static List<String> sorted(List<Message> sends) {
-      return sends.stream().map(Message::toString).sorted(Comparator.naturalOrder()).toList();
-    }
-
-    private static void equal(String at, Object expected, Object found) {
-      if (!expected.equals(found)) {
-        throw new AssertionError(at + "\nreference: " + expected + "\ncompiled:  " + found);
+    /** Ignores the order, but not duplicates. */
+    private static <T> void assertSameElements(
+        String what, Supplier<String> at, Collection<T> expected, Collection<T> found) {
+      if (!counts(expected).equals(counts(found))) {
+        throw new AssertionError(
+            "%s at %s\nreference: %s\ncompiled:  %s"
+                .formatted(what, at.get(), sorted(expected), sorted(found)));
       }
+    }
+
+    private static <T> Map<T, Integer> counts(Collection<T> elements) {
+      Map<T, Integer> counts = HashMap.newHashMap(elements.size());
+      elements.forEach(element -> counts.merge(element, 1, Integer::sum));
+      return counts;
+    }
+
+    private static List<String> sorted(Collection<?> elements) {
+      return elements.stream().map(Object::toString).sorted().toList();
     }
   }
 

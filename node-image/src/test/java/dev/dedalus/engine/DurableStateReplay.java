@@ -129,9 +129,8 @@ final class DurableStateReplay {
    * What the reference evaluator says is kept. Of a register it carries all that stands for the
    * next tick; what it holds then is enough.
    */
-  Set<Fact> expected(NodeState state) {
+  Set<Fact> expected(NodeState state, Set<Fact> found) {
     Set<Fact> facts = new HashSet<>();
-    Set<Fact> found = facts();
     var carried = state.carried();
     for (LoggedRelation of : relations) {
       String name = of.relation().name();

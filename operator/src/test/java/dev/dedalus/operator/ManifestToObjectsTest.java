@@ -10,6 +10,7 @@ import dev.dedalus.operator.build.ObjectKey;
 import dev.dedalus.operator.decide.ReconcileAction;
 import java.io.IOException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,8 +26,15 @@ class ManifestToObjectsTest {
         program: {library: quorum-write}
       """;
 
-  static List<String> samples() throws IOException {
-    return Samples.all();
+  static List<String> samples() {
+    return Samples.representative();
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.dedalus.operator.Samples#all")
+  @Tag("slow-rewrites")
+  void allSamples(String sample) throws IOException {
+    aSampleBecomesReadyWithThePlannedPods(sample);
   }
 
   @Test
@@ -71,7 +79,7 @@ class ManifestToObjectsTest {
 
   @ParameterizedTest
   @MethodSource("samples")
-  void everySampleBecomesReadyWithThePlannedPods(String sample) throws IOException {
+  void aSampleBecomesReadyWithThePlannedPods(String sample) throws IOException {
     InMemoryProtocol protocol = new InMemoryProtocol(Samples.text(sample));
     ReconcileAction.Apply action = protocol.deploy();
     protocol.makeReady();

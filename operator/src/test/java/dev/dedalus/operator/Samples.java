@@ -20,8 +20,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** The sample manifests, and the validated specs and plans that the operator derives. */
@@ -35,6 +37,7 @@ public final class Samples {
 
   private static final KubernetesSerialization YAML = new KubernetesSerialization();
   private static final String UID = "00000000-0000-0000-0000-000000000001";
+  private static final Map<String, Validated.Valid> VALIDATED = new ConcurrentHashMap<>();
 
   private Samples() {}
 
@@ -48,6 +51,22 @@ public final class Samples {
           .sorted()
           .toList();
     }
+  }
+
+  /** Returns the samples of tier 1. The slow group {@code rewrites} plans all of them. */
+  public static List<String> representative() {
+    return List.of(
+        "benchmark-hash-set",
+        "benchmark-twopc",
+        "chain",
+        "kv-secure",
+        "quorum-write",
+        "tickets",
+        "trial",
+        "twopc",
+        "voting",
+        "voting-relay",
+        "voting-small");
   }
 
   /** A sample's text. */
@@ -64,8 +83,12 @@ public final class Samples {
     return protocol;
   }
 
-  /** Validates a manifest that must be valid. */
+  /** Validates a manifest that must be valid, once per JVM. */
   public static Validated.Valid valid(String text) {
+    return VALIDATED.computeIfAbsent(text, Samples::validate);
+  }
+
+  private static Validated.Valid validate(String text) {
     Fetched fetched =
         new Fetched(
             resource(text), new ProgramText.InSpec(), List.of(), List.of(), List.of(), List.of());

@@ -11,6 +11,7 @@ import dev.dedalus.plan.explain.RefusalGroup;
 import dev.dedalus.syntax.Span;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -18,12 +19,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 
 class ExplanationPageTest {
   private static final Pattern ADDRESS = Pattern.compile("(?:https?:)?//[a-z][^\"\\s]*");
+  private static final List<Rendered> PAGES = new ArrayList<>();
+
+  private record Rendered(ExplainedPlan plan, Document page) {}
+
+  @BeforeAll
+  static void renderAll() throws Exception {
+    for (ExplainedPlan plan : Explained.all()) {
+      PAGES.add(new Rendered(plan, parsed(page(plan))));
+    }
+  }
 
   private static String page(ExplainedPlan plan) {
     return ExplanationPage.of(plan, new TreeMap<>(), List.of());
@@ -36,8 +48,9 @@ class ExplanationPageTest {
 
   @Test
   void eachBoxLeadsToWhatIsSaidOfIt() throws Exception {
-    for (ExplainedPlan plan : Explained.all()) {
-      Document page = parsed(page(plan));
+    for (Rendered rendered : PAGES) {
+      ExplainedPlan plan = rendered.plan();
+      Document page = rendered.page();
       Set<String> sections =
           Explained.elements(page, "section").stream()
               .map(section -> "#" + section.getAttribute("id"))
@@ -50,8 +63,9 @@ class ExplanationPageTest {
 
   @Test
   void everyRuleAndRefusalIsThere() throws Exception {
-    for (ExplainedPlan plan : Explained.all()) {
-      String text = parsed(page(plan)).getDocumentElement().getTextContent();
+    for (Rendered rendered : PAGES) {
+      ExplainedPlan plan = rendered.plan();
+      String text = rendered.page().getDocumentElement().getTextContent();
       for (RefusalGroup group : plan.obstacles()) {
         assertTrue(text.contains(group.reason().replace("`", "")), group.reason());
       }

@@ -6,11 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.ProgramText;
+import dev.dedalus.plan.Programs;
 import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.LibraryFiles;
-import dev.dedalus.semantics.check.Checker;
-import dev.dedalus.syntax.Parser;
 import dev.dedalus.value.Sha256;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,12 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Released revisions never change, and their durable state fits the latest revision. */
 class LibraryRevisionsTest {
   private static CheckedProgram program(String name, LibraryRevision text, LibraryRevision files) {
-    return Checker.check(
-            Parser.parse(name, ProgramLibrary.text(name, text).orElseThrow())
-                .program()
-                .orElseThrow(),
-            Map.of(),
-            new LibraryFiles(files))
+    return Programs.checkOnce(ProgramLibrary.text(name, text).orElseThrow(), Map.of(), files)
         .program()
         .orElseThrow();
   }

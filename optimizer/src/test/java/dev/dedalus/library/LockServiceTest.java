@@ -38,7 +38,7 @@ class LockServiceTest {
   void allSeeds() {
     for (Seeds seeds : SEEDS.slow()) {
       aLockIsHeldByOneUntilItIsReleased(seeds);
-      aLockEndsByItself(seeds);
+      aLockEndsByItself(PaxosPlacements.compiled("lock"), seeds);
       ofManyOneGetsIt(seeds);
     }
   }
@@ -72,11 +72,11 @@ class LockServiceTest {
    */
   @Test
   void aLockEndsByItself() {
-    aLockEndsByItself(SEEDS.quick());
+    aLockEndsByItself(PaxosPlacements.compiled("lock").subList(0, 1), SEEDS.quick());
   }
 
-  private void aLockEndsByItself(Seeds seeds) {
-    for (StepFunctionCache functions : PaxosPlacements.compiled("lock")) {
+  private void aLockEndsByItself(List<StepFunctionCache> placements, Seeds seeds) {
+    for (StepFunctionCache functions : placements) {
       for (long seed : seeds) {
         PaxosCluster cluster = PaxosCluster.contested(functions, seed);
         RetryingClient service = cluster.session(1);

@@ -6,10 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.CheckResult;
-import dev.dedalus.semantics.check.Checker;
-import dev.dedalus.syntax.Parser;
 import dev.dedalus.value.Value;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +21,7 @@ class PaxosResizeTest {
   private static final String KV = ProgramLibrary.text("kv").orElseThrow();
 
   private static DurableSchema schema(String text, int f, LibraryRevision revision) {
-    CheckResult checked =
-        Checker.check(
-            Parser.parse("test", text).program().orElseThrow(),
-            Map.of("f", Value.of(f)),
-            new LibraryFiles(revision));
+    CheckResult checked = Programs.checkOnce(text, Map.of("f", Value.of(f)), revision);
     return DurableSchema.of(
         Placement.asWritten(
             checked

@@ -1,5 +1,6 @@
 package dev.dedalus.plan;
 
+import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.plan.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
@@ -19,13 +20,28 @@ public final class Programs {
   public static final String TWO_PHASES = ProgramLibrary.text("benchmark/twopc").orElseThrow();
 
   /** Checked programs are immutable, so all test classes share them. */
-  private static final Map<String, CheckedProgram> LIBRARY = new ConcurrentHashMap<>();
+  private static final Map<Source, CheckResult> CHECKED = new ConcurrentHashMap<>();
+
+  private record Source(String text, Map<String, Value> parameters, LibraryRevision revision) {}
 
   private Programs() {}
 
+  /** Checks a program once per JVM. Use it for large programs that many tests need. */
+  public static CheckResult checkOnce(
+      String text, Map<String, Value> parameters, LibraryRevision revision) {
+    return CHECKED.computeIfAbsent(
+        new Source(text, parameters, revision),
+        _ ->
+            Checker.check(
+                Parser.parse("test.ded", text).program().orElseThrow(),
+                parameters,
+                new LibraryFiles(revision)));
+  }
+
   /** A program of the library, with the defaults of its parameters. */
   public static CheckedProgram library(String name) {
-    return LIBRARY.computeIfAbsent(name, key -> checked(ProgramLibrary.text(key).orElseThrow()));
+    String text = ProgramLibrary.text(name).orElseThrow();
+    return checkOnce(text, Map.of(), LibraryRevision.LATEST).program().orElseThrow();
   }
 
   /**

@@ -9,14 +9,12 @@ import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.ProgramText;
+import dev.dedalus.plan.Programs;
 import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.CheckResult;
-import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
-import dev.dedalus.syntax.Parser;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import java.util.List;
@@ -48,10 +46,7 @@ class LogDeclarationsTest {
       "log position done; log start oldest; log transfer loading; log state total;";
 
   private static CheckResult check(String text, Map<String, Value> parameters, int revision) {
-    return Checker.check(
-        Parser.parse("test.ded", text).program().orElseThrow(),
-        parameters,
-        new LibraryFiles(new LibraryRevision(revision)));
+    return Programs.checkOnce(text, parameters, new LibraryRevision(revision));
   }
 
   private static CheckedProgram program(String text, Map<String, Value> parameters) {

@@ -1,5 +1,8 @@
 package dev.dedalus.engine.storage;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -50,7 +53,7 @@ class IndexTest {
         table.clear();
         numbers.clear();
       }
-      rows.forEach(this::check);
+      checkAllRows();
       rows.retainAll(numbers.keySet());
       assertEquals(
           numbers.values().stream().sorted().toList(),
@@ -84,11 +87,11 @@ class IndexTest {
         numbers.put(row, table.add());
         rows.add(row);
       }
-      rows.forEach(this::check);
+      checkAllRows();
       index.clear();
       table.clear();
       numbers.clear();
-      rows.forEach(this::check);
+      checkAllRows();
       rows.clear();
     }
   }
@@ -138,7 +141,24 @@ class IndexTest {
     return row;
   }
 
+  private void checkAllRows() {
+    Map<List<Long>, List<Integer>> byKey = numbersByKey();
+    rows.forEach(row -> check(row, byKey));
+  }
+
+  private Map<List<Long>, List<Integer>> numbersByKey() {
+    return numbers.entrySet().stream()
+        .sorted(Map.Entry.comparingByValue())
+        .collect(
+            groupingBy(
+                each -> each.getKey().subList(1, 3), mapping(Map.Entry::getValue, toList())));
+  }
+
   private void check(List<Long> row) {
+    check(row, numbersByKey());
+  }
+
+  private void check(List<Long> row, Map<List<Long>, List<Integer>> byKey) {
     Arrays.setAll(table.key, row::get);
     assertEquals(numbers.getOrDefault(row, Table.NONE), table.find());
     assertEquals(numbers.size(), table.size());
@@ -148,11 +168,6 @@ class IndexTest {
       found.add(at);
     }
     assertEquals(
-        numbers.entrySet().stream()
-            .filter(each -> each.getKey().subList(1, 3).equals(row.subList(1, 3)))
-            .map(Map.Entry::getValue)
-            .sorted()
-            .toList(),
-        found.stream().sorted().toList());
+        byKey.getOrDefault(row.subList(1, 3), List.of()), found.stream().sorted().toList());
   }
 }

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -63,8 +64,16 @@ class DesiredObjectsTest {
               tolerations: [{key: edge, effect: NoExecute, tolerationSeconds: 5}]
       """;
 
-  static List<String> samples() throws IOException {
-    return Samples.all();
+  static List<String> samples() {
+    return Samples.representative();
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.dedalus.operator.Samples#all")
+  @Tag("slow-rewrites")
+  void allSamples(String sample) throws IOException {
+    areAsManyPodsAsPlanned(sample);
+    haveNamesOfTheirOwnThatFit(sample);
   }
 
   @ParameterizedTest

@@ -13,6 +13,7 @@ import dev.dedalus.operator.Samples;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -27,8 +28,15 @@ class PlanContentsTest {
       spec: {program: {library: %s}, durability: {mode: %s}}
       """;
 
-  static List<String> samples() throws IOException {
-    return Samples.all();
+  static List<String> samples() {
+    return Samples.representative();
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.dedalus.operator.Samples#all")
+  @Tag("slow-rewrites")
+  void allSamples(String sample) throws IOException {
+    partitionsHaveKeysAndPartsOfOneComponentAreConnected(sample);
   }
 
   @Test
