@@ -1,5 +1,6 @@
 package dev.dedalus.e2e;
 
+import dev.dedalus.testcluster.TestClusterException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -109,6 +110,14 @@ class SamplesE2E {
             List.of(new Call("command", "{\"payload\":\"aGk=\"}", "\"committed\""))));
   }
 
+  /** Returns all samples, or those that {@code -Dsamples=kv,raft} names. */
+  static List<Sample> selectedSamples() {
+    String names = System.getProperty("samples");
+    return samples().stream()
+        .filter(sample -> names == null || List.of(names.split(",", -1)).contains(sample.name()))
+        .toList();
+  }
+
   private static List<Call> lock() {
     return List.of(
         new Call("acquire", "{\"lock\":\"l\",\"seconds\":600}", "\"acquired\""),
@@ -132,12 +141,12 @@ class SamplesE2E {
   }
 
   @ParameterizedTest
-  @MethodSource("samples")
+  @MethodSource("selectedSamples")
   void answers(Sample sample) throws Exception {
     String file = Repository.ROOT.resolve("crds/samples/" + sample.name() + ".yaml").toString();
     String resource = "ded/" + sample.name();
     kubectl("apply", "--filename", file);
-    kubectl("wait", "--for=condition=Ready", resource, "--timeout=290s");
+    awaitReady(resource);
     String plan = "{.status.conditions[?(@.type==\"PlanAccepted\")].reason}";
     assertEquals("Certified", kubectl("get", resource, "--output=jsonpath=" + plan));
     try (PortForward router = PortForward.open(cluster, NAMESPACE, sample.name(), 8080)) {
@@ -145,6 +154,20 @@ class SamplesE2E {
         String answer = router.postFields("/v1/requests/" + call.request(), call.fields());
         assertTrue(answer.contains(call.answer()), call + ": " + answer);
       }
+    }
+  }
+
+  private void awaitReady(String resource) {
+    try {
+      kubectl("wait", "--for=condition=Ready", resource, "--timeout=290s");
+    } catch (TestClusterException notReady) {
+      throw new AssertionError(
+          String.join(
+              "\n",
+              kubectl("get", resource, "--output=jsonpath={.status}"),
+              kubectl("get", "pods", "--output=wide"),
+              kubectl("get", "events", "--field-selector=type=Warning")),
+          notReady);
     }
   }
 
