@@ -1,11 +1,11 @@
 package dev.dedalus.e2e;
 
-import dev.dedalus.testcluster.TestClusterException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
+import dev.dedalus.testcluster.TestClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,6 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -142,8 +143,8 @@ class SamplesE2E {
 
   @ParameterizedTest
   @MethodSource("selectedSamples")
-  void answers(Sample sample) throws Exception {
-    String file = Repository.ROOT.resolve("crds/samples/" + sample.name() + ".yaml").toString();
+  void answers(Sample sample, @TempDir Path directory) throws Exception {
+    String file = Files.writeString(directory.resolve("sample.yaml"), manifest(sample)).toString();
     String resource = "ded/" + sample.name();
     kubectl("apply", "--filename", file);
     awaitReady(resource);
@@ -155,6 +156,17 @@ class SamplesE2E {
         assertTrue(answer.contains(call.answer()), call + ": " + answer);
       }
     }
+  }
+
+  /**
+   * Returns the text of a sample, but with a smaller budget for {@code kv-sharded}. Starting its 24
+   * JVMs and compiling their code occupies both cores of a small test machine for over four
+   * minutes. {@link ScaleE2E} starts 24 pods of a simpler program.
+   */
+  private static String manifest(Sample sample) throws IOException {
+    String text =
+        Files.readString(Repository.ROOT.resolve("crds/samples/" + sample.name() + ".yaml"));
+    return sample.name().equals("kv-sharded") ? text.replace("maxPods: 24", "maxPods: 16") : text;
   }
 
   private void awaitReady(String resource) {
