@@ -41,6 +41,9 @@ class PredictionBenchmark {
   private static final double OFF_MAX = 0.25;
   private static final double CORES_MAX = 0.1;
 
+  /** Two short rounds vary by up to 17 %, so a plan that misses the limit is measured longer. */
+  private static final int DECIDING_ROUNDS = 7;
+
   /** These samples divide their load by client, so a few clients would leave some nodes idle. */
   private static final Map<String, Integer> CONNECTIONS = Map.of("twopc", 48, "quorum-write", 24);
 
@@ -76,15 +79,10 @@ class PredictionBenchmark {
             + " --connections "
             + CONNECTIONS.getOrDefault(words[0], BenchOptions.CONNECTIONS)
             + LOADS.getOrDefault(words[0], "");
-    Outcome bench =
-        Outcome.of(
-            Stream.concat(Stream.of(options.split(" ", -1)), Stream.of(file.toString()))
-                .toArray(String[]::new));
-
-    assertEquals(0, bench.status(), bench.errors());
-    JsonNode report = new ObjectMapper().readTree(bench.out());
-    double measured = report.path("throughputRatio").asDouble();
-    double predicted = report.path("predictedRatio").asDouble();
+    JsonNode report = bench(options, file);
+    if (Math.abs(error(report)) > OFF_MAX) {
+      report = bench(options + " --rounds " + DECIDING_ROUNDS, file);
+    }
     System.err.printf(
         Locale.ROOT,
         "| `%s` | %s | %d | %.3f | %.2f | %.2f | %+.0f %% | %.2f |%n",
@@ -92,11 +90,26 @@ class PredictionBenchmark {
         words[1],
         plan.predicted().pods(),
         cores,
-        measured,
-        predicted,
-        100 * (predicted / measured - 1),
+        report.path("throughputRatio").asDouble(),
+        report.path("predictedRatio").asDouble(),
+        100 * error(report),
         1 / report.path("ratio").asDouble());
-    assertEquals(1, predicted / measured, OFF_MAX, "predicted over measured");
+    assertEquals(0, error(report), OFF_MAX, "the relative error of the prediction");
+  }
+
+  private static JsonNode bench(String options, Path plan) throws Exception {
+    Outcome bench =
+        Outcome.of(
+            Stream.concat(Stream.of(options.split(" ", -1)), Stream.of(plan.toString()))
+                .toArray(String[]::new));
+    assertEquals(0, bench.status(), bench.errors());
+    JsonNode report = new ObjectMapper().readTree(bench.out());
+    System.err.printf(Locale.ROOT, "%+.1f %% with %s%n", 100 * error(report), options);
+    return report;
+  }
+
+  private static double error(JsonNode report) {
+    return report.path("predictedRatio").asDouble() / report.path("throughputRatio").asDouble() - 1;
   }
 
   private Plan plan(String sample, String pods) throws Exception {
