@@ -26,10 +26,6 @@ class ManifestToObjectsTest {
         program: {library: quorum-write}
       """;
 
-  static List<String> samples() {
-    return Samples.representative();
-  }
-
   @ParameterizedTest
   @MethodSource("dev.dedalus.operator.Samples#all")
   @Tag("slow-rewrites")
@@ -78,7 +74,7 @@ class ManifestToObjectsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("samples")
+  @MethodSource("dev.dedalus.operator.Samples#representative")
   void aSampleBecomesReadyWithThePlannedPods(String sample) throws IOException {
     InMemoryProtocol protocol = new InMemoryProtocol(Samples.text(sample));
     ReconcileAction.Apply action = protocol.deploy();

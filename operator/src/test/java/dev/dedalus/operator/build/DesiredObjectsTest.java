@@ -64,10 +64,6 @@ class DesiredObjectsTest {
               tolerations: [{key: edge, effect: NoExecute, tolerationSeconds: 5}]
       """;
 
-  static List<String> samples() {
-    return Samples.representative();
-  }
-
   @ParameterizedTest
   @MethodSource("dev.dedalus.operator.Samples#all")
   @Tag("slow-rewrites")
@@ -77,7 +73,7 @@ class DesiredObjectsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("samples")
+  @MethodSource("dev.dedalus.operator.Samples#representative")
   void areAsManyPodsAsPlanned(String sample) throws IOException {
     Blueprint blueprint = Samples.blueprint(Samples.text(sample));
     int pods = sets(blueprint).stream().mapToInt(set -> set.getSpec().getReplicas()).sum();
@@ -85,7 +81,7 @@ class DesiredObjectsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("samples")
+  @MethodSource("dev.dedalus.operator.Samples#representative")
   void haveNamesOfTheirOwnThatFit(String sample) throws IOException {
     Set<String> names = new HashSet<>();
     for (HasMetadata object : DesiredObjects.of(Samples.blueprint(Samples.text(sample)))) {

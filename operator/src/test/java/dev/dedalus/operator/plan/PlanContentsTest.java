@@ -28,10 +28,6 @@ class PlanContentsTest {
       spec: {program: {library: %s}, durability: {mode: %s}}
       """;
 
-  static List<String> samples() {
-    return Samples.representative();
-  }
-
   @ParameterizedTest
   @MethodSource("dev.dedalus.operator.Samples#all")
   @Tag("slow-rewrites")
@@ -77,7 +73,7 @@ class PlanContentsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("samples")
+  @MethodSource("dev.dedalus.operator.Samples#representative")
   void partitionsHaveKeysAndPartsOfOneComponentAreConnected(String sample) throws IOException {
     PlanContent plan = Samples.blueprint(Samples.text(sample)).plan();
     for (PlannedPart part : plan.components()) {
