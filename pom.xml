@@ -468,6 +468,19 @@
       </build>
     </profile>
     <profile>
+      <!-- -Dtier=2 adds the unit tests that are too long for tier 1. -->
+      <id>tier-2</id>
+      <activation>
+        <property>
+          <name>tier</name>
+          <value>2</value>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>none() | tier-2</test.tags>
+      </properties>
+    </profile>
+    <profile>
       <!-- Skips the unit tests. -->
       <id>tested</id>
       <build>

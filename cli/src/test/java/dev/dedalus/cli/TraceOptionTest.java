@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -102,6 +103,7 @@ class TraceOptionTest {
   }
 
   @Test
+  @Tag("tier-2")
   void followsRowsThroughTheGatesAndPartitionsOfAPlan() throws IOException {
     String steps = "../crds/samples/steps/kv-acceptors-steps.json";
     String manifest =

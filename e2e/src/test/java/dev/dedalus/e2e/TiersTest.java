@@ -32,7 +32,7 @@ class TiersTest {
     assertEquals(
         List.of(),
         METHODS.stream().filter(method -> tier(method).isEmpty()).toList(),
-        "name the class *Test, *IT or *E2E, and use only the tag of a matching group in e2e/slow");
+        "name the class *Test, *IT or *E2E, and use only the tag tier-2 or that of a slow group");
     METHODS.stream()
         .collect(groupingBy(method -> tier(method).orElseThrow(), TreeMap::new, counting()))
         .forEach((tier, count) -> System.err.printf("%5d test methods: %s%n", count, tier));
@@ -70,6 +70,7 @@ class TiersTest {
     assertEquals(Optional.empty(), tier(new TestMethod("RunIT", "m", Set.of("slow-unknown"))));
     assertEquals(Optional.empty(), tier(new TestMethod("RunTest", "m", Set.of("slow-kills"))));
     assertEquals(Optional.empty(), tier(new TestMethod("RunTest", "m", Set.of("smoke"))));
+    assertEquals(Optional.empty(), tier(new TestMethod("RunIT", "m", Set.of("tier-2"))));
   }
 
   private static Optional<String> tier(TestMethod method) {
@@ -80,6 +81,7 @@ class TiersTest {
     }
     return switch (suffix + "/" + tags) {
       case "Test/", "IT/smoke" -> Optional.of("./build test");
+      case "Test/tier-2" -> Optional.of("./build test -Dtier=2");
       case "IT/" -> Optional.of("./build integration");
       case "E2E/" -> Optional.of("./build e2e");
       case "Benchmark/" -> Optional.of("benchmarks");

@@ -50,6 +50,7 @@ class CompiledLibraryTest {
 
   @ParameterizedTest
   @MethodSource("programs")
+  @Tag("tier-2")
   void sendsTheSame(String name) {
     compare(Placement.asWritten(program(name)), SEEDS.quick());
   }
@@ -57,6 +58,7 @@ class CompiledLibraryTest {
   /** Parts and partitions, some of them at gates. */
   @ParameterizedTest
   @MethodSource("rewrittenPrograms")
+  @Tag("tier-2")
   void sendsTheSameInParts(Rewritten program) throws Exception {
     compare(rewrite(program.name(), program.steps()), SEEDS.quick());
   }

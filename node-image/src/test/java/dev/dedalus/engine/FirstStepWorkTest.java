@@ -14,6 +14,7 @@ import dev.dedalus.wal.ChangeBuffer;
 import dev.dedalus.wal.DurableRowSink;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +50,7 @@ class FirstStepWorkTest {
     "twopc, coordinator, answered digests lows",
     "twopc, participant, balances"
   })
+  @Tag("tier-2")
   void libraryPrograms(String program, String component, String relations) throws Exception {
     Placement placement = TwinNode.placement(ProgramLibrary.text(program).orElseThrow());
     assertEquals(

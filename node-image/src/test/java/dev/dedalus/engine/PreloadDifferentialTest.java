@@ -24,6 +24,7 @@ class PreloadDifferentialTest {
   private static final int RESTARTS = 10;
 
   @Test
+  @Tag("tier-2")
   void randomPrograms() {
     compare(SEEDS.quick());
   }

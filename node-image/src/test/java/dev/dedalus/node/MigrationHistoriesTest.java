@@ -64,11 +64,12 @@ class MigrationHistoriesTest {
 
   @ParameterizedTest
   @MethodSource("services")
+  @Tag("tier-2")
   void answersAsIfItHadNotMoved(Service service, TestReporter reporter) {
     answersAsIfItHadNotMoved(service, SEEDS.quick(), reporter);
   }
 
-  /** Tier 1 splits only {@code chain}, whose runs are the shortest. */
+  /** Tier 2 splits only {@code chain}, whose runs are the shortest. */
   @ParameterizedTest
   @EnumSource
   @Tag("slow-simulation")

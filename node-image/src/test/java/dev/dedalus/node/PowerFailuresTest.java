@@ -37,12 +37,14 @@ class PowerFailuresTest {
 
   @ParameterizedTest
   @FieldSource("WRITTEN")
+  @Tag("tier-2")
   void asWritten(String name) throws Exception {
     survive(LibraryPlans.written(name).placement(), SEEDS.quick());
   }
 
   @ParameterizedTest
   @FieldSource("PLANNED")
+  @Tag("tier-2")
   void asPlanned(String name) throws Exception {
     survive(LibraryPlans.planned(name, PODS).placement(), SEEDS.quick());
   }
@@ -52,7 +54,7 @@ class PowerFailuresTest {
   void allSeeds() throws Exception {
     assumeTrue(
         System.getProperty("power.crashes") == null,
-        "-Dpower.crashes is set, and the untagged tests run those crashes");
+        "-Dpower.crashes is set, and the quick tests run those crashes");
     List<Placement> placements = new ArrayList<>();
     WRITTEN.forEach(name -> placements.add(LibraryPlans.written(name).placement()));
     PLANNED.forEach(name -> placements.add(LibraryPlans.planned(name, PODS).placement()));

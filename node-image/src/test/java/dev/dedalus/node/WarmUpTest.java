@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ class WarmUpTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"raft", "kv", "store"})
+  @Tag("tier-2")
   void theLastShardsOfAStoreElectALeaderAndAnswer(String name) throws IOException {
     Placement placement = Placement.asWritten(LibraryPlans.program(name)).withShards(4);
     for (var component : placement.program().components()) {
@@ -41,6 +43,7 @@ class WarmUpTest {
   }
 
   @Test
+  @Tag("tier-2")
   void messagesPassGatesAndPartitions() throws IOException {
     Placement placement = LibraryPlans.planned("benchmark/paxos", 20).placement();
     assertFalse(placement.gates().isEmpty());

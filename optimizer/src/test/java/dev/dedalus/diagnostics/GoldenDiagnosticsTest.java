@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -55,6 +56,7 @@ class GoldenDiagnosticsTest {
   }
 
   @Test
+  @Tag("tier-2")
   void everyCodeHasAProgram() throws IOException {
     Set<DiagnosticCode> missing = EnumSet.allOf(DiagnosticCode.class);
     for (String name : names()) {

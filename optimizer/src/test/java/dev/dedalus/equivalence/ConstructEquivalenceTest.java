@@ -50,6 +50,7 @@ class ConstructEquivalenceTest {
   private long unknown;
 
   @Test
+  @Tag("tier-2")
   void clientsSeeNothingNew(TestReporter reporter) {
     clientsSeeNothingNew(SEEDS.quick(), reporter);
   }

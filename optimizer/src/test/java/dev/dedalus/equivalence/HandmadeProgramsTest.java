@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -110,6 +111,7 @@ class HandmadeProgramsTest {
   }
 
   @Test
+  @Tag("tier-2")
   void rulesOfTwoKeysThatSendTheSameAtTheStart() {
     assertGoesWrong(
         "S1",

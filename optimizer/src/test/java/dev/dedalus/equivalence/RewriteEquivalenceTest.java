@@ -29,7 +29,7 @@ import org.junit.jupiter.api.TestReporter;
  */
 @Order(1)
 class RewriteEquivalenceTest {
-  /** The seeds of tier 1 are picked so that together they reach all {@link #VERDICTS}. */
+  /** The seeds of tier 2 are picked so that together they reach all {@link #VERDICTS}. */
   private static final TestSeeds SEEDS =
       TestSeeds.of("rewrite", 70, 210)
           .withQuickSeeds(77, 82, 102, 133, 182, 241, 247)
@@ -111,6 +111,7 @@ class RewriteEquivalenceTest {
   private long sampled;
 
   @Test
+  @Tag("tier-2")
   void clientsSeeNothingNew(TestReporter reporter) {
     clientsSeeNothingNew(SEEDS.quick(), reporter);
   }

@@ -59,6 +59,7 @@ class AcceptorRestartsTest {
 
   @ParameterizedTest
   @MethodSource("dev.dedalus.library.WrongService#ofAcceptors")
+  @Tag("tier-2")
   void aWrongAcceptorIsFound(WrongService wrong) {
     StepFunctionCache functions = new StepFunctionCache(wrong.placement());
     assertTrue(

@@ -70,6 +70,7 @@ class ServiceHistoriesTest {
   private long crashes;
 
   @Test
+  @Tag("tier-2")
   void oneMachineCouldHaveAnsweredSo(TestReporter reporter) {
     oneMachineCouldHaveAnsweredSo(List.of(PaxosService.KV), SEEDS.quick(), reporter);
   }
@@ -115,6 +116,7 @@ class ServiceHistoriesTest {
 
   @ParameterizedTest
   @MethodSource("dev.dedalus.library.WrongService#all")
+  @Tag("tier-2")
   void aWrongServiceIsFound(WrongService wrong) {
     assertWrong(wrong.placement(), wrong.service(), wrong.firstSeed());
   }

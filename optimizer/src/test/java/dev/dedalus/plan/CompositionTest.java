@@ -50,6 +50,7 @@ class CompositionTest {
   private long open;
 
   @Test
+  @Tag("tier-2")
   void staysCertifiedAndAnswersAlike(TestReporter reporter) {
     staysCertifiedAndAnswersAlike(Programs.quicklyRewritten(), SEEDS.quick(), reporter);
   }

@@ -10,10 +10,12 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class PlanTextTest {
   @Test
+  @Tag("tier-2")
   void withoutStepsItIsTheProgram() {
     for (String name : ProgramLibrary.names()) {
       Plan plan = Programs.plan(name, Goals.NONE);

@@ -55,6 +55,7 @@ class WrittenNodesTest {
   private long sends;
 
   @Test
+  @Tag("tier-2")
   void doWhatTheyDoAsWritten(TestReporter reporter) {
     doWhatTheyDoAsWritten(Programs.quicklyRewritten(), SEEDS.quick(), reporter);
   }

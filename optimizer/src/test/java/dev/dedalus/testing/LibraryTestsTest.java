@@ -30,6 +30,7 @@ class LibraryTestsTest {
 
   @ParameterizedTest
   @MethodSource("names")
+  @Tag("tier-2")
   void allHold(String name) {
     allHold(name, SEEDS.quick());
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -290,6 +291,7 @@ class TestRunnerTest {
   }
 
   @Test
+  @Tag("tier-2")
   void aNodeThatStopsFailsTheTest() {
     assertEquals(
         "a node failed: row limit exceeded: `n` gained more than 1,000,000 rows in one tick. Bound the"

@@ -250,6 +250,7 @@ class DerivationsTest {
   }
 
   @Test
+  @Tag("tier-2")
   void rowsSurviveSplitsAndRulesNameTheirIncludedFile() {
     String kv = ProgramLibrary.text("kv").orElseThrow();
     String withOneTest =

@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,6 +71,7 @@ class DataDirectoryTest {
   }
 
   @Test
+  @Tag("tier-2")
   void theFencesOfAnUncommittedCutoverAreRemovedUnlessTheNodeRuns() throws Exception {
     Plan plan = plan();
     DataDirectory data = new DataDirectory(folder);

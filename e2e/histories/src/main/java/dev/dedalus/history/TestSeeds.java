@@ -13,11 +13,11 @@ import java.util.stream.LongStream;
  * Chooses the seeds of a randomized test for each test tier.
  *
  * <p>A test class declares one constant, such as {@code TestSeeds.of("rewrite", 0,
- * 200).withQuickCount(5)}. An untagged test method runs {@link #quick()}, and a method tagged with
- * a slow group runs each element of {@link #slow()} through the same code.
+ * 200).withQuickCount(5)}. A quick test, in tier 1 or 2, runs {@link #quick()}, and a method tagged
+ * with a slow group runs each element of {@link #slow()} through the same code.
  *
  * <p>The system properties {@code NAME.first} and {@code NAME.seeds} select another range for the
- * untagged test. The slow test is then skipped, so that no range runs twice.
+ * quick test. The slow test is then skipped, so that no range runs twice.
  */
 public final class TestSeeds {
   private static final int DATED_COUNT = 3;
@@ -43,8 +43,8 @@ public final class TestSeeds {
   }
 
   /**
-   * Defines a test's fixed range. By default tier 1 runs its first seed, and the slow test adds
-   * three seeds derived from the date.
+   * Defines a test's fixed range. By default the quick test runs its first seed, and the slow test
+   * adds three seeds derived from the date.
    *
    * @param name the prefix of the system properties
    */
@@ -53,12 +53,12 @@ public final class TestSeeds {
         name + ".first", name + ".seeds", range(first, count), List.of(first), DATED_COUNT);
   }
 
-  /** Makes tier 1 run this many seeds from the start of the fixed range. */
+  /** Makes the quick test run this many seeds from the start of the fixed range. */
   public TestSeeds withQuickCount(int count) {
     return new TestSeeds(firstProperty, countProperty, full, full.subList(0, count), datedCount);
   }
 
-  /** Makes tier 1 run hand-picked seeds. */
+  /** Makes the quick test run hand-picked seeds. */
   public TestSeeds withQuickSeeds(long... seeds) {
     List<Long> picked = LongStream.of(seeds).boxed().toList();
     return new TestSeeds(firstProperty, countProperty, full, picked, datedCount);
@@ -74,7 +74,7 @@ public final class TestSeeds {
     return new TestSeeds(firstProperty, property, full, quick, datedCount);
   }
 
-  /** Returns the seeds of the untagged test: a few fixed ones, or those the properties select. */
+  /** Returns the seeds of the quick test: a few fixed ones, or those the properties select. */
   public Seeds quick() {
     return quick(System.getProperties());
   }
@@ -111,7 +111,7 @@ public final class TestSeeds {
   List<Seeds> slow(Properties properties, LocalDate date) {
     assumeFalse(
         isOverridden(properties),
-        "-D%s or -D%s is set, and the untagged test runs that range"
+        "-D%s or -D%s is set, and the quick test runs that range"
             .formatted(firstProperty, countProperty));
     long first = Long.parseLong(date.format(DateTimeFormatter.BASIC_ISO_DATE)) * SEEDS_PER_DAY;
     return List.of(new Seeds(full, true, true), new Seeds(range(first, datedCount), false, false));

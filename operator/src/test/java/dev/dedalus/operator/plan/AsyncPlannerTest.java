@@ -18,6 +18,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class AsyncPlannerTest {
@@ -84,6 +85,7 @@ class AsyncPlannerTest {
 
   /** Each request makes a node count to 900,000: measuring it takes minutes. */
   @Test
+  @Tag("tier-2")
   void aProgramThatIsTooMuchToPlanDoesNotHoldUpTheNext() throws InterruptedException {
     CountDownLatch answers = new CountDownLatch(2);
     try (ExecutorService thread = Executors.newSingleThreadExecutor()) {

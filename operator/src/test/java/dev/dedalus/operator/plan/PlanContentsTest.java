@@ -74,6 +74,7 @@ class PlanContentsTest {
 
   @ParameterizedTest
   @MethodSource("dev.dedalus.operator.Samples#representative")
+  @Tag("tier-2")
   void partitionsHaveKeysAndPartsOfOneComponentAreConnected(String sample) throws IOException {
     PlanContent plan = Samples.blueprint(Samples.text(sample)).plan();
     for (PlannedPart part : plan.components()) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LimitDiagnosisTest {
@@ -37,6 +38,7 @@ class LimitDiagnosisTest {
   }
 
   @Test
+  @Tag("tier-2")
   void namesALargerBudgetForAPlanThatUsesAllItsPods() {
     // Voting needs more partitions, and Paxos needs further rewrites.
     for (Plan plan :

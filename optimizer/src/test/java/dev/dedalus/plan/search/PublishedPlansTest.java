@@ -30,6 +30,7 @@ class PublishedPlansTest {
     "benchmark/pbft, pbft-published-steps.json",
     "kv, kv-acceptors-steps.json"
   })
+  @Tag("tier-2")
   void findsAsMuchOnAsManyPods(String name, String steps) {
     CheckedProgram program = Programs.library(name).ephemeral();
     Workload workload = Workload.equalShares(program);
