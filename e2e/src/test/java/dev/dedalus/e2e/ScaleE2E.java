@@ -3,14 +3,18 @@ package dev.dedalus.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.management.OperatingSystemMXBean;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +24,8 @@ import org.junit.jupiter.api.Test;
 @NeedsCluster(nodes = 3)
 class ScaleE2E {
   private static final String NAMESPACE = "scale";
+  private static final double BUSY_CPU_LOAD = 0.75;
+  private static final int BUSY_SECONDS_MAX = 60;
 
   private final TestCluster cluster;
 
@@ -52,6 +58,7 @@ class ScaleE2E {
     String planned =
         kubectl("get", "dedalusplans", "--output=jsonpath={.items[0].spec.plan.predicted.pods}");
     assertTrue(Integer.parseInt(planned) > 20 && pods.contains(planned + "/" + planned), pods);
+    awaitSpareCpu();
     String answer =
         transcript.run(
             "curl -H 'Content-Type: text/plain' -d hello http://127.0.0.1:8080/v1/requests/command",
@@ -62,6 +69,24 @@ class ScaleE2E {
             });
     assertTrue(answer.contains("\"reply\":\"committed\""), answer);
     transcript.write(Path.of("target/scale.txt"));
+  }
+
+  /**
+   * Waits until the pods have finished starting. Their JIT compilers occupy all cores of a small
+   * test machine for several seconds after Ready, which can use up a request's timeout.
+   */
+  private static void awaitSpareCpu() {
+    var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    var _ = system.getCpuLoad(); // Each call reports the load since the previous one.
+    for (int seconds = 1; seconds <= BUSY_SECONDS_MAX; seconds++) {
+      LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+      double load = system.getCpuLoad();
+      System.err.printf("CPU load %d s after Ready: %.2f%n", seconds, load);
+      if (load < BUSY_CPU_LOAD) {
+        return;
+      }
+    }
+    throw new AssertionError("the machine is still busy, although the protocol has no requests");
   }
 
   /** Five replicas that may share no machine, and three machines. */
