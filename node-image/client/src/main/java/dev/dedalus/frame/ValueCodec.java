@@ -15,6 +15,7 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -35,6 +36,12 @@ public sealed interface ValueCodec {
 
   /** Passes over a value of this type, checked as {@link #read} checks it. */
   void pass(WireInput in) throws MalformedFrameException;
+
+  /**
+   * Compares two encoded values that {@link #pass} has validated, in the order of {@link
+   * Value#compareTo}. If they are equal, both inputs are positioned after them.
+   */
+  int compare(WireInput left, WireInput right) throws MalformedFrameException;
 
   /** The codec of a type. */
   static ValueCodec of(Type type, NodeCodec nodes) {
@@ -75,6 +82,11 @@ public sealed interface ValueCodec {
     public void pass(WireInput in) {
       in.skip(Long.BYTES);
     }
+
+    @Override
+    public int compare(WireInput left, WireInput right) {
+      return Long.compare(left.readLongLe(), right.readLongLe());
+    }
   }
 
   /** One byte, 0 or 1. */
@@ -97,6 +109,11 @@ public sealed interface ValueCodec {
     @Override
     public void pass(WireInput in) throws MalformedFrameException {
       check(in.readUnsignedByte());
+    }
+
+    @Override
+    public int compare(WireInput left, WireInput right) {
+      return Integer.compare(left.readUnsignedByte(), right.readUnsignedByte());
     }
 
     private static boolean check(int read) throws MalformedFrameException {
@@ -136,6 +153,11 @@ public sealed interface ValueCodec {
       if (!isAscii(in.array(), start, length)) {
         check(Unpooled.wrappedBuffer(in.array(), start, length), 0, length);
       }
+    }
+
+    @Override
+    public int compare(WireInput left, WireInput right) throws MalformedFrameException {
+      return compareBytes(left, right);
     }
 
     private static void check(ByteBuf in, int start, int length) throws MalformedFrameException {
@@ -178,6 +200,11 @@ public sealed interface ValueCodec {
     public void pass(WireInput in) throws MalformedFrameException {
       in.skip(length(in));
     }
+
+    @Override
+    public int compare(WireInput left, WireInput right) throws MalformedFrameException {
+      return compareBytes(left, right);
+    }
   }
 
   /** Component and ordinal. */
@@ -199,7 +226,16 @@ public sealed interface ValueCodec {
 
     @Override
     public void pass(WireInput in) throws MalformedFrameException {
-      var unused = nodes.node(in.readUnsignedShortLe(), in.readIntLe());
+      var unused = node(in);
+    }
+
+    @Override
+    public int compare(WireInput left, WireInput right) throws MalformedFrameException {
+      return node(left).compareTo(node(right));
+    }
+
+    private NodeValue node(WireInput in) throws MalformedFrameException {
+      return nodes.node(in.readUnsignedShortLe(), in.readIntLe());
     }
   }
 
@@ -225,6 +261,12 @@ public sealed interface ValueCodec {
     @Override
     public void pass(WireInput in) {
       in.skip(2 * Long.BYTES);
+    }
+
+    @Override
+    public int compare(WireInput left, WireInput right) {
+      int high = Long.compareUnsigned(left.readLong(), right.readLong());
+      return high != 0 ? high : Long.compareUnsigned(left.readLong(), right.readLong());
     }
   }
 
@@ -261,6 +303,15 @@ public sealed interface ValueCodec {
         elements.get(i).pass(in);
       }
     }
+
+    @Override
+    public int compare(WireInput left, WireInput right) throws MalformedFrameException {
+      int order = 0;
+      for (int i = 0; order == 0 && i < elements.size(); i++) {
+        order = elements.get(i).compare(left, right);
+      }
+      return order;
+    }
   }
 
   /** The number of elements (4 bytes), then the elements, in canonical order, each once. */
@@ -286,20 +337,53 @@ public sealed interface ValueCodec {
       for (int i = 0; i < count; i++) {
         Value next = element.read(in);
         if (i > 0 && values.get(i - 1).compareTo(next) >= 0) {
-          throw new MalformedFrameException("a set is not in canonical order");
+          throw unordered();
         }
         values.add(next);
       }
       return new SetValue(values);
     }
 
-    /** Its elements are compared, so they are read. */
     @Override
     public void pass(WireInput in) throws MalformedFrameException {
-      ByteBuf rest = Unpooled.wrappedBuffer(in.array(), in.position(), in.left());
-      var unused = read(rest);
-      in.skip(rest.readerIndex());
+      int count = length(in);
+      WireInput previous = new WireInput(in.array(), 0, 0);
+      WireInput current = new WireInput(in.array(), 0, 0);
+      for (int i = 0; i < count; i++) {
+        int start = in.position();
+        element.pass(in);
+        current.between(start, in.position());
+        if (i > 0 && element.compare(previous, current) >= 0) {
+          throw unordered();
+        }
+        previous.between(start, in.position());
+      }
     }
+
+    @Override
+    public int compare(WireInput left, WireInput right) throws MalformedFrameException {
+      int leftCount = length(left);
+      int rightCount = length(right);
+      int order = 0;
+      for (int i = 0; order == 0 && i < Math.min(leftCount, rightCount); i++) {
+        order = element.compare(left, right);
+      }
+      return order != 0 ? order : Integer.compare(leftCount, rightCount);
+    }
+
+    private static MalformedFrameException unordered() {
+      return new MalformedFrameException("a set is not in canonical order");
+    }
+  }
+
+  /** Compares two byte strings, each preceded by its length, and skips them. */
+  private static int compareBytes(WireInput left, WireInput right) throws MalformedFrameException {
+    int leftStart = left.position() + Integer.BYTES;
+    int rightStart = right.position() + Integer.BYTES;
+    left.skip(length(left));
+    right.skip(length(right));
+    return Arrays.compareUnsigned(
+        left.array(), leftStart, left.position(), right.array(), rightStart, right.position());
   }
 
   /** A length or count; every element takes a byte or more, so it cannot exceed what is left. */
