@@ -41,7 +41,7 @@ class PredictionBenchmark {
   private static final double OFF_MAX = 0.25;
   private static final double CORES_MAX = 0.1;
 
-  /** Two short rounds vary by up to 17 %, so a plan that misses the limit is measured longer. */
+  /** Two short rounds vary by up to 28 %, so a plan that misses the limit is measured longer. */
   private static final int DECIDING_ROUNDS = 7;
 
   /** These samples divide their load by client, so a few clients would leave some nodes idle. */
