@@ -13,7 +13,7 @@ public record LibraryRevision(int number) {
   public static final LibraryRevision FIRST = new LibraryRevision(1);
 
   /** The revision with which new protocols start. */
-  public static final LibraryRevision LATEST = new LibraryRevision(4);
+  public static final LibraryRevision LATEST = new LibraryRevision(5);
 
   /** Whether this build contains the revision. */
   public boolean isKnown() {

@@ -149,7 +149,7 @@ class ShardFloorTest {
     String kv = "program: {library: kv, libraryRevision: %d}, goals: {maxPods: 24}";
     protocol.edit(manifest(kv.formatted(1)));
     String remark = remark(protocol.deploy());
-    assertTrue(remark.contains("would scale") && remark.contains("libraryRevision to 4"), remark);
+    assertTrue(remark.contains("would scale") && remark.contains("libraryRevision to 5"), remark);
 
     protocol.edit(manifest(kv.formatted(3)));
     ReconcileAction.Apply adopted = protocol.migrate();
