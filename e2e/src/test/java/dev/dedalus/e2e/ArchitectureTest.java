@@ -79,11 +79,19 @@ class ArchitectureTest {
         in("dev.dedalus.certificate.."),
         in(
             "dev.dedalus.semantics.replicated..",
+            "dev.dedalus.semantics.compat..",
             "dev.dedalus.analysis..",
             "dev.dedalus.rewrite..",
             "dev.dedalus.evaluate..",
             "dev.dedalus.cost..",
             "dev.dedalus.plan.."));
+  }
+
+  @Test
+  void theOneNodeModelSharesNoCodeWithTheExpansion() {
+    forbid(
+        in("dev.dedalus.testing.service.."),
+        in("dev.dedalus.semantics.replicated..", "dev.dedalus.semantics.compat.."));
   }
 
   @Test

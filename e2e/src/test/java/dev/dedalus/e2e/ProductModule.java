@@ -17,6 +17,7 @@ enum ProductModule {
       "syntax library function",
       "semantics",
       "semantics.replicated",
+      "semantics.compat",
       "certificate.sharding semantics.check placement convert evaluate.ir",
       "evaluate analysis certificate",
       "evaluate.sim rewrite",

@@ -55,13 +55,17 @@ public final class ProgramLibrary {
           "lib/raft/failures.ded",
           "lib/raft/joining.ded",
           "lib/raft/machine.ded",
+          "lib/raft/reads.ded",
           "lib/raft/replication.ded",
           "lib/raft/requests.ded",
           "lib/raft/server.ded",
+          "lib/raft/service.ded",
           "lib/raft/snapshots.ded",
           "lib/raft/starting.ded",
           "lib/raft/time.ded",
-          "lib/raft/unkeyed.ded");
+          "lib/raft/timed.ded",
+          "lib/raft/unkeyed.ded",
+          "lib/raft/untimed.ded");
 
   /** The revision that added each program that the first revision lacks. */
   private static final Map<String, Integer> ADDED_IN =
@@ -70,6 +74,14 @@ public final class ProgramLibrary {
   /** The revision that added each folder of files that the first revision lacks. */
   private static final Map<String, Integer> FOLDER_ADDED_IN =
       Map.of("lib/paxos/reads/", 3, "lib/raft/", 4);
+
+  /** The revision that added each file that is newer than its folder. */
+  private static final Map<String, Integer> FILE_ADDED_IN =
+      Map.of(
+          "lib/raft/reads.ded", 5,
+          "lib/raft/service.ded", 5,
+          "lib/raft/timed.ded", 5,
+          "lib/raft/untimed.ded", 5);
 
   private ProgramLibrary() {}
 
@@ -110,7 +122,8 @@ public final class ProgramLibrary {
   /** Returns the text of such a file in a revision, or empty if there is none of this name. */
   public static Optional<String> file(String name, LibraryRevision revision) {
     String folder = name.substring(0, name.lastIndexOf('/') + 1);
-    return FILES.contains(name) && FOLDER_ADDED_IN.getOrDefault(folder, 0) <= revision.number()
+    int added = FILE_ADDED_IN.getOrDefault(name, FOLDER_ADDED_IN.getOrDefault(folder, 0));
+    return FILES.contains(name) && added <= revision.number()
         ? Optional.of(read(name, revision))
         : Optional.empty();
   }

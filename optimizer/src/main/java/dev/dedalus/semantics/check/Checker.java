@@ -7,6 +7,7 @@ import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.semantics.compat.Revision4Expansion;
 import dev.dedalus.semantics.replicated.CollectedReplies;
 import dev.dedalus.semantics.replicated.Expansion;
 import dev.dedalus.semantics.replicated.OneNodeForm;
@@ -131,8 +132,7 @@ public final class Checker {
       ReplicatedService service, int survives, IncludedTexts files, DiagnosticCollector report) {
     IncludedTexts library = files.equals(IncludedTexts.NONE) ? new LibraryFiles() : files;
     Span place = ServiceRestrictions.replicated(service.source()).orElseThrow().nameSpan();
-    if (!(library.find(service.source().file(), Expansion.SERVER)
-        instanceof IncludedTexts.Present)) {
+    if (!has(library, service, Expansion.SERVER)) {
       report.add(
           DiagnosticCode.UNKNOWN_FILE,
           place,
@@ -141,8 +141,13 @@ public final class Checker {
       return Optional.empty();
     }
     DiagnosticCollector limits = new DiagnosticCollector();
+    // The files select the generator, so the two always belong to the same revision.
+    Optional<ParsedProgram> generated =
+        has(library, service, Expansion.SERVICE)
+            ? Expansion.of(service, survives)
+            : Revision4Expansion.of(service, survives);
     Optional<ParsedProgram> whole =
-        Expansion.of(service, survives)
+        generated
             .map(program -> Inclusion.expand(program, library, limits))
             .filter(program ->
                 !limits.hasErrors()
@@ -159,6 +164,10 @@ public final class Checker {
     CheckResult checked = new Checker(whole.get()).run(service.typed().parameters(), false);
     report.addAll(checked.diagnostics());
     return checked.program();
+  }
+
+  private static boolean has(IncludedTexts library, ReplicatedService service, String file) {
+    return library.find(service.source().file(), file) instanceof IncludedTexts.Present;
   }
 
   private static ConstantEvaluation constants(CheckedProgram program, DiagnosticCollector report) {

@@ -3,6 +3,7 @@ package dev.dedalus.semantics.replicated;
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Function;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -30,22 +30,25 @@ import java.util.stream.IntStream;
  *
  * {@code before} has all items that do not depend on the call or on a later one.
  */
-final class GuardedCalls {
+public final class GuardedCalls {
+
+  /** The rank of a read whose function has thrown an exception. */
+  public static final int THROWN_RANK = -1;
 
   private final CheckedProgram program;
-  private final GeneratedText out;
+  private final GeneratedRules out;
   private final List<BodyItem> waiting = new ArrayList<>();
   private final List<BodyItem> before = new ArrayList<>();
   private final Set<String> bound = new HashSet<>();
   private int results;
 
-  private GuardedCalls(CheckedProgram program, GeneratedText out) {
+  private GuardedCalls(CheckedProgram program, GeneratedRules out) {
     this.program = program;
     this.out = out;
   }
 
   /** Returns the rules that take the place of a read's rule. */
-  static List<Rule> of(Rule rule, CheckedProgram program, GeneratedText out) {
+  public static List<Rule> of(Rule rule, CheckedProgram program, GeneratedRules out) {
     return new GuardedCalls(program, out).guard(rule);
   }
 
@@ -125,8 +128,7 @@ final class GuardedCalls {
     body.add(literal(Names.PREFIX + "reader", List.of(RuleCopies.READ, any, any, any), span));
     String fails = declare(FunctionRegistry.THROWS, call.relation(), List.of(Type.Basic.BOOL));
     body.add(literal(fails, columns, span));
-    List<Term> told =
-        List.of(RuleCopies.READ, new Term.Constant(Value.of(ReplyRules.THROWN_RANK), span));
+    List<Term> told = List.of(RuleCopies.READ, new Term.Constant(Value.of(THROWN_RANK), span));
     return new Rule(
         Rule.Kind.NOW,
         new Rule.Head(Names.PREFIX + "told", Optional.empty(), told, List.of(), span),
@@ -137,16 +139,14 @@ final class GuardedCalls {
   private String declare(String qualifier, String name, List<Type> resultTypes) {
     String declared = qualifier + name;
     List<Type> arguments = Objects.requireNonNull(program.functions().get(name)).arguments();
-    out.global(
-        "function %s(%s) -> (%s) pure;"
-            .formatted(declared, columns(arguments), columns(resultTypes)));
+    out.function(declared, columns(arguments), columns(resultTypes));
     return declared;
   }
 
-  private static String columns(List<Type> types) {
+  private static List<Relation.Column> columns(List<Type> types) {
     return IntStream.range(0, types.size())
-        .mapToObj(i -> "x" + (i + 1) + ": " + types.get(i))
-        .collect(Collectors.joining(", "));
+        .mapToObj(i -> new Relation.Column("x" + (i + 1), types.get(i)))
+        .toList();
   }
 
   private Function function(BodyItem.Literal call) {

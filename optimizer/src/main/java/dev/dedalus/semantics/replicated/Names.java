@@ -5,10 +5,10 @@ import dev.dedalus.value.Sha256;
 import java.util.stream.Collectors;
 
 /** The names in an expansion. Those of tables and columns are stored data. */
-final class Names {
+public final class Names {
 
   /** The prefix under which {@code lib/raft} is included, and of every generated relation. */
-  static final String PREFIX = "raft::";
+  public static final String PREFIX = "raft::";
 
   static final String COLUMN_PREFIX = "raft_";
 
@@ -19,7 +19,7 @@ final class Names {
   static final String ORDINAL = COLUMN_PREFIX + "ordinal";
 
   /** Tags below this one are those of the protocol's own operations and outcomes. */
-  static final int FIRST_TAG = 10;
+  public static final int FIRST_TAG = 10;
 
   private static final int TAG_BYTES = 6;
 
@@ -29,7 +29,7 @@ final class Names {
    * Returns the number that identifies a request in the log, or a reply among the stored replies.
    * It changes with the columns, so that stored bytes are never read as other columns.
    */
-  static long tag(Relation message) {
+  public static long tag(Relation message) {
     String signature =
         message.columns().stream()
             .map(column -> column.name() + ": " + column.type())
@@ -38,7 +38,7 @@ final class Names {
   }
 
   /** Returns the name of a relation that has a role for one of the author's relations. */
-  static String of(String role, String relation) {
+  public static String of(String role, String relation) {
     return PREFIX + role + "::" + relation;
   }
 }

@@ -1,162 +1,92 @@
 package dev.dedalus.semantics.replicated;
 
-import static dev.dedalus.semantics.replicated.GeneratedText.atom;
+import static dev.dedalus.semantics.replicated.Trees.ANY;
+import static dev.dedalus.semantics.replicated.Trees.BYTES;
+import static dev.dedalus.semantics.replicated.Trees.CLIENT;
+import static dev.dedalus.semantics.replicated.Trees.ID;
+import static dev.dedalus.semantics.replicated.Trees.READ;
+import static dev.dedalus.semantics.replicated.Trees.atom;
+import static dev.dedalus.semantics.replicated.Trees.raft;
+import static dev.dedalus.semantics.replicated.Trees.tuple;
+import static dev.dedalus.semantics.replicated.Trees.variable;
+import static dev.dedalus.semantics.replicated.Trees.variables;
 
-import dev.dedalus.semantics.RejectReply;
-import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
-import dev.dedalus.semantics.ReplicatedService.Effect;
-import dev.dedalus.semantics.ReplicatedService.ServiceRequest;
-import dev.dedalus.syntax.Declaration;
+import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Term;
 import java.util.List;
 
 /**
- * Generates the rules that choose one reply for each request. Each possible outcome has a rank, and
- * the lowest rank wins. The reply of a command is stored as a code and bytes, and its writes take
- * effect if that code is the tag of a declared reply.
+ * Generates the rules that propose a reply as one of the {@link Outcomes}, and send it if it is
+ * chosen. The reply of a command is stored as its tag and bytes, and is sent from there.
  */
 final class ReplyRules {
 
-  /** The rank of a read whose function has thrown an exception. */
-  static final int THROWN_RANK = -1;
+  private static final Term TAG = variable("tag");
 
-  /** The rank of a command that writes too large a row. */
-  static final int OVERSIZED_RANK = 1;
-
-  /** The stored code of a command that writes or sends too large a row. */
-  static final int OVERSIZED = 3;
-
-  private static final int REJECT_RANK = 0;
-  private static final int REJECTED = 1;
-  private static final int UNANSWERED = 2;
-
-  private static final String NO_REPLY = "no rule answers this request; it had no effect";
-
-  private final GeneratedText out;
+  private final GeneratedRules out;
   private final String name;
   private final long code;
   private final int rank;
-  private final List<String> fields;
-  private final List<String> chosen;
-  private final GeneratedText.Packing packing;
+  private final List<Term> fields;
+  private final List<Term> chosen;
+  private final Packing packing;
 
-  private ReplyRules(Relation reply, long code, int rank, GeneratedText out) {
-    List<Relation.Column> columns = reply.columns().subList(1, reply.arity());
-    this.out = out;
+  private ReplyRules(Handler.Message reply, int rank, GeneratedRules all) {
+    this.out = all.at(reply.span());
     this.name = reply.name();
-    this.code = code;
+    this.code = reply.tag();
     this.rank = rank;
-    this.fields = GeneratedText.variables(columns);
-    this.chosen = fields.stream().map(field -> "choose(" + field + ")").toList();
-    this.packing = out.packing(Names.of("reply", name), columns);
+    this.fields = variables(reply.fields());
+    this.chosen = fields.stream().map(Trees::choose).toList();
+    this.packing = new Packing(Names.of("reply", name), reply.fields(), out);
   }
 
-  static void generate(
-      ReplicatedService service, RuleCopies commands, RuleCopies reads, GeneratedText out) {
-    new ReplyRules(RejectReply.relation(), REJECTED, REJECT_RANK, out).generate(commands, reads);
-    int rank = OVERSIZED_RANK;
-    for (Declaration.Reply declared : service.source().declarations(Declaration.Reply.class)) {
-      Relation reply = service.typed().global(declared.name());
-      new ReplyRules(reply, Names.tag(reply), ++rank, out).generate(commands, reads);
-    }
-    for (ServiceRequest request : service.requests()) {
-      long tag = Names.tag(service.typed().global(request.name()));
-      out.add("fact " + atom("$expects", tag, REJECTED) + ".");
-      request.replies().stream()
-          .map(reply -> Names.tag(service.typed().global(reply)))
-          .forEach(code -> out.add("fact " + atom("$expects", tag, code) + "."));
-    }
-    commandOutcomes(out);
-    if (service.requests().stream().anyMatch(ServiceRequest::isRead)) {
-      readOutcomes(out);
+  static void generate(LoweredService service, GeneratedRules out) {
+    List<Handler.Message> replies = service.replies();
+    for (int i = 0; i < replies.size(); i++) {
+      int rank = i == 0 ? Outcomes.REJECT_RANK : Outcomes.OVERSIZED_RANK + i;
+      new ReplyRules(replies.get(i), rank, out).generate(service);
     }
   }
 
-  private void generate(RuleCopies commands, RuleCopies reads) {
-    if (commands.has(Effect.REPLY, name)) {
+  private void generate(LoweredService service) {
+    if (service.commandsHave(new Handler.Reply(name))) {
       ofCommands();
     }
-    if (reads.has(Effect.REPLY, name)) {
+    if (service.readsHave(new Handler.Reply(name))) {
       ofReads();
     }
-    out.rule(send(), ":~", atom("$result", "c, id", code, "b"), packing.unpack(fields, "b"));
+    // An earlier version of the program may have stored a reply that no command gives now.
+    send(raft("result", CLIENT, ID, code, BYTES), packing.unpack(fields, BYTES));
   }
 
-  private String send() {
-    return atom(name + "@c", "id", fields);
+  private void send(Object... body) {
+    out.send(CLIENT, atom(name, ID, fields), body);
   }
 
   private void ofCommands() {
-    String least = atom(Names.of("least", name), fields);
-    out.rule(
-        atom(Names.of("least", name), chosen),
-        ":-",
-        atom(Names.of("reply", name), "c, id", fields),
-        "$executes(_, c, id, (tag, _, _))",
-        atom("$expects", "tag", code));
-    String said = "$said((%d, %d, %s))".formatted(rank, code, packing.pack(fields));
-    if (packing.isUnbounded()) {
-      out.rule(said, ":-", least, packing.size(fields) + " <= " + ReplicatedService.ROW_BYTES_MAX);
-      oversized(out, rank, least, packing.size(fields));
-    } else {
-      out.rule(said, ":-", least);
-    }
-  }
-
-  /** Fails a command if the size of a row exceeds what a snapshot can transfer. */
-  static void oversized(GeneratedText out, int rank, String row, String size) {
-    out.rule(
-        "$said((%d, %d, 0x))".formatted(rank, OVERSIZED),
-        ":-",
-        row,
-        size + " > " + ReplicatedService.ROW_BYTES_MAX);
+    BodyItem.Literal least = atom(Names.of("least", name), fields);
+    out.derive(
+        atom(least.relation(), chosen),
+        atom(Names.of("reply", name), CLIENT, ID, fields),
+        raft("executes", ANY, CLIENT, ID, tuple(TAG, ANY, ANY)),
+        raft("expects", TAG, code));
+    out.derive(
+        Outcomes.said(rank, code, packing.pack(fields)),
+        least,
+        packing.fits(fields, ReplicatedService.ROW_BYTES_MAX));
+    Outcomes.limitSize(least, packing, rank, out);
   }
 
   private void ofReads() {
-    String best = atom(Names.of("best", name), "q, c, id", fields);
-    out.rule(
-        atom(Names.of("best", name), "q, c, id", chosen),
-        ":-",
-        atom(Names.of("answer", name), "q, c, id", fields),
-        "$reader(q, c, id, tag)",
-        atom("$expects", "tag", code));
-    out.rule(atom("$told", "q", rank), ":-", best);
-    out.rule(send(), ":~", best, atom("$first", "q", rank));
-  }
-
-  private static void commandOutcomes(GeneratedText out) {
-    out.atLeast("$said((0, 0, 0x))");
-    out.add("$chosen(min(a)) :- $said(a).");
-    out.add("$outcome(code, b) :- $chosen((_, code, b)).");
-    out.rule(atom("$outcome", UNANSWERED, "0x"), ":-", "$executes(_, _, _, _)", "!$said(_)");
-    out.rule(
-        "$commits(s)",
-        ":-",
-        "$chosen((_, code, _))",
-        "code >= " + Names.FIRST_TAG,
-        "$executes(s, _, _, _)");
-    fail(out, NO_REPLY, atom("$result", "c, id", UNANSWERED, "_"));
-    fail(
-        out,
-        "a row or the reply of this request exceeds 2 MiB; it had no effect",
-        atom("$result", "c, id", OVERSIZED, "_"));
-    fail(
-        out,
-        "an earlier version of the program executed this request, and its reply no longer exists",
-        "$result(c, id, code, _), code >= " + Names.FIRST_TAG + ", !$expects(_, code)");
-  }
-
-  private static void readOutcomes(GeneratedText out) {
-    out.atLeast("$told(0, 0)");
-    out.add("$first(q, min(n)) :- $told(q, n).");
-    fail(out, NO_REPLY, "$reader(q, c, id, _), !$told(q, _)");
-    fail(
-        out,
-        "a function failed on this request. The log of the leading server gives the cause",
-        "$reader(q, c, id, _), " + atom("$first", "q", THROWN_RANK));
-  }
-
-  private static void fail(GeneratedText out, String detail, String body) {
-    out.rule("client::reject@c(id, \"failed\", \"" + detail + "\")", ":~", body);
+    BodyItem.Literal best = atom(Names.of("best", name), READ, CLIENT, ID, fields);
+    out.derive(
+        atom(best.relation(), READ, CLIENT, ID, chosen),
+        atom(Names.of("answer", name), READ, CLIENT, ID, fields),
+        raft("reader", READ, CLIENT, ID, TAG),
+        raft("expects", TAG, code));
+    out.derive(raft("told", READ, rank), best);
+    send(best, raft("first", READ, rank));
   }
 }

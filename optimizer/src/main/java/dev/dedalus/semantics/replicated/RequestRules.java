@@ -1,104 +1,101 @@
 package dev.dedalus.semantics.replicated;
 
-import static dev.dedalus.semantics.replicated.GeneratedText.atom;
+import static dev.dedalus.semantics.replicated.Trees.ANY;
+import static dev.dedalus.semantics.replicated.Trees.BYTES;
+import static dev.dedalus.semantics.replicated.Trees.CLIENT;
+import static dev.dedalus.semantics.replicated.Trees.ID;
+import static dev.dedalus.semantics.replicated.Trees.READ;
+import static dev.dedalus.semantics.replicated.Trees.atom;
+import static dev.dedalus.semantics.replicated.Trees.constant;
+import static dev.dedalus.semantics.replicated.Trees.raft;
+import static dev.dedalus.semantics.replicated.Trees.tuple;
+import static dev.dedalus.semantics.replicated.Trees.variable;
+import static dev.dedalus.semantics.replicated.Trees.variables;
 
-import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.ReplicatedService;
-import dev.dedalus.semantics.ReplicatedService.ServiceRequest;
+import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Term;
+import dev.dedalus.value.Value;
 import java.util.List;
 
 /**
- * Generates the rules that turn a request into an operation, and an operation back into the
- * request. An operation is (tag, time, fields), so a new request changes no stored type.
+ * Generates the rules that turn a request into an operation, and an operation back into the event
+ * that its handler reads.
  */
 final class RequestRules {
 
-  /** A body has the client and the id before the fields of a request. */
-  private static final int FIRST_FIELD = 2;
+  private static final Term LOW = variable("low");
 
-  private final GeneratedText out;
-  private final ServiceRequest request;
+  private final GeneratedRules out;
+  private final Handler handler;
+  private final String name;
   private final long tag;
-  private final List<String> fields;
-  private final GeneratedText.Packing packing;
+  private final List<Term> fields;
+  private final Packing packing;
 
-  private RequestRules(ReplicatedService service, ServiceRequest request, GeneratedText out) {
-    Relation relation = service.typed().global(request.name());
-    List<Relation.Column> columns = relation.columns().subList(FIRST_FIELD, relation.arity());
-    this.out = out;
-    this.request = request;
-    this.tag = Names.tag(relation);
-    this.fields = GeneratedText.variables(columns);
-    this.packing = out.packing(Names.of("request", request.name()), columns);
+  private RequestRules(Handler handler, GeneratedRules all) {
+    Handler.Message message = handler.trigger().message();
+    this.out = all.at(message.span());
+    this.handler = handler;
+    this.name = message.name();
+    this.tag = message.tag();
+    this.fields = variables(message.fields());
+    this.packing = new Packing(Names.of("request", name), message.fields(), out);
   }
 
-  static void generate(ReplicatedService service, GeneratedText out) {
-    out.global("function self::$operation::hash(v: (int, bytes)) -> (h: int) pure;");
-    for (ServiceRequest request : service.requests()) {
-      RequestRules rules = new RequestRules(service, request, out);
-      rules.submit();
-      if (request.isRead()) {
+  static void generate(LoweredService service, GeneratedRules out) {
+    for (Handler handler : service.handlers()) {
+      RequestRules rules = new RequestRules(handler, out);
+      switch (handler.trigger()) {
+        case Handler.Request request -> rules.submit(request);
+      }
+      if (handler.isRead()) {
         rules.read();
       } else {
         rules.command();
       }
     }
-    if (service.requests().stream().anyMatch(ServiceRequest::isRead)) {
-      out.add("$read_only(x) :- $waiting(x), (_, _, _, (tag, _, _)) = x, $read_tag(tag).");
-      out.add("$queries(x, index()) :- $query(x).");
-      out.add("$reader(q, c, id, tag) :- $queries((c, id, _, (tag, _, _)), q).");
-    }
-    out.atLeast("$read_only(x)", "$waiting(x)");
-    out.add(
-        "$fingerprint(self::$operation::hash((tag, b))) :- $applies(_, (_, _, _, (tag, _, b))).");
-    out.atLeast("$key(k)", "$replies(k, _, _, _, _, _, _)");
-    if (service.isTimed()) {
-      out.atLeast("$needs_now()");
-    } else {
-      out.add("$admitted(x) :- $proposed(x).");
-    }
   }
 
-  private void submit() {
-    String arrives = atom(request.name(), "c, id, low", fields);
-    String waits = "$waiting((c, id, low, (%d, 0, %s)))".formatted(tag, packing.pack(fields));
-    if (!packing.isUnbounded()) {
-      out.rule(waits, ":-", arrives);
-      return;
-    }
-    out.rule(
-        waits, ":-", arrives, packing.size(fields) + " <= " + ReplicatedService.REQUEST_BYTES_MAX);
-    out.rule(
-        "client::reject@c(id, \"invalid\", \"the fields of a request must not exceed 1 MiB together\")",
-        ":~",
+  private void submit(Handler.Request request) {
+    BodyItem arrives = atom(name, CLIENT, ID, LOW, fields);
+    out.derive(
+        raft("waiting", tuple(CLIENT, ID, LOW, tuple(tag, 0, packing.pack(fields)))),
         arrives,
-        packing.size(fields) + " > " + ReplicatedService.REQUEST_BYTES_MAX);
+        packing.fits(fields, ReplicatedService.REQUEST_BYTES_MAX));
+    Term detail = constant(Value.of("the fields of a request must not exceed 1 MiB together"));
+    BodyItem.Literal invalid = atom(RejectReply.NAME, ID, constant(Value.of("invalid")), detail);
+    packing
+        .exceeds(fields, ReplicatedService.REQUEST_BYTES_MAX)
+        .ifPresent(tooLarge -> out.send(CLIENT, invalid, arrives, tooLarge));
+    request.replies().forEach(reply -> out.fact(raft("expects", tag, reply.tag())));
+  }
+
+  /** Returns the pattern of a {@code command} of the library that has this request. */
+  private Term submitted() {
+    return tuple(CLIENT, ID, ANY, tuple(tag, ANY, BYTES));
   }
 
   private void read() {
-    out.add("fact $read_tag(" + tag + ").");
-    out.rule(
-        atom(Names.of("read", request.name()), "q, c, id", fields),
-        ":-",
-        "$queries((c, id, _, (" + tag + ", _, b)), q)",
-        packing.unpack(fields, "b"));
-    if (request.reads(ReplicatedService.NOW)) {
-      out.rule("$needs_now()", ":-", "$read_only((_, _, _, (" + tag + ", _, _)))");
+    out.fact(raft("read_tag", tag));
+    out.derive(
+        atom(Names.of("read", name), READ, CLIENT, ID, fields),
+        raft("queries", submitted(), READ),
+        packing.unpack(fields, BYTES));
+    if (handler.readsTime()) {
+      out.derive(raft("needs_now"), raft("read_only", tuple(ANY, ANY, ANY, tuple(tag, ANY, ANY))));
     }
   }
 
   /** A duplicate is decoded too, because its stored reply is found by its key. */
   private void command() {
-    String decoded = atom(Names.of("decoded", request.name()), "c, id", fields);
-    out.rule(
-        decoded, ":-", "$applies(_, (c, id, _, (" + tag + ", _, b)))", packing.unpack(fields, "b"));
-    request
-        .shardKey()
-        .ifPresent(key -> out.rule(atom("$key", fields.get(key - FIRST_FIELD)), ":-", decoded));
-    out.rule(
-        atom(Names.of("command", request.name()), "c, id", fields),
-        ":-",
+    BodyItem.Literal decoded = atom(Names.of("decoded", name), CLIENT, ID, fields);
+    out.derive(decoded, raft("applies", ANY, submitted()), packing.unpack(fields, BYTES));
+    handler.key().ifPresent(key -> out.derive(raft("key", fields.get(key)), decoded));
+    out.derive(
+        atom(Names.of("command", name), CLIENT, ID, fields),
         decoded,
-        "$executes(_, _, _, _)");
+        raft("executes", ANY, ANY, ANY, ANY));
   }
 }

@@ -2,7 +2,6 @@ package dev.dedalus.semantics.replicated;
 
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ReplicatedService.Effect;
-import dev.dedalus.semantics.ReplicatedService.ServiceRequest;
 import dev.dedalus.semantics.ReplicatedService.ServiceRule;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
@@ -29,10 +28,10 @@ import java.util.Set;
  *
  * The column q numbers the reads of a tick, and keeps their rows and groups apart.
  */
-final class RuleCopies {
+public final class RuleCopies {
 
   /** The variable q. */
-  static final Term READ = new Term.Variable(Names.PREFIX + "q", Span.NONE);
+  public static final Term READ = new Term.Variable(Names.PREFIX + "q", Span.NONE);
 
   private final ReplicatedService service;
   private final boolean forReads;
@@ -40,14 +39,14 @@ final class RuleCopies {
   private final Set<String> reached = new HashSet<>();
 
   /** Prepares the copies for either the reads or the commands. */
-  RuleCopies(ReplicatedService service, boolean forReads) {
-    this.service = service;
+  public RuleCopies(LoweredService lowered, boolean forReads) {
+    this.service = lowered.written();
     this.forReads = forReads;
     Set<ServiceRule> caused = new HashSet<>();
-    for (ServiceRequest request : service.requests()) {
-      if (request.isRead() == forReads) {
-        reached.add(request.name());
-        caused.addAll(request.caused());
+    for (Handler handler : lowered.handlers()) {
+      if (handler.isRead() == forReads) {
+        reached.add(handler.trigger().message().name());
+        caused.addAll(handler.rules());
       }
     }
     this.originals = service.rules().stream().filter(caused::contains).toList();
@@ -56,17 +55,13 @@ final class RuleCopies {
         .forEach(rule -> reached.add(rule.head()));
   }
 
-  /** Whether a copy has this effect on this table or reply. */
-  boolean has(Effect effect, String head) {
-    return originals.stream().anyMatch(rule -> rule.effect() == effect && rule.head().equals(head));
-  }
-
-  List<Rule> rules() {
+  /** Returns the copies of the handlers' rules. */
+  public List<Rule> rules() {
     return originals.stream().map(this::copy).toList();
   }
 
   /** Returns the rules of the views, which only read two more columns of each table. */
-  List<Rule> views() {
+  public List<Rule> views() {
     return service.views().stream()
         .map(ServiceRule::rule)
         .map(rule -> new Rule(rule.kind(), rule.head(), body(rule), rule.span()))

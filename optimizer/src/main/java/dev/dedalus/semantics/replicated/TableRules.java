@@ -1,10 +1,26 @@
 package dev.dedalus.semantics.replicated;
 
-import static dev.dedalus.semantics.replicated.GeneratedText.atom;
+import static dev.dedalus.semantics.replicated.Trees.ANY;
+import static dev.dedalus.semantics.replicated.Trees.BYTES;
+import static dev.dedalus.semantics.replicated.Trees.INDEX;
+import static dev.dedalus.semantics.replicated.Trees.aggregate;
+import static dev.dedalus.semantics.replicated.Trees.atom;
+import static dev.dedalus.semantics.replicated.Trees.choose;
+import static dev.dedalus.semantics.replicated.Trees.compare;
+import static dev.dedalus.semantics.replicated.Trees.libraryConstant;
+import static dev.dedalus.semantics.replicated.Trees.not;
+import static dev.dedalus.semantics.replicated.Trees.onlyIf;
+import static dev.dedalus.semantics.replicated.Trees.raft;
+import static dev.dedalus.semantics.replicated.Trees.tuple;
+import static dev.dedalus.semantics.replicated.Trees.variable;
+import static dev.dedalus.semantics.replicated.Trees.variables;
+import static dev.dedalus.syntax.BodyItem.Comparator.GREATER;
+import static dev.dedalus.syntax.BodyItem.Comparator.GREATER_OR_EQUAL;
+import static dev.dedalus.syntax.BodyItem.Comparator.LESS;
+import static dev.dedalus.syntax.BodyItem.Comparator.LESS_OR_EQUAL;
 
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
-import dev.dedalus.semantics.ReplicatedService.Effect;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Span;
@@ -16,52 +32,55 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Generates the storage of a table: its writes and deletions, its expiry, and its stream in a
  * snapshot. A stored row ends with the log index of its write, and a number that distinguishes the
  * rows of that command. {@code raft::stale::TABLE} names the keys whose rows a tick removes.
  */
-final class TableRules {
+public final class TableRules {
 
   /** {@code lib/raft} reserves the streams below this one. */
   private static final int FIRST_STREAM = 10;
 
-  private final GeneratedText out;
+  private static final Term WRITTEN_AT = variable("a");
+  private static final Term ORDINAL = variable("o");
+  private static final Term RANK = variable("i");
+  private static final Term TIME = variable("t");
+  private static final BodyItem COMMITS = raft("commits", ANY);
+
+  private final GeneratedRules out;
   private final ReplicatedService.Table table;
   private final int stream;
-  private final List<String> row;
-  private final List<String> key;
-  private final List<String> onlyKey;
-  private final GeneratedText.Packing keys;
+  private final boolean isWritten;
+  private final boolean isDeleted;
+  private final List<Term> row;
+  private final List<Term> key;
+  private final List<Term> onlyKey;
+  private final Packing keys;
 
-  private TableRules(ReplicatedService.Table table, int stream, GeneratedText out) {
-    this.out = out;
+  private TableRules(
+      LoweredService service, ReplicatedService.Table table, int stream, GeneratedRules all) {
+    this.out = all.at(table.span());
     this.table = table;
     this.stream = stream;
-    this.row = GeneratedText.variables(table.columns());
+    this.isWritten = service.commandsHave(new Handler.Write(table.name()));
+    this.isDeleted = service.commandsHave(new Handler.Delete(table.name()));
+    this.row = variables(table.columns());
     this.key = table.key().stream().map(row::get).toList();
-    this.onlyKey = outsideKey(_ -> "_");
-    this.keys = out.packing(named("key"), table.key().stream().map(table.columns()::get).toList());
+    this.onlyKey = outsideKey(_ -> ANY);
+    this.keys = packing("key", table.key().stream().map(table.columns()::get).toList());
   }
 
-  static void generate(ReplicatedService service, RuleCopies commands, GeneratedText out) {
+  /** Generates the rules of all tables. */
+  public static void generate(LoweredService service, GeneratedRules out) {
     int stream = FIRST_STREAM;
-    for (ReplicatedService.Table table : service.tables()) {
-      TableRules rules = new TableRules(table, stream++, out);
-      rules.changes(
-          commands.has(Effect.WRITE, table.name()), commands.has(Effect.DELETE, table.name()));
+    for (ReplicatedService.Table table : service.written().tables()) {
+      TableRules rules = new TableRules(service, table, stream++, out);
+      rules.changes();
       table.deadline().ifPresent(rules::expiry);
       rules.snapshot();
-    }
-    out.add("$records_changes() :- $commits(_), $recording(_).");
-    out.atLeast("$erases(0, 0x)");
-    if (service.isTimed()) {
-      // A follower may have fetched an older row with the key of a row that expires.
-      out.add("$records_changes() :- $expires(_), $recording(_).");
-      out.atLeast("$earliest(0)");
-      out.atLeast("$more_expire()");
     }
   }
 
@@ -96,121 +115,123 @@ final class TableRules {
     return table.key().stream().map(column -> table.columns().get(column).name()).toList();
   }
 
-  private String named(String role) {
-    return Names.of(role, table.name());
+  /** Returns a literal of the relation that has a role for this table. */
+  private BodyItem.Literal own(String role, Object... columns) {
+    return atom(Names.of(role, table.name()), columns);
+  }
+
+  private Packing packing(String role, List<Relation.Column> columns) {
+    return new Packing(Names.of(role, table.name()), columns, out);
   }
 
   /** Returns the row with other terms in place of the variables that are not in its key. */
-  private List<String> outsideKey(UnaryOperator<String> term) {
-    return IntStream.range(0, row.size())
-        .mapToObj(
-            column -> table.key().contains(column) ? row.get(column) : term.apply(row.get(column)))
-        .toList();
+  private List<Term> outsideKey(UnaryOperator<Term> term) {
+    return row.stream().map(column -> key.contains(column) ? column : term.apply(column)).toList();
   }
 
-  private void stale(String... body) {
-    out.rule(atom(named("stale"), key), ":-", body);
+  private void stale(Object... body) {
+    out.derive(own("stale", key), body);
   }
 
-  private void changes(boolean isWritten, boolean isDeleted) {
+  private void changes() {
     if (isWritten) {
-      writes(isDeleted);
+      writes();
     }
     if (isDeleted) {
-      stale("$commits(_)", atom(named("delete"), onlyKey));
+      stale(COMMITS, own("delete", onlyKey));
     }
     if (isDeleted || table.deadline().isPresent()) {
-      out.rule(
-          atom("$erases", stream, keys.pack(key)),
-          ":-",
-          "$records_changes()",
-          atom(named("stale"), key),
-          atom(table.name(), onlyKey, "_, _"),
-          isWritten ? "!" + atom(named("kept"), onlyKey, "_") : "");
+      out.derive(
+          raft("erases", stream, keys.pack(key)),
+          raft("records_changes"),
+          own("stale", key),
+          atom(table.name(), onlyKey, ANY, ANY),
+          onlyIf(isWritten, not(own("kept", onlyKey, ANY))));
     }
   }
 
-  private void writes(boolean isDeleted) {
-    String written = atom(named("write"), row);
-    GeneratedText.Packing columns = out.packing(named("write"), table.columns());
-    if (columns.isUnbounded()) {
-      ReplyRules.oversized(out, ReplyRules.OVERSIZED_RANK, written, columns.size(row));
-    }
+  private void writes() {
+    Outcomes.limitSize(
+        own("write", row), packing("write", table.columns()), Outcomes.OVERSIZED_RANK, out);
     if (table.register().isPresent()) {
-      bestWins(table.register().get(), isDeleted);
+      bestWins(table.register().get());
     } else {
-      out.rule(
-          atom(named("winner"), outsideKey(x -> atom("choose", x))), ":-", "$commits(_)", written);
+      out.derive(own("winner", outsideKey(Trees::choose)), COMMITS, own("write", row));
     }
-    String unexpired =
+    List<BodyItem> unexpired =
         table.deadline().isPresent()
-            ? "$now(t), " + row.get(table.deadline().getAsInt()) + " > t"
-            : "";
-    out.rule(atom(named("kept"), row, "index()"), ":-", atom(named("winner"), row), unexpired);
-    out.rule(atom(table.name(), row, "s, o"), ":+", atom(named("kept"), row, "o"), "$commits(s)");
-    stale(atom(named("winner"), onlyKey));
+            ? List.of(
+                raft("now", TIME), compare(row.get(table.deadline().getAsInt()), GREATER, TIME))
+            : List.of();
+    Term entry = variable("s");
+    out.derive(own("kept", row, INDEX), own("winner", row), unexpired);
+    out.store(
+        atom(table.name(), row, entry, ORDINAL), own("kept", row, ORDINAL), raft("commits", entry));
+    stale(own("winner", onlyKey));
   }
 
   /** In a register, the writes compete with the stored row, unless the command deletes that. */
-  private void bestWins(Relation.Register register, boolean isDeleted) {
-    String value = row.get(register.value());
-    String rival = atom(named("rival"), row);
-    out.rule(rival, ":-", "$commits(_)", atom(named("write"), row));
-    out.rule(
+  private void bestWins(Relation.Register register) {
+    Term value = row.get(register.value());
+    Term best = aggregate(register.max() ? Term.AggregateKind.MAX : Term.AggregateKind.MIN, value);
+    BodyItem.Literal rival = own("rival", row);
+    out.derive(rival, COMMITS, own("write", row));
+    out.derive(
         rival,
-        ":-",
-        "$commits(_)",
-        atom(named("write"), onlyKey),
-        atom(table.name(), row, "_, _"),
-        isDeleted ? "!" + atom(named("delete"), row) : "");
-    out.rule(atom(named("top"), key, atom(register.max() ? "max" : "min", value)), ":-", rival);
-    out.rule(
-        atom(named("winner"), outsideKey(x -> x.equals(value) ? x : atom("choose", x))),
-        ":-",
+        COMMITS,
+        own("write", onlyKey),
+        atom(table.name(), row, ANY, ANY),
+        onlyIf(isDeleted, not(own("delete", row))));
+    out.derive(own("top", key, best), rival);
+    out.derive(
+        own("winner", outsideKey(x -> x.equals(value) ? x : choose(x))),
         rival,
-        atom(named("top"), key, value));
+        own("top", key, value));
   }
 
   /** A snapshot need not record these deletions, because its receiver makes them too. */
   private void expiry(int column) {
-    String deadline = row.get(column);
-    String stored = atom(table.name(), row, "a, o");
-    List<String> onlyDeadline = row.stream().map(x -> x.equals(deadline) ? x : "_").toList();
-    out.rule("$earliest(min(" + deadline + "))", ":-", atom(table.name(), onlyDeadline, "_, _"));
-    out.rule(
-        atom(named("due"), deadline, "a, o", key, "index()"),
-        ":-",
-        "$expires(t)",
-        stored,
-        deadline + " <= t");
-    stale(atom(named("due"), "_, _, _", key, "i"), "i < $expired_rows");
-    out.rule("$more_expire()", ":-", atom(named("due"), "_, _, _", key, "$expired_rows"));
+    Term deadline = row.get(column);
+    Term rowsMax = libraryConstant("expired_rows");
+    List<Term> onlyDeadline = row.stream().map(x -> x.equals(deadline) ? x : ANY).toList();
+    out.derive(
+        raft("earliest", aggregate(Term.AggregateKind.MIN, deadline)),
+        atom(table.name(), onlyDeadline, ANY, ANY));
+    out.derive(
+        own("due", deadline, WRITTEN_AT, ORDINAL, key, INDEX),
+        raft("expires", TIME),
+        atom(table.name(), row, WRITTEN_AT, ORDINAL),
+        compare(deadline, LESS_OR_EQUAL, TIME));
+    stale(own("due", ANY, ANY, ANY, key, RANK), compare(RANK, LESS, rowsMax));
+    out.derive(raft("more_expire"), own("due", ANY, ANY, ANY, key, rowsMax));
   }
 
   private void snapshot() {
     List<Relation.Column> columns = new ArrayList<>(table.columns());
     columns.add(new Relation.Column(Names.INDEX, Type.Basic.INT));
     columns.add(new Relation.Column(Names.ORDINAL, Type.Basic.INT));
-    GeneratedText.Packing rows = out.packing(named("row"), columns);
-    List<String> whole = new ArrayList<>(row);
-    whole.addAll(List.of("a", "o"));
-    String next = atom(named("next"), "a, o", row);
-    String received = atom(named("received"), whole);
-
-    out.add("fact $stream(" + stream + ").");
-    out.rule(
-        atom(named("ranked"), "a, o", row, "index()"),
-        ":-",
-        atom("$wanted", stream, "b, n"),
+    Packing rows = packing("row", columns);
+    List<Term> place = List.of(WRITTEN_AT, ORDINAL);
+    List<Term> start = List.of(variable("b"), variable("n"));
+    List<Term> whole = Stream.concat(row.stream(), place.stream()).toList();
+    BodyItem.Literal next = own("next", place, row);
+    BodyItem.Literal received = own("received", whole);
+    out.fact(raft("stream", stream));
+    out.derive(
+        own("ranked", place, row, INDEX),
+        raft("wanted", stream, start),
         atom(table.name(), whole),
-        "(a, o) >= (b, n)");
-    out.rule(next, ":-", atom(named("ranked"), "a, o", row, "i"), "i <= $chunk_rows");
-    out.rule(atom("$next_row", "a", stream, "o", rows.size(whole)), ":-", next);
-    out.rule(atom("$row", stream, rows.pack(whole)), ":-", atom("$includes", stream, "a, o"), next);
-    out.rule(received, ":-", atom("$received", stream, "b"), rows.unpack(whole, "b"));
-    out.rule(atom(table.name(), whole), ":+", received);
+        compare(tuple(place), GREATER_OR_EQUAL, tuple(start)));
+    out.derive(
+        next,
+        own("ranked", place, row, RANK),
+        compare(RANK, LESS_OR_EQUAL, libraryConstant("chunk_rows")));
+    out.derive(raft("next_row", WRITTEN_AT, stream, ORDINAL, rows.size(whole)), next);
+    out.derive(raft("row", stream, rows.pack(whole)), raft("includes", stream, place), next);
+    out.derive(received, raft("received", stream, BYTES), rows.unpack(whole, BYTES));
+    out.store(atom(table.name(), whole), received);
     stale(received);
-    stale(atom("$erased_key", stream, "b"), keys.unpack(key, "b"));
-    stale("$clears()", next);
+    stale(raft("erased_key", stream, BYTES), keys.unpack(key, BYTES));
+    stale(raft("clears"), next);
   }
 }

@@ -1,19 +1,17 @@
-package dev.dedalus.semantics.replicated;
+package dev.dedalus.semantics.compat;
 
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.TermTree;
+import dev.dedalus.semantics.replicated.GeneratedRules;
+import dev.dedalus.semantics.replicated.Names;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.IncludedText;
 import dev.dedalus.syntax.ParsedStatements;
 import dev.dedalus.syntax.Parser;
-import dev.dedalus.syntax.Rule;
-import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Type;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -125,34 +123,10 @@ final class GeneratedText {
     return elements.size() == 1 ? list(elements) : "(" + list(elements) + ")";
   }
 
-  /** Returns the number of statements of the component. */
-  int size() {
-    return body.size();
-  }
-
-  List<Declaration> globals() {
-    return parse(List.copyOf(globals));
-  }
-
-  /**
-   * Returns the statements of the component.
-   *
-   * @param constants the author's constants and parameters, which no variable may be named after
-   */
-  List<Declaration> body(Set<String> constants) {
-    return parse(body).stream()
-        .map(statement ->
-            statement instanceof Declaration.RuleStatement(Rule rule)
-                ? new Declaration.RuleStatement(
-                    TermTree.map(rule, leaf -> avoiding(constants, leaf)))
-                : statement)
-        .toList();
-  }
-
-  private static Term avoiding(Set<String> constants, Term leaf) {
-    return leaf instanceof Term.Variable(var name, var span) && constants.contains(name)
-        ? avoiding(constants, new Term.Variable(name + "_", span))
-        : leaf;
+  /** Parses the statements, and adds them to an expansion. */
+  void addTo(GeneratedRules out) {
+    parse(List.copyOf(globals)).forEach(out::global);
+    parse(body).forEach(out::add);
   }
 
   private static List<Declaration> parse(List<String> statements) {
