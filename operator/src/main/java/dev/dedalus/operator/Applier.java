@@ -96,6 +96,10 @@ final class Applier {
     volumes.prepare(decision.volumes());
   }
 
+  ProtocolVolumes volumes() {
+    return volumes;
+  }
+
   /** Step 3. It precedes the build stage, because a pod may mount only a Secret that was stored. */
   ProtocolTls storeCertificates() {
     return ProtocolTls.advance(

@@ -1,16 +1,20 @@
 package dev.dedalus.operator;
 
+import dev.dedalus.admin.cutover.CutoverAttempt;
 import dev.dedalus.admin.cutover.Timeline;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.MigrationStatus;
+import dev.dedalus.operator.apply.ApiErrors;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.migrate.MigrationTasks;
 import dev.dedalus.operator.migrate.StageTimes;
 import dev.dedalus.operator.status.CutoverJournal;
 import dev.dedalus.operator.status.ProtocolStatusWriter;
+import dev.dedalus.operator.volumes.ProtocolVolumes;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -26,7 +30,8 @@ record Committer(MigrationTasks migrations, InstantSource clock) {
       ProtocolResource protocol,
       Context<ProtocolResource> context,
       ReconcileAction.Commit change,
-      Blueprint to) {
+      Blueprint to,
+      ProtocolVolumes volumes) {
     MigrationStatus migration = protocol.getStatus().migration();
     if (change.kind() == ReconcileAction.Commit.Kind.RECREATE || migration == null) {
       new ProtocolStatusWriter(protocol, context, clock).commit(change);
@@ -40,12 +45,17 @@ record Committer(MigrationTasks migrations, InstantSource clock) {
             .transfer()
             .fencing()
             .orElseThrow()
-            .cutOver(to, journal.lastAttempt(), journal, timeline);
+            .cutOver(
+                to,
+                journal.lastAttempt(),
+                new RecordingVolumes(journal, volumes, change),
+                timeline);
       } else {
         journal.commit();
       }
     } catch (IOException failure) {
-      // After a commit, the next reconcile releases the nodes. Without fences, it tries again.
+      // After a commit, the next reconcile records the volumes and releases the nodes.
+      // Without fences, it tries again.
       if (!journal.hasCommitted() && change.kind() == ReconcileAction.Commit.Kind.FENCE) {
         migrations.fail(String.valueOf(to.move()), Causes.describe(failure));
       }
@@ -55,5 +65,35 @@ record Committer(MigrationTasks migrations, InstantSource clock) {
       journal.report(timeline, copied.map(PreCopyTransfer.Progress::relayedBytes).orElse(null));
     }
     return journal.hasCommitted();
+  }
+
+  /** A journal whose commit returns only when the new volumes would outlive the protocol. */
+  private record RecordingVolumes(
+      CutoverJournal journal, ProtocolVolumes volumes, ReconcileAction.Commit change)
+      implements CutoverAttempt.Journal {
+    @Override
+    public void begin(long attempt) throws IOException {
+      journal.begin(attempt);
+      write(() -> volumes.recordCutover(change.from().orElseThrow(), attempt));
+    }
+
+    @Override
+    public void commit() throws IOException {
+      journal.commit();
+      write(() -> volumes.recordCommitted(change.to()));
+    }
+
+    @Override
+    public void abort() throws IOException {
+      journal.abort();
+    }
+
+    private static void write(Runnable requests) throws IOException {
+      try {
+        requests.run();
+      } catch (KubernetesClientException refusal) {
+        throw new IOException("cannot record the volumes: " + ApiErrors.text(refusal), refusal);
+      }
+    }
   }
 }

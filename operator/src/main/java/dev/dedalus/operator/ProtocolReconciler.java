@@ -117,7 +117,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     if (Fetch.isStale(observed.fetched(), context.getClient())) {
       return skip(protocol, "the cache is behind the API server", SOON);
     }
-    if (CutoverJournal.abortInterrupted(protocol, context)) {
+    if (CutoverJournal.abortInterrupted(protocol, observed.volumes()::cutoverAttempt, context)) {
       return skip(protocol, "an interrupted cutover was aborted first", SOON);
     }
     if (!observed.orphans().isEmpty()) {
@@ -135,7 +135,8 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     Applier applier = new Applier(services, context, writer, observed, decision);
     applier.storePlans();
     if (decision.action() instanceof ReconcileAction.Commit commit) {
-      if (committer.commit(protocol, context, commit, decision.blueprint(commit.to()))) {
+      if (committer.commit(
+          protocol, context, commit, decision.blueprint(commit.to()), applier.volumes())) {
         log.committed(protocol, commit.to());
       }
       return UpdateControl.<ProtocolResource>noUpdate().rescheduleAfter(SOON);

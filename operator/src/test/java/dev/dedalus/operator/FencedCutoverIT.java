@@ -12,10 +12,12 @@ import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.CutoverStatus;
 import dev.dedalus.crds.status.ProtocolStatus;
 import dev.dedalus.operator.build.Blueprint;
+import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.migrate.Fencing;
 import dev.dedalus.operator.migrate.StateTransfer;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
+import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.io.IOException;
@@ -153,6 +155,53 @@ class FencedCutoverIT {
     awaitNewPlan();
     assertTrue(calls.containsAll(List.of("forward", "release")), calls::toString);
     assertFalse(calls.contains("lift 1"));
+  }
+
+  @Test
+  void theNewVolumesAreRetainedAndRecordedBeforeTheirNodesMayStart() {
+    List<HasMetadata> claims = new CopyOnWriteArrayList<>();
+    List<String> recorded = new CopyOnWriteArrayList<>();
+    attempts.add(journal -> {
+      journal.commit();
+      claims.addAll(
+          fixture.client.persistentVolumeClaims().inNamespace(fixture.namespace).list().getItems());
+      recorded.addAll(recordedPlans());
+      assertThrows(IOException.class, journal::abort);
+    });
+    fixture.apply(NAME, STORE.formatted(9));
+    awaitNewPlan();
+
+    assertTrue(recorded.contains(status().activePlan()), recorded::toString);
+    assertFalse(claims.isEmpty());
+    claims.forEach(claim -> assertEquals(List.of(), claim.getMetadata().getOwnerReferences()));
+  }
+
+  @Test
+  @Tag("slow-operator")
+  void aProtocolThatIsDeletedWithinTheCutoverReturnsOnItsOldVolumesWithoutFences() {
+    attempts.add(journal -> {
+      fixture.client.resource(fixture.protocol(NAME)).delete();
+      journal.commit();
+    });
+    fixture.apply(NAME, STORE.formatted(9));
+    hosts.await("the deletion", () -> hosts.pods().isEmpty());
+    fixture.apply(NAME, STORE.formatted(7));
+
+    hosts.await("the end of the fences", () -> calls.contains("lift 1"));
+    assertEquals(List.of(old), recordedPlans());
+  }
+
+  private List<String> recordedPlans() {
+    return fixture
+        .client
+        .configMaps()
+        .inNamespace(fixture.namespace)
+        .withLabel(ObjectLabels.VOLUMES)
+        .list()
+        .getItems()
+        .stream()
+        .map(record -> String.valueOf(record.getData().get("plan")))
+        .toList();
   }
 
   private void awaitNewPlan() {

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,10 +55,25 @@ public final class CutoverJournal implements CutoverAttempt.Journal {
    * Aborts the attempt that the status reports as running, if any, and returns whether there was
    * one. A cutover runs within a reconcile, so one that the next reconcile finds has been cut
    * short.
+   *
+   * <p>That includes an attempt of a deleted protocol whose volumes this one has adopted. It has
+   * released no node, or the target's volumes would have been adopted instead.
+   *
+   * @param recorded returns the attempt in the volume record of a plan
    */
   public static boolean abortInterrupted(
-      ProtocolResource protocol, Context<ProtocolResource> context) {
+      ProtocolResource protocol,
+      Function<String, Optional<Long>> recorded,
+      Context<ProtocolResource> context) {
     CutoverStatus last = protocol.getStatus().cutover();
+    String active = protocol.getStatus().activePlan();
+    if (last == null && active != null) {
+      last =
+          recorded
+              .apply(active)
+              .map(number -> CutoverStatus.of(active, "none", number, State.Running))
+              .orElse(null);
+    }
     if (last == null || !last.is(State.Running)) {
       return false;
     }
@@ -102,6 +118,9 @@ public final class CutoverJournal implements CutoverAttempt.Journal {
 
   @Override
   public void abort() throws IOException {
+    if (hasCommitted()) {
+      throw new IOException("the attempt has committed");
+    }
     write(protocol.getStatus().withCutover(attempt.in(State.Aborted)));
   }
 

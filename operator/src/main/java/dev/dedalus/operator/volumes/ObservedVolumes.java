@@ -115,6 +115,14 @@ public final class ObservedVolumes {
     return Optional.ofNullable(records.get(volumes.recordName())).map(VolumeRecord::of);
   }
 
+  /** The latest cutover attempt that may have fenced the nodes of a plan. */
+  public Optional<Long> cutoverAttempt(String plan) {
+    return records().stream()
+        .filter(record -> record.has(VolumeRecord.PLAN, plan))
+        .findFirst()
+        .flatMap(record -> record.number(VolumeRecord.CUTOVER_ATTEMPT));
+  }
+
   /**
    * The library revision for a protocol without an active plan. Volumes without a record were left
    * by an operator that had only the first revision, and no other revision plans the same nodes.

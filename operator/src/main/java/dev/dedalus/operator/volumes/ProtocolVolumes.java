@@ -39,6 +39,7 @@ public final class ProtocolVolumes {
   private final Fetched fetched;
   private final Consumer<ProtocolEvent> events;
   private final Optional<RecordKeeper> active;
+  private final Function<PlanResource, Blueprint> blueprints;
 
   /**
    * The result of a reconcile for the status.
@@ -63,6 +64,7 @@ public final class ProtocolVolumes {
       InstantSource clock) {
     this.api = new VolumeApi(context, fetched.protocol(), writer, observed);
     this.fetched = fetched;
+    this.blueprints = blueprint;
     EventWriter eventWriter = new EventWriter(context.getClient(), clock);
     this.events = event -> eventWriter.write(fetched.protocol(), event);
     this.active = activePlan.map(plan -> keeper(plan, blueprint.apply(plan)));
@@ -78,6 +80,21 @@ public final class ProtocolVolumes {
     // A claim that has changed since the decision may have been bound.
     decision.misconfigured().forEach(api.writer()::deleteUnchanged);
     active.ifPresent(keeper -> keeper.write(decision.adoptsUnrecorded()));
+  }
+
+  /** Records an attempt with the volumes that it will fence, because they outlive the status. */
+  public void recordCutover(PlanResource source, long attempt) {
+    VolumeSet volumes = VolumeSet.of(blueprints.apply(source));
+    if (!volumes.isEmpty()) {
+      api.update(
+          volumes, record -> record.with(VolumeRecord.CUTOVER_ATTEMPT, Long.toString(attempt)));
+    }
+  }
+
+  /** Retains and records the volumes of a committed migration. Only then may its nodes start. */
+  public void recordCommitted(PlanResource target) {
+    api.expire();
+    keeper(target, blueprints.apply(target)).write(false);
   }
 
   private ClaimSettings settings(RecordKeeper keeper) {

@@ -65,6 +65,9 @@ record RecordKeeper(
         api.writer().patch(claim.resource(), others, "metadata", "ownerReferences");
       }
     }
+    // Otherwise the garbage collector may have taken some claims, and the old volumes must stay
+    // current.
+    api.requireProtocol();
   }
 
   private VolumeRecord allStarted(VolumeRecord record) {

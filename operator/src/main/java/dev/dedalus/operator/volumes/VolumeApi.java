@@ -5,6 +5,7 @@ import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.operator.apply.ObjectWriter;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.build.Owners;
+import dev.dedalus.operator.fetch.Fetch;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
@@ -12,7 +13,9 @@ import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
+import java.net.HttpURLConnection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,10 +48,26 @@ final class VolumeApi {
     load(observed);
   }
 
+  /** Makes the next {@link #refresh} read again, because time has passed. */
+  void expire() {
+    isFresh = false;
+  }
+
   /** Reads from the API server, once. No irreversible decision may rest on a cache. */
   void refresh() {
     if (!isFresh) {
       load(ObservedVolumes.live(client(), protocol, false));
+    }
+  }
+
+  /** Fails like a write to a deleted object if the deletion of the protocol has begun. */
+  void requireProtocol() {
+    if (Fetch.live(protocol, client())
+        .filter(live -> live.getMetadata().getUid().equals(protocol.getMetadata().getUid()))
+        .filter(live -> !live.isMarkedForDeletion())
+        .isEmpty()) {
+      throw new KubernetesClientException(
+          "the protocol was deleted", HttpURLConnection.HTTP_NOT_FOUND, null);
     }
   }
 

@@ -47,6 +47,9 @@ record VolumeRecord(String name, Map<String, String> data, Map<String, String> b
   /** Present if the pods of that StatefulSet do not mount this record. */
   static final String REPLACING_UNMOUNTED = "replacing-unmounted";
 
+  /** The number of the latest cutover attempt that may have fenced the nodes on these volumes. */
+  static final String CUTOVER_ATTEMPT = "cutover-attempt";
+
   /** The binary entry with the copy of the DedalusPlan. */
   static final String PLAN_OBJECT = "dedalusplan.json.gz";
 
@@ -97,7 +100,11 @@ record VolumeRecord(String name, Map<String, String> data, Map<String, String> b
   }
 
   long sequence() {
-    return get(SEQUENCE).filter(text -> text.matches("[0-9]{1,18}")).map(Long::valueOf).orElse(0L);
+    return number(SEQUENCE).orElse(0L);
+  }
+
+  Optional<Long> number(String key) {
+    return get(key).filter(text -> text.matches("[0-9]{1,18}")).map(Long::valueOf);
   }
 
   /** The claims in the list that this record describes. */
