@@ -4,6 +4,7 @@ import dev.dedalus.cli.local.LocalCluster;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireText;
+import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.transport.AddressFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -12,7 +13,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -24,24 +27,31 @@ import java.util.concurrent.Executors;
  * Proxies in front of the peer ports of a local cluster, which can split it into two sides. Bytes
  * between the sides are held back, and arrive late when the partition heals.
  */
-final class PartitionedNetwork implements AutoCloseable {
+public final class PartitionedNetwork implements AutoCloseable {
   private static final int BODY_LENGTH_OFFSET = 8;
 
   private final ExecutorService threads =
       Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory());
   private final List<ServerSocket> servers = new ArrayList<>();
   private Set<String> isolated = Set.of();
+  private Set<String> silentLink = Set.of();
 
   /** Replaces the cluster's addresses. Connections that are already open bypass the proxies. */
   PartitionedNetwork(LocalCluster cluster) throws IOException {
+    this(cluster.runDirectory().resolve("addresses.json"), cluster.processes().values());
+  }
+
+  /** Writes the addresses of proxies for these processes to a file. */
+  public PartitionedNetwork(Path addressFile, Collection<PortAnnouncement> processes)
+      throws IOException {
     Map<String, String> addresses = new TreeMap<>();
-    for (var process : cluster.processes().values()) {
+    for (var process : processes) {
       ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
       servers.add(server);
       addresses.put(process.name(), "127.0.0.1:" + server.getLocalPort());
       threads.execute(() -> accept(server, process.name(), process.port()));
     }
-    new AddressFile(cluster.runDirectory().resolve("addresses.json")).write(addresses);
+    new AddressFile(addressFile).write(addresses);
   }
 
   /** Separates these processes from all others. An empty set heals the partition. */
@@ -50,8 +60,15 @@ final class PartitionedNetwork implements AutoCloseable {
     notifyAll();
   }
 
+  /** Holds back the bytes between two processes only. An empty set heals the link. */
+  public synchronized void silence(Set<String> ends) {
+    silentLink = Set.copyOf(ends);
+    notifyAll();
+  }
+
   private synchronized void awaitLink(String from, String to) throws InterruptedException {
-    while (isolated.contains(from) != isolated.contains(to)) {
+    while (isolated.contains(from) != isolated.contains(to)
+        || (silentLink.contains(from) && silentLink.contains(to))) {
       wait();
     }
   }

@@ -2,6 +2,7 @@ package dev.dedalus.testing.service;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.history.RandomService;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.semantics.CheckedProgram;

@@ -1,4 +1,4 @@
-package dev.dedalus.testing.service;
+package dev.dedalus.history;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
  * perhaps a deadline. Each view has a name and a number. A request derives numbers from these, and
  * uses them in its writes, deletions and replies.
  */
-final class RandomService {
+public final class RandomService {
 
   /** A type of the column {@code x}, with a constant and with expressions over a request. */
   private record Payload(String type, String constant, List<String> expressions) {}
@@ -40,7 +40,8 @@ final class RandomService {
     this.timed = random.nextInt(3) > 0;
   }
 
-  static String text(long seed) {
+  /** Returns the program of a seed. */
+  public static String text(long seed) {
     return new RandomService(seed).program();
   }
 
