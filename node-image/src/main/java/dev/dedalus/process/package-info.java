@@ -1,6 +1,6 @@
 /**
  * The conventions shared by node and router processes and the programs that start them: names,
- * announced ports and exit statuses.
+ * announced ports, the memory budget and exit statuses.
  */
 @NullMarked
 package dev.dedalus.process;

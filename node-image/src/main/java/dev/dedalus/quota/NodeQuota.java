@@ -16,7 +16,7 @@ import java.util.Optional;
  * except for {@link #exceeded}.
  */
 public final class NodeQuota {
-  /** One grant is at most this share of the heap, which bounds the size of a step's input. */
+  /** One grant is at most this share of the heap, which bounds the writes in flight. */
   private static final int HEAP_SHARE = 8;
 
   private record Granted(long bytes, long atMillis) {}

@@ -1,5 +1,7 @@
 package dev.dedalus.quota;
 
+import dev.dedalus.process.MemoryBudget;
+
 /**
  * A node's use of one resource. The limit leaves enough of the resource to compact, copy and
  * recover a state of that size.
@@ -7,9 +9,6 @@ package dev.dedalus.quota;
 public record Usage(long usedBytes, long limitBytes) {
   /** The heap that a node needs without any state, including its buffers. */
   static final long BASE_HEAP_BYTES = 16L * 1024 * 1024;
-
-  /** The rest is for compaction, for messages in flight and for the garbage collector. */
-  private static final int HEAP_PERCENT = 80;
 
   /** The disk space for three segments. */
   private static final long BASE_DISK_BYTES = 50_000_000;
@@ -23,7 +22,7 @@ public record Usage(long usedBytes, long limitBytes) {
    * @param peakBytes the most memory that the state needs, also while it grows or is recovered
    */
   public static Usage ofMemory(long peakBytes, long heapBytes) {
-    return new Usage(peakBytes, Math.max(0, heapBytes / 100 * HEAP_PERCENT - BASE_HEAP_BYTES));
+    return new Usage(peakBytes, MemoryBudget.quotaBytes(heapBytes));
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.dedalus.transport;
 
+import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.transport.tls.PeerTls;
 import java.util.Optional;
 import java.util.Set;
@@ -38,7 +39,7 @@ public record NetworkSettings(
   public static final long UNCONFIRMED_BYTES_MAX = 64L * 1024 * 1024;
 
   /** The limit of unacknowledged bytes for all channels together. */
-  static final long UNCONFIRMED_BYTES_MAX_TOTAL = MemoryBudget.unconfirmedBytes();
+  static final long UNCONFIRMED_BYTES_MAX_TOTAL = MemoryBudget.PROCESS.outboxBytes();
 
   /** The number of known peers at which a process refuses connections from new peers. */
   static final int PEERS_MAX = 4_096;

@@ -1,10 +1,13 @@
 package dev.dedalus.wal;
 
+import dev.dedalus.frame.WireInput;
 import dev.dedalus.wal.BlockFormat.Kind;
 import io.netty.buffer.ByteBuf;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.zip.CRC32C;
 
 /**
  * The segment that the WAL currently writes to. Each block is fsynced before the next one is
@@ -124,6 +127,39 @@ final class ActiveSegment implements Closeable {
   /** Writes a block that fits. The block is durable when this method returns. */
   void write(ByteBuf block) throws IOException {
     write(block, Kind.CHANGES);
+  }
+
+  /** Like {@link #write(ByteBuf)}, for one block of spilled changes and those that follow them. */
+  void write(OverflowSegment spilled, ByteBuf rest) throws IOException {
+    int restBytes = rest.writerIndex() - BlockFormat.HEAD;
+    int length = Math.toIntExact(spilled.changeBytes() + restBytes);
+    BlockFormat.describe(rest, Kind.CHANGES, BlockFormat.UNSHARDED_VERSION, id, number, length);
+    CRC32C sum = new CRC32C();
+    sum.update(rest.nioBuffer(0, BlockFormat.CHECKSUM));
+    long at = position + BlockFormat.HEAD;
+    long restAt = at + spilled.changeBytes();
+    try (BlockReader blocks = spilled.read()) {
+      while (at < restAt) {
+        if (!blocks.next()) {
+          throw new IOException("a temporary file of changes in " + disk + " is corrupt");
+        }
+        if (blocks.kind() == Kind.CHANGES) {
+          WireInput body = blocks.body();
+          sum.update(body.array(), body.position(), body.left());
+          file.write(ByteBuffer.wrap(body.array(), body.position(), body.left()).slice(), at);
+          at += body.left();
+        }
+      }
+    }
+    sum.update(rest.nioBuffer(BlockFormat.HEAD, restBytes));
+    long end = BlockFormat.sectors(at + restBytes);
+    rest.writeZero((int) (end - at - restBytes));
+    rest.setIntLE(BlockFormat.CHECKSUM, (int) sum.getValue());
+    file.write(rest.nioBuffer(BlockFormat.HEAD, (int) (end - at)), at);
+    file.write(rest.nioBuffer(0, BlockFormat.HEAD), position);
+    file.force();
+    position = end;
+    number++;
   }
 
   private void write(ByteBuf block, Kind kind) throws IOException {

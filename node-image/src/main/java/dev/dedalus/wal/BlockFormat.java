@@ -28,7 +28,8 @@ final class BlockFormat {
   /** The ASCII characters {@code DLOG}, read as a little-endian integer. */
   static final int MAGIC = 0x474f4c44;
 
-  private static final int CHECKSUM = 28;
+  /** The offset of the checksum in a header. */
+  static final int CHECKSUM = 28;
 
   /** The type of a block. */
   enum Kind {
@@ -72,14 +73,20 @@ final class BlockFormat {
   /** Seals a block that has a specific format version. */
   static void seal(ByteBuf block, Kind kind, int version, long file, long number) {
     int end = block.writerIndex();
+    describe(block, kind, version, file, number, end - HEAD);
+    block.setIntLE(CHECKSUM, checksum(block.nioBuffer(0, end)));
+    block.writeZero((int) (sectors(end) - end));
+  }
+
+  /** Fills in a header, except for its checksum. */
+  static void describe(
+      ByteBuf block, Kind kind, int version, long file, long number, int bodyBytes) {
     block.setIntLE(0, MAGIC);
     block.setShortLE(4, version);
     block.setShortLE(6, kind.number);
     block.setLongLE(8, file);
     block.setLongLE(16, number);
-    block.setIntLE(24, end - HEAD);
-    block.setIntLE(CHECKSUM, checksum(block.nioBuffer(0, end)));
-    block.writeZero((int) (sectors(end) - end));
+    block.setIntLE(24, bodyBytes);
   }
 
   /** Computes the CRC32C of the header and the body, excluding the checksum field. */

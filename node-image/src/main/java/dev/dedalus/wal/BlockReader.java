@@ -7,9 +7,17 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.OptionalLong;
+import java.util.zip.CRC32C;
 
-/** Reads the blocks of a file in order, up to the first block that is not intact. */
+/**
+ * Reads the blocks of a file in order, up to the first block that is not intact. A large block of
+ * changes is validated as a whole, and then returned in pieces of whole changes. The position
+ * passes it with the last piece.
+ */
 final class BlockReader implements Closeable {
+  /** The largest body that is held in memory, unless a single change is larger. */
+  static final int PIECE_BYTES = 1280 * 1024;
+
   private final Disk disk;
   private final String name;
   private final Disk.DiskFile file;
@@ -24,6 +32,11 @@ final class BlockReader implements Closeable {
   private long position;
   private long blockPosition;
   private long unpaddedBytes;
+
+  /** The range of the file with the part of the current body that has not been returned. */
+  private long unreadAt;
+
+  private long bodyEnd;
   private Kind found = Kind.FILE;
   private Kind kind = Kind.FILE;
   private WireInput body = new WireInput(window, 0, 0);
@@ -48,6 +61,52 @@ final class BlockReader implements Closeable {
    * @throws UnreadableWalException if a later version wrote the block
    */
   boolean next() throws IOException {
+    if (unreadAt == bodyEnd && !enterBlock()) {
+      return false;
+    }
+    int length =
+        kind == Kind.CHANGES && bodyEnd - unreadAt > PIECE_BYTES
+            ? pieceLength()
+            : (int) (bodyEnd - unreadAt);
+    int at = reload(length);
+    body = new WireInput(window, at, at + length);
+    unreadAt += length;
+    if (unreadAt == bodyEnd) {
+      number++;
+      position = BlockFormat.sectors(bodyEnd);
+    }
+    return true;
+  }
+
+  /** Returns the length of the next changes that fit in a piece, or of the first one. */
+  private int pieceLength() throws IOException {
+    int at = reload(PIECE_BYTES);
+    int length = 0;
+    while (length + ChangeCursor.HEAD <= PIECE_BYTES) {
+      long next =
+          length
+              + Integer.toUnsignedLong(ChangeCursor.length(window, at + length))
+              + ChangeCursor.HEAD;
+      if (next > bodyEnd - unreadAt) {
+        throw UnreadableWalException.damaged(disk, name, position, "a change exceeds its block");
+      }
+      if (next > PIECE_BYTES && length > 0) {
+        break;
+      }
+      length = (int) next;
+    }
+    return length;
+  }
+
+  private int reload(int length) throws IOException {
+    int at = load(unreadAt, length);
+    if (at < 0) {
+      throw UnreadableWalException.damaged(disk, name, position, "the file has become shorter");
+    }
+    return at;
+  }
+
+  private boolean enterBlock() throws IOException {
     int at = block(position, number, number);
     if (at < 0) {
       return false;
@@ -57,11 +116,11 @@ final class BlockReader implements Closeable {
     version = head.getShort(at + 4);
     id = head.getLong(at + 8);
     int length = head.getInt(at + 24);
-    body = new WireInput(window, at + BlockFormat.HEAD, at + BlockFormat.HEAD + length);
-    number++;
+    unreadAt = position + BlockFormat.HEAD;
+    bodyEnd = unreadAt + length;
     blockPosition = position;
     unpaddedBytes += BlockFormat.HEAD + length;
-    position += BlockFormat.sectors(BlockFormat.HEAD + length);
+
     return true;
   }
 
@@ -85,14 +144,11 @@ final class BlockReader implements Closeable {
         || length > size - from - BlockFormat.HEAD) {
       return -1;
     }
-    int whole = load(from, BlockFormat.HEAD + length);
+    int whole = hasValidChecksum(from, length) ? load(from, BlockFormat.HEAD) : -1;
     if (whole < 0) {
       return -1;
     }
-    ByteBuffer block = at(whole).limit(whole + BlockFormat.HEAD + length);
-    if (BlockFormat.checksum(block) != BlockFormat.statedChecksum(block)) {
-      return -1;
-    }
+    ByteBuffer block = at(whole);
     int stored = block.getShort(whole + 4);
     Kind known = Kind.of(block.getShort(whole + 6));
     if (stored < BlockFormat.UNSHARDED_VERSION || stored > BlockFormat.VERSION || known == null) {
@@ -102,6 +158,25 @@ final class BlockReader implements Closeable {
     }
     found = known;
     return whole;
+  }
+
+  private boolean hasValidChecksum(long from, int length) throws IOException {
+    int at = load(from, BlockFormat.HEAD + Math.min(length, PIECE_BYTES));
+    if (at < 0) {
+      return false;
+    }
+    int stated = BlockFormat.statedChecksum(at(at));
+    CRC32C sum = new CRC32C();
+    sum.update(window, at, BlockFormat.CHECKSUM);
+    for (long done = 0; done < length; done += PIECE_BYTES) {
+      int bytes = (int) Math.min(length - done, PIECE_BYTES);
+      at = load(from + BlockFormat.HEAD + done, bytes);
+      if (at < 0) {
+        return false;
+      }
+      sum.update(window, at, bytes);
+    }
+    return (int) sum.getValue() == stated;
   }
 
   private ByteBuffer at(int position) {
@@ -143,7 +218,7 @@ final class BlockReader implements Closeable {
     return version;
   }
 
-  /** Returns the body of the current block. */
+  /** Returns the body of the current block, or its current piece. */
   WireInput body() {
     return body;
   }

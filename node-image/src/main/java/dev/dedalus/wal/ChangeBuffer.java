@@ -4,6 +4,7 @@ import dev.dedalus.frame.WireInput;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,8 +14,9 @@ import org.jspecify.annotations.Nullable;
  * change consists of the relation's number with a bit that marks a deletion (2 bytes), the length
  * of the row (4 bytes), and the row.
  *
- * <p>One step may delete all rows of a node. A buffer that is {@linkplain
- * WriteAheadLog#allowOverflow allowed to overflow} therefore streams large deletions to the disk.
+ * <p>The changes of one step can exceed the heap, because rows share their values there. A buffer
+ * that is {@linkplain WriteAheadLog#allowOverflow allowed to overflow} therefore streams them to
+ * the disk.
  */
 public final class ChangeBuffer {
   /** The bit that marks a deletion. */
@@ -29,12 +31,15 @@ public final class ChangeBuffer {
   /** The size of the blocks in an overflow segment, after its first. */
   private static final int OVERFLOW_BLOCK_BYTES = 256 * 1024;
 
+  /** While the disk is full, a buffer grows to this multiple of its limit, and then waits. */
+  private static final int FULL_DISK_FACTOR = 4;
+
   private ByteBuf block = room();
   private int lengthAt;
   private int sign;
   private long growthBytes;
-  private long deletedBytes;
-  private long deletedBytesMax = Long.MAX_VALUE;
+  private long heldBytesMax = Long.MAX_VALUE;
+  private @Nullable DiskFullHandler whenFull;
   private @Nullable Supplier<OverflowSegment> overflowSegments;
 
   /** Holds the changes that precede those in {@link #block}. */
@@ -64,30 +69,45 @@ public final class ChangeBuffer {
     int length = block.writerIndex() - lengthAt - Integer.BYTES;
     block.setIntLE(lengthAt, length);
     growthBytes += (long) sign * (ChangeCursor.HEAD + length);
-    deletedBytes += sign < 0 ? ChangeCursor.HEAD + length : 0;
-    if (deletedBytes > deletedBytesMax) {
+    if (heldBytes() > heldBytesMax || (overflow != null && overflowSegments != null)) {
       writeOverflow();
     }
   }
 
-  /** Streams the changes to a new segment whenever their deletions exceed a size. */
-  void overflowTo(Supplier<OverflowSegment> segments, long bytes) {
+  /** Streams the changes to a new segment whenever they exceed a size. */
+  void overflowTo(Supplier<OverflowSegment> segments, long bytes, DiskFullHandler handler) {
     overflowSegments = segments;
-    deletedBytesMax = bytes;
+    heldBytesMax = bytes;
+    whenFull = handler;
   }
 
   private void writeOverflow() {
     if (overflow == null) {
       overflow = Objects.requireNonNull(overflowSegments).get();
-    } else if (overflowFailed || heldBytes() < Math.min(OVERFLOW_BLOCK_BYTES, deletedBytesMax)) {
-      return;
     }
+    OverflowSegment segment = overflow;
+    while (heldBytes()
+        >= (overflowFailed
+            ? FULL_DISK_FACTOR * heldBytesMax
+            : Math.min(OVERFLOW_BLOCK_BYTES, heldBytesMax))) {
+      try {
+        segment.append(block, BlockFormat.Kind.CHANGES);
+        block.writerIndex(BlockFormat.HEAD);
+        overflowFailed = false;
+      } catch (IOException full) {
+        if (overflowFailed) {
+          awaitSpace(full);
+        }
+        overflowFailed = true;
+      }
+    }
+  }
+
+  private void awaitSpace(IOException full) {
     try {
-      overflow.append(block, BlockFormat.Kind.CHANGES);
-      clearBlock();
-    } catch (IOException full) {
-      // The WAL's write tries again, and reports a full disk.
-      overflowFailed = true;
+      Objects.requireNonNull(whenFull).await(full);
+    } catch (IOException closed) {
+      throw new UncheckedIOException(closed);
     }
   }
 
@@ -139,7 +159,7 @@ public final class ChangeBuffer {
     ByteBuf unused = empty.block;
     empty.block = block;
     empty.growthBytes = growthBytes;
-    empty.deletedBytes = deletedBytes;
+
     empty.overflowFailed = overflowFailed;
     empty.overflow = takeOverflow();
     block = unused;
@@ -149,7 +169,7 @@ public final class ChangeBuffer {
   /** Removes all changes, and releases the buffer if it has grown large. */
   public void clear() {
     growthBytes = 0;
-    deletedBytes = 0;
+
     overflowFailed = false;
     OverflowSegment uncommitted = takeOverflow();
     if (uncommitted != null) {

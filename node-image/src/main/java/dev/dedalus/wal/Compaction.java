@@ -1,5 +1,6 @@
 package dev.dedalus.wal;
 
+import dev.dedalus.process.MemoryBudget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +14,6 @@ import java.util.PriorityQueue;
  */
 final class Compaction {
   private static final String MERGED = WalFileNames.NEW + "snapshot";
-  private static final int HEAP_SHARE = 32;
-  private static final int MEMORY_BYTES_MIN = 2 * 1024 * 1024;
-  private static final int MEMORY_BYTES_MAX = 32 * 1024 * 1024;
 
   /**
    * A file of sorted changes.
@@ -35,10 +33,7 @@ final class Compaction {
 
   /** Creates a compaction that uses a small share of the heap. */
   Compaction(Disk disk) {
-    this(
-        disk,
-        Math.clamp(
-            Runtime.getRuntime().maxMemory() / HEAP_SHARE, MEMORY_BYTES_MIN, MEMORY_BYTES_MAX));
+    this(disk, MemoryBudget.PROCESS.sortBytes());
   }
 
   /**

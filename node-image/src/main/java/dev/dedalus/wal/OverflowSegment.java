@@ -20,6 +20,7 @@ final class OverflowSegment {
   private Disk.@Nullable DiskFile file;
   private long number;
   private long position;
+  private long changeBytes;
 
   /** Prepares a segment. Its file is created by the first write. */
   OverflowSegment(Disk disk, String name, HeaderBlock header) {
@@ -37,6 +38,7 @@ final class OverflowSegment {
     BlockFormat.seal(block, kind, id, number);
     try {
       write(block);
+      changeBytes += length - BlockFormat.HEAD;
     } finally {
       block.writerIndex(length);
     }
@@ -53,6 +55,16 @@ final class OverflowSegment {
       file = disk.open(name);
     }
     return file;
+  }
+
+  /** Returns the size of the changes that have been appended. */
+  long changeBytes() {
+    return changeBytes;
+  }
+
+  /** Opens the blocks that have been appended. */
+  BlockReader read() throws IOException {
+    return new BlockReader(disk, name, BlockFormat.SECTOR);
   }
 
   /** Fsyncs and closes the file, after its end block has been appended. */
@@ -73,7 +85,7 @@ final class OverflowSegment {
     return new WalRecovery.End(id, number, position - BlockFormat.SECTOR, position, position);
   }
 
-  /** Deletes the file of changes that will not be committed. */
+  /** Deletes a file that will not become a segment. */
   void discard() {
     try {
       if (file != null) {

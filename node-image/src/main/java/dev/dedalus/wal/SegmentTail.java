@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.zip.CRC32C;
 
 /** Overwrites the last block of a segment in place. */
 final class SegmentTail {
@@ -23,15 +24,11 @@ final class SegmentTail {
   static void rewrite(Disk disk, long log, WalRecovery.End end) throws IOException {
     String name = WalFileNames.log(log);
     try (Disk.DiskFile file = disk.open(name)) {
-      ByteBuffer block =
-          ByteBuffer.allocate(Math.toIntExact(end.position() - end.lastBlock()))
-              .order(ByteOrder.LITTLE_ENDIAN);
-      var _ = file.read(block, end.lastBlock());
-      if (!isIntact(block.flip(), end)) {
+      if (!tryRewrite(file, end)) {
         throw new IOException(
             "the last block of " + disk + "/" + name + " changed while the node was reading it");
       }
-      file.write(block, end.lastBlock());
+
       file.force();
     }
   }
@@ -52,15 +49,34 @@ final class SegmentTail {
     }
   }
 
-  private static boolean isIntact(ByteBuffer block, WalRecovery.End end) {
-    if (block.remaining() < BlockFormat.HEAD) {
-      return false;
+  /** Writes back what it reads, piece by piece, and returns whether that was the intact block. */
+  private static boolean tryRewrite(Disk.DiskFile file, WalRecovery.End end) throws IOException {
+    ByteBuffer piece =
+        ByteBuffer.allocate(
+                (int) Math.min(end.position() - end.lastBlock(), BlockReader.PIECE_BYTES))
+            .order(ByteOrder.LITTLE_ENDIAN);
+    CRC32C sum = new CRC32C();
+    int stated = 0;
+    long unchecked = 0;
+    for (long at = end.lastBlock(); at < end.position(); at += piece.capacity()) {
+      piece.clear().limit((int) Math.min(piece.capacity(), end.position() - at));
+      int read = file.read(piece, at);
+      piece.flip();
+      int from = 0;
+      if (at == end.lastBlock()) {
+        if (read < BlockFormat.HEAD || piece.getLong(8) != end.id()) {
+          return false;
+        }
+        stated = BlockFormat.statedChecksum(piece);
+        unchecked = Integer.toUnsignedLong(piece.getInt(24));
+        sum.update(piece.array(), 0, BlockFormat.CHECKSUM);
+        from = BlockFormat.HEAD;
+      }
+      int bytes = (int) Math.min(unchecked, read - from);
+      sum.update(piece.array(), from, bytes);
+      unchecked -= bytes;
+      file.write(piece, at);
     }
-    int length = block.getInt(24);
-    return block.getLong(8) == end.id()
-        && length >= 0
-        && length <= block.remaining() - BlockFormat.HEAD
-        && BlockFormat.checksum(block.slice(0, BlockFormat.HEAD + length))
-            == BlockFormat.statedChecksum(block);
+    return unchecked == 0 && (int) sum.getValue() == stated;
   }
 }

@@ -1,5 +1,6 @@
 package dev.dedalus.wal;
 
+import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.wal.BlockFormat.Kind;
 import io.netty.buffer.ByteBuf;
 import java.io.Closeable;
@@ -15,8 +16,6 @@ import java.util.concurrent.atomic.AtomicLong;
  * writes the WAL. Another thread compacts complete segments into snapshots.
  */
 public final class WriteAheadLog implements Closeable {
-  /** A buffer holds deletions up to this share of the heap, or up to the size of a segment. */
-  private static final int DELETIONS_HEAP_SHARE = 32;
 
   private final Disk disk;
   private final SegmentHeader header;
@@ -227,15 +226,20 @@ public final class WriteAheadLog implements Closeable {
   }
 
   /**
-   * Lets a buffer stream large deletions to this WAL's directory. The thread that fills the buffer
+   * Lets a buffer stream large changes to this WAL's directory. The thread that fills the buffer
    * writes them, and they become part of the WAL only in {@link #write}.
    */
   public void allowOverflow(ChangeBuffer changes) {
+    allowOverflow(changes, Math.min(settings.fileBytes(), MemoryBudget.PROCESS.changeBytes()));
+  }
+
+  void allowOverflow(ChangeBuffer changes, long heldBytesMax) {
     changes.overflowTo(
         () ->
             new OverflowSegment(
                 disk, WalFileNames.overflow(overflows.incrementAndGet()), header.write(lifeMillis)),
-        Math.min(settings.fileBytes(), Runtime.getRuntime().maxMemory() / DELETIONS_HEAP_SHARE));
+        heldBytesMax,
+        this::awaitSpace);
   }
 
   /**
@@ -253,6 +257,8 @@ public final class WriteAheadLog implements Closeable {
     OverflowSegment overflow = changes.takeOverflow();
     if (overflow == null) {
       writeBlock(changes);
+    } else if (overflow.changeBytes() + changes.size() <= settings.fileBytes()) {
+      writeSpilledBlock(overflow, changes);
     } else {
       writeSegment(overflow, changes);
     }
@@ -274,6 +280,18 @@ public final class WriteAheadLog implements Closeable {
     }
     active.write(changes.block());
     counters.bytes.add(changes.block().readableBytes());
+    durableSize.changed(changes.growthBytes());
+  }
+
+  /** A copy costs less than a segment of its own, which needs about ten fsyncs. */
+  private void writeSpilledBlock(OverflowSegment spilled, ChangeBuffer changes) throws IOException {
+    long bytes = spilled.changeBytes() + changes.block().writerIndex();
+    if (!active.fits(bytes)) {
+      continueIn(active.next(header.write(lifeMillis), bytes));
+    }
+    active.write(spilled, changes.block());
+    spilled.discard();
+    counters.bytes.add(BlockFormat.sectors(bytes));
     durableSize.changed(changes.growthBytes());
   }
 

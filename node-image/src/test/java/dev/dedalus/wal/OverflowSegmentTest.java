@@ -13,9 +13,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A step that deletes more than a buffer may hold is still written atomically. */
+/** A step that changes more than a buffer may hold is still written atomically. */
 class OverflowSegmentTest {
   private static final int SEGMENT_BYTES = 8 * 1024;
   private static final int ROWS = 300;
@@ -32,6 +33,7 @@ class OverflowSegmentTest {
 
   private SimulatedDisk disk = new SimulatedDisk(512, 0);
   private final ChangeBuffer changes = new ChangeBuffer();
+  private int segmentBytes = SEGMENT_BYTES;
   private boolean compacts = true;
   private DiskFullHandler whenFull =
       because -> {
@@ -55,8 +57,10 @@ class OverflowSegmentTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {512, 4096})
-  void aPowerFailureLeavesAllChangesOrNone(int sectorBytes) throws IOException {
+  @CsvSource({"512, 1", "4096, 1", "512, 8", "4096, 8"})
+  void aPowerFailureLeavesAllChangesOrNone(int sectorBytes, int buffersPerSegment)
+      throws IOException {
+    segmentBytes = buffersPerSegment * SEGMENT_BYTES;
     boolean written = false;
     for (int call = 1; !written; call++) {
       for (int seed = 0; seed < 3; seed++) {
@@ -127,6 +131,7 @@ class OverflowSegmentTest {
     WriteAheadLog log = filled();
     disk.limit(disk.space().usedBytes() + freeBytes);
     replaceAllRows();
+    assertTrue(changes.block().writerIndex() <= 4 * SEGMENT_BYTES + BlockFormat.HEAD);
     log.write(changes, 2);
     assertTrue(waits[0] > 0);
     disk.restart();
@@ -161,18 +166,50 @@ class OverflowSegmentTest {
     assertEquals(AFTER, rows);
   }
 
+  @Test
+  void spilledChangesThatFitInTheSegmentAreOneBlock() throws IOException {
+    segmentBytes = 256 * SEGMENT_BYTES;
+    WriteAheadLog log = filled();
+    long before = log.offset();
+    replaceAllRows();
+    log.write(changes, 2);
+
+    assertEquals(before + 1, log.offset());
+    assertEquals(List.of(), temporaryFiles());
+    disk.restart();
+    assertEquals(AFTER, recovered());
+  }
+
+  /** Earlier releases wrote insertions of any size as one block. */
+  @Test
+  void aLargeBlockIsReadInPiecesAndOnlyIfAllAreIntact() throws IOException {
+    compacts = false;
+    BitSet written = range(0, 3 * BlockReader.PIECE_BYTES / PADDING_BYTES);
+    written.stream().forEach(row -> change(row, true));
+    changes.begin(0, true).writeLongLE(0).writeZero(BlockReader.PIECE_BYTES + 1);
+    changes.end();
+    open().write(changes, 1);
+
+    assertEquals(written, recovered());
+    open().restore((_, _, row) -> assertTrue(row.array().length < 2 * BlockReader.PIECE_BYTES));
+
+    byte[] bytes = disk.bytes(WalFileNames.log(2));
+    bytes[3 * BlockReader.PIECE_BYTES] ^= 1;
+    assertEquals(new BitSet(), recovered());
+  }
+
   private WriteAheadLog open() throws IOException {
     return new WriteAheadLog(
         disk,
         OWNER,
-        new WalSettings(SEGMENT_BYTES, whenFull, compacts ? Runnable::run : _ -> {}, _ -> {}));
+        new WalSettings(segmentBytes, whenFull, compacts ? Runnable::run : _ -> {}, _ -> {}));
   }
 
   private WriteAheadLog filled() throws IOException {
     WriteAheadLog log = open();
-    log.allowOverflow(changes);
+    log.allowOverflow(changes, SEGMENT_BYTES);
     BEFORE.stream().forEach(row -> change(row, true));
-    assertEquals(List.of(), temporaryFiles(), "insertions stay in memory");
+    assertTrue(changes.block().writerIndex() < 2 * SEGMENT_BYTES);
     log.write(changes, 1);
     return log;
   }

@@ -15,6 +15,7 @@ import dev.dedalus.evaluate.StepRules;
 import dev.dedalus.evaluate.ir.Catalog;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.wal.ChangeBuffer;
 import dev.dedalus.wal.DurableRowSink;
 import java.util.ArrayList;
@@ -129,7 +130,8 @@ public final class DurableState implements DurableRowSink {
     loadedBytesMax = Math.max(loadedBytesMax, loadedBytes);
     deletedBytes += comes ? 0 : bytes;
     // The log can hold many times more bytes than the state that it leads to.
-    if (deletedBytes > Math.max(DELETED_BYTES_MIN, loadedBytes / DELETED_SHARE)) {
+    if (deletedBytes > Math.max(DELETED_BYTES_MIN, loadedBytes / DELETED_SHARE)
+        || deletedBytes > MemoryBudget.PROCESS.recoveryBytes()) {
       endBatch();
     }
   }
