@@ -7,10 +7,8 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.request.Answer.Refused;
 import dev.dedalus.value.Value.ClientValue;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Tracks the in-flight requests of this router's sessions: sends them, matches replies to them, and
@@ -22,12 +20,6 @@ public final class RequestTracker {
    * instance ({@link RetryPolicy}). Later retries back off exponentially.
    */
   static final long RETRY_MILLIS = 1_000;
-
-  /**
-   * How long a request still waits after a reply to a different type of request has arrived with
-   * its id. A program may send such a reply shortly before the proper one.
-   */
-  static final long MISMATCH_GRACE_MILLIS = 1_000;
 
   /** The rejection of requests that arrive during shutdown. */
   static final Refused STOPPING =
@@ -50,12 +42,9 @@ public final class RequestTracker {
   private final InFlightRequests open = new InFlightRequests();
   private final ShardKeys shardKeys;
   private final ShardStates shards;
-  private final ReplyOrigins origins;
+  private final ReplyMatcher replies;
   private final RequestCounters counters;
   private final RequestFingerprints fingerprints = new RequestFingerprints();
-
-  /** The names of the replies that answer some type of request. */
-  private final Set<String> answers = new HashSet<>();
 
   private boolean stopping;
 
@@ -79,10 +68,10 @@ public final class RequestTracker {
     this.shardKeys = new ShardKeys(placement, entries);
     this.shards = new ShardStates(placement.shards(), limits, credit);
     this.counters = new RequestCounters(placement.shards());
-    this.origins = new ReplyOrigins(placement.shards(), counters);
+
     this.delivery = new NodeDelivery(entries, placement, nodes, shards, open, wheel, counters);
     this.cutover = new Cutover(this, open, delivery, wheel, limits.window());
-    entries.forEach(entry -> answers.addAll(entry.form().replies()));
+    this.replies = new ReplyMatcher(this, entries, sessions, open, delivery, nodes);
   }
 
   /** Returns or creates a session; empty at the session limit. */
@@ -239,86 +228,17 @@ public final class RequestTracker {
    * @param id the id of the answered request; ignored if the reply has no id column
    */
   public void replied(String from, int shard, ClientValue client, long id, Answer.Replied answer) {
-    Session session = sessions.get(client);
-    if (session == null) {
-      counters.repliesDropped.increment();
-      return;
-    }
-    ReplyType reply = answer.reply();
-    Session.Listener listener = session.listener();
-    InFlightRequest request = reply.hasId() ? open.find(client, id) : null;
-    if (!origins.accept(request, client, id, shard)) {
-      return;
-    }
-    if (request != null && request.entry().form().replies().contains(reply.name())) {
-      counters.replied.increment();
-      request.replyBytes = answer.row().left();
-      counters.waits.add(nodes.passNanos() - request.arrivedNanos());
-      delivery.replied(request, from);
-      end(request, answer);
-    } else if (listener != null && (session.allReplies() || !reply.hasId())) {
-      counters.repliesFurther.increment();
-      listener.further(answer);
-    } else {
-      counters.repliesDropped.increment();
-      if (request != null) {
-        considerMismatch(request, reply.name());
-      }
-    }
-  }
-
-  /**
-   * Fails a request soon if the reply with its id answers a different type of request. A program
-   * that stores replies sends such a reply when an id is reused after the router has forgotten it.
-   * The router cannot know that this is the cause, so it reports an unknown outcome.
-   */
-  private void considerMismatch(InFlightRequest request, String reply) {
-    if (request.fingerprint() == RequestFingerprints.UNKNOWN
-        || request.isMismatched()
-        || !answers.contains(reply)) {
-      return;
-    }
-    String detail =
-        "the protocol answered %s with %s, which is a reply to another type of request; the"
-                .formatted(request.entry().form().name(), reply)
-            + " idempotency key or the id was probably used before";
-    request.mismatched(
-        schedule(
-            MISMATCH_GRACE_MILLIS,
-            () -> {
-              forget(request);
-              fail(request, new Refused(RefusalReason.FAILED, detail));
-            }));
+    replies.replied(from, shard, client, id, answer);
   }
 
   /** Handles a node's error reply, which answers a request like any other reply. */
   public void rejected(int shard, ClientValue client, long id, Refused refusal) {
-    InFlightRequest request = open.find(client, id);
-    if (!origins.accept(request, client, id, shard)) {
-      return;
-    }
-    // A slow replica may still reject an earlier, retry-only attempt of a request that can now run.
-    if (request == null
-        || !request.atNodes
-        || (refusal.reason() == RefusalReason.QUOTA && !request.isRetryOnly())) {
-      counters.repliesDropped.increment();
-      return;
-    }
-    if (refusal.reason() == RefusalReason.KEY_REUSED) {
-      forget(request);
-    }
-    delivery.answered(request);
-    fail(request, refusal);
+    replies.rejected(shard, client, id, refusal);
   }
 
   /** Handles a node's notice that it could not send a reply because of the reply's size. */
   public void replyTooLarge(int shard, ClientValue client, long id, String reply) {
-    InFlightRequest request = open.find(client, id);
-    if (request != null && request.entry().request().replies().contains(reply)) {
-      rejected(shard, client, id, Refused.replyTooLarge(reply));
-    } else {
-      counters.repliesDropped.increment();
-    }
+    replies.replyTooLarge(shard, client, id, reply);
   }
 
   private ShardStates.State state(InFlightRequest request) {
@@ -399,7 +319,7 @@ public final class RequestTracker {
 
   /** Releases a request without replies. */
   void discard(InFlightRequest request) {
-    origins.ended(request);
+    replies.ended(request);
     request.session().closed(request);
     sessions.closeIfUnused(request.session());
     open.giveBack(request);
@@ -445,7 +365,7 @@ public final class RequestTracker {
   }
 
   /** Forgets a request that is not the owner of its id, so that the owner can still be retried. */
-  private void forget(InFlightRequest request) {
+  void forget(InFlightRequest request) {
     fingerprints.put(request.session().client(), request.id(), RequestFingerprints.UNKNOWN);
   }
 
@@ -477,7 +397,7 @@ public final class RequestTracker {
     }
   }
 
-  private void fail(InFlightRequest request, Refused error) {
+  void fail(InFlightRequest request, Refused error) {
     counters.errors(error.reason()).increment();
     end(request, error);
   }
@@ -490,7 +410,7 @@ public final class RequestTracker {
 
   private void close(InFlightRequest request) {
     open.remove(request);
-    origins.ended(request);
+    replies.ended(request);
     delivery.remove(request);
     cutover.remove(request);
     state(request).admission().release(request.entry().part());

@@ -185,7 +185,7 @@ class ReusedIdTest {
     submit(client, "command", 1, 1, Value.bytes("x"));
     stored(client, 1);
     stored(client, 1);
-    tracker.advance(RequestTracker.MISMATCH_GRACE_MILLIS);
+    tracker.advance(ReplyMatcher.MISMATCH_GRACE_MILLIS);
     putAndStore(client, 1);
     assertEquals(List.of("failed", "stored"), ended);
     assertEquals(0, tracker.unanswered());
@@ -197,7 +197,7 @@ class ReusedIdTest {
     stored(KEY, 1);
     SampleProgram.reply(tracker, "failed", KEY, Value.of(1));
     put(BINARY, 1, 5);
-    tracker.advance(RequestTracker.MISMATCH_GRACE_MILLIS);
+    tracker.advance(ReplyMatcher.MISMATCH_GRACE_MILLIS);
     assertEquals(List.of("failed"), ended);
     assertEquals(0, tracker.counters().errors(RefusalReason.FAILED).get());
     assertEquals(1, tracker.unanswered());

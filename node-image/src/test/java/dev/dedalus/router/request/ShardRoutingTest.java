@@ -72,7 +72,7 @@ class ShardRoutingTest {
     router.tracker.rejected(2, CLIENT, 1, new Answer.Refused(RefusalReason.KEY_REUSED, "no"));
     router.tracker.replyTooLarge(2, CLIENT, 1, "stored");
     router.reply("found", 2, 1, Row.of(Value.of(1)));
-    router.advance(2 * RequestTracker.MISMATCH_GRACE_MILLIS);
+    router.advance(2 * ReplyMatcher.MISMATCH_GRACE_MILLIS);
     assertEquals(List.of(), router.ended);
     assertEquals(4, counters.repliesForeign.get());
 
@@ -90,7 +90,7 @@ class ShardRoutingTest {
     router.tracker.rejected(3, CLIENT, 1, new Answer.Refused(RefusalReason.INVALID, "no"));
     router.tracker.replyTooLarge(3, CLIENT, 2, "stored");
     router.reply("found", 3, 3, Row.of(Value.of(3)));
-    router.advance(2 * RequestTracker.MISMATCH_GRACE_MILLIS);
+    router.advance(2 * ReplyMatcher.MISMATCH_GRACE_MILLIS);
     assertEquals(List.of("1 INVALID", "2 REPLY_TOO_LARGE", "3 FAILED"), router.ended);
   }
 
