@@ -148,7 +148,10 @@ final class OpenApi {
             + "ms, and the maximum is "
             + limits.timeoutMillisMax()
             + "ms.");
-    timeout.putObject("schema").put("type", "string");
+    timeout
+        .putObject("schema")
+        .put("type", "string")
+        .put("pattern", RequestTimeout.pattern(limits.timeoutMillisMax()));
     ObjectNode key = parameters.addObject().put("name", "Idempotency-Key").put("in", "header");
     key.put(
         "description",

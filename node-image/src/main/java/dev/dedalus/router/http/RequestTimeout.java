@@ -1,6 +1,8 @@
 package dev.dedalus.router.http;
 
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,6 +31,42 @@ final class RequestTimeout {
           default -> 60_000;
         };
     return number == 0 ? OptionalLong.empty() : OptionalLong.of(number * unit);
+  }
+
+  /** Returns a pattern for JSON Schema that matches the durations up to a limit. */
+  static String pattern(long millisMax) {
+    StringJoiner units = new StringJoiner("|", "^(", ")$");
+    for (String unit : List.of("ms", "s", "m")) {
+      long max = millisMax / ofDuration("1" + unit).orElseThrow();
+      if (max > 0) {
+        units.add(numbersUpTo(Long.toString(max)) + unit);
+      }
+    }
+    return units.toString();
+  }
+
+  /** Matches the positive numbers that are shorter, are lower at some digit, or are equal. */
+  private static String numbersUpTo(String max) {
+    StringJoiner numbers = new StringJoiner("|", "(", ")");
+    if (max.length() > 1) {
+      numbers.add("[1-9][0-9]{0," + (max.length() - 2) + "}");
+    }
+    for (int i = 0; i < max.length(); i++) {
+      int lowest = i == 0 ? 1 : 0;
+      int highest = max.charAt(i) - '1';
+      int rest = max.length() - i - 1;
+      if (lowest <= highest) {
+        numbers.add(
+            max.substring(0, i)
+                + "["
+                + lowest
+                + "-"
+                + highest
+                + "]"
+                + (rest == 0 ? "" : "[0-9]{" + rest + "}"));
+      }
+    }
+    return numbers.add(max).toString();
   }
 
   /** Parses a preference such as {@code wait=2} (seconds, RFC 7240) to milliseconds, if present. */
