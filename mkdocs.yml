@@ -78,6 +78,7 @@ nav:
       - Pods: operate/pods.md
       - Hibernation: operate/hibernation.md
       - Storage: operate/storage.md
+      - Memory: operate/memory.md
       - Scaling: operate/scaling.md
       - Live migration: operate/migration.md
       - Backups: operate/backups.md
