@@ -81,7 +81,9 @@ public enum DiagnosticCode {
   KEYS_INTERACT("DED-0907", Severity.WARNING, "keys of a sharded program interact"),
   INVALID_ALLOW("DED-0908", Severity.WARNING, "code cannot be silenced"),
   NOT_KEPT("DED-0909", Severity.WARNING, "keeps list omits consensus state"),
-  ARGUMENT_TYPE("DED-0910", Severity.WARNING, "function argument of the wrong type");
+  ARGUMENT_TYPE("DED-0910", Severity.WARNING, "function argument of the wrong type"),
+  QUADRATIC_JOIN("DED-0911", Severity.WARNING, "quadratic join"),
+  UNBOUNDED_RANGE("DED-0912", Severity.WARNING, "range of unbounded size");
 
   private final String code;
   private final Severity severity;

@@ -15,6 +15,7 @@ import dev.dedalus.semantics.replicated.ServiceAnalysis;
 import dev.dedalus.semantics.replicated.ServiceRestrictions;
 import dev.dedalus.semantics.replicated.ServiceTests;
 import dev.dedalus.semantics.replicated.ShardingProof;
+import dev.dedalus.semantics.work.WorkWarnings;
 import dev.dedalus.syntax.AllowComments;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.DiagnosticCode;
@@ -84,7 +85,13 @@ public final class Checker {
     }
     return ServiceRestrictions.replicated(whole).isPresent()
         ? checkReplicated(whole, parameters, files, warns)
-        : new Checker(whole).run(parameters, warns);
+        : new Checker(whole).checkProtocol(parameters, warns);
+  }
+
+  private CheckResult checkProtocol(Map<String, Value> parameters, boolean warns) {
+    Optional<CheckedProgram> checked = run(parameters, warns).program();
+    checked.filter(_ -> warns).map(WorkWarnings::of).ifPresent(report::addAll);
+    return new CheckResult(checked, report.sorted());
   }
 
   private static CheckResult failed(DiagnosticCollector report) {
@@ -118,6 +125,10 @@ public final class Checker {
       return failed(report);
     }
     report.addAll(ServiceAnalysis.warnings(service, oneNode.diagnostics()));
+    if (warns) {
+      report.respect(new AllowComments(source));
+      report.addAll(WorkWarnings.of(analysis.service()));
+    }
     Declaration.Component component = ServiceRestrictions.replicated(source).orElseThrow();
     Optional<CheckedProgram> expanded =
         ReplicaCounts.ofService(component, constants(service.typed(), report), report)
