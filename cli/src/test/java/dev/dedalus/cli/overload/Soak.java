@@ -21,7 +21,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class Soak {
   private static final Duration RECOVERY_MAX = Duration.ofSeconds(5);
-  private static final Duration FILLING_MAX = Duration.ofSeconds(40);
+
   private static final Duration WITNESS_PAUSE = Duration.ofMillis(50);
 
   /** More than a pod's memory, and little enough for the test's own heap. */
@@ -96,7 +96,7 @@ final class Soak {
 
   /** Repeats each of the larger requests for as long as it makes the store grow. */
   private void fill(RequestGenerator generator, double level) throws IOException {
-    Deadline limit = Deadline.after(FILLING_MAX);
+    Deadline limit = Deadline.after(end.remaining().dividedBy(2));
     for (String request :
         generator.names().stream()
             .sorted(Comparator.comparingInt(generator::bytes).reversed())
@@ -115,7 +115,7 @@ final class Soak {
                 generator.bytes(request),
                 Burst.Style.HTTP,
                 clients,
-                Duration.ofMillis(1500),
+                Duration.ofSeconds(2),
                 generator.source(List.of(request), sent));
       }
     }
