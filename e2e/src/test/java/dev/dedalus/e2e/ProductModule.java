@@ -40,6 +40,7 @@ enum ProductModule {
       "process",
       "health",
       "transport.tls transport.forwarding",
+      "transport.relay",
       "wal transport",
       "storage",
       "engine.storage quota",

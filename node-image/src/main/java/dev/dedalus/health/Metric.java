@@ -43,6 +43,12 @@ public enum Metric {
       "peer",
       "Unacknowledged messages discarded when the channel to a peer was reset, for example"
           + " after the peer restarted"),
+  PEER_RELAYED(
+      ALL,
+      GAUGE,
+      "dedalus.peer.relayed",
+      "peer",
+      "1 while another process relays the connection to a peer, because the direct link has failed"),
   PEER_FAILURES(
       ALL,
       COUNTER,

@@ -93,9 +93,18 @@ final class Acceptor {
       return;
     }
     accepted.add(connection);
+    initialize(connection, counters, guard, handlers.get());
+  }
+
+  /** Adds the handlers of an accepted connection. */
+  static void initialize(
+      Channel connection,
+      NetworkCounters counters,
+      Optional<ConnectionGuard> guard,
+      IncomingConnection handler) {
     connection.pipeline().addLast(new SocketReadCounter(counters));
     guard.ifPresent(tls -> tls.accept(connection));
-    connection.pipeline().addLast(new FrameDecoder(), handlers.get());
+    connection.pipeline().addLast(new FrameDecoder(), handler);
   }
 
   /** The bound port, or 0 before {@link #listen(int)}. */

@@ -2,8 +2,10 @@ package dev.dedalus.transport;
 
 import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.transport.AddressBook.Address;
+import dev.dedalus.transport.relay.Tunnels;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
@@ -31,12 +33,22 @@ final class Connector {
   private final EventLoop loop;
   private final NetworkCounters counters;
   private final Optional<ConnectionGuard> guard;
+  private final Tunnels tunnels;
   private volatile @Nullable AddressBook addresses;
 
-  Connector(EventLoop loop, NetworkCounters counters, Optional<ConnectionGuard> guard) {
+  Connector(
+      EventLoop loop,
+      NetworkSettings settings,
+      NetworkCounters counters,
+      Optional<ConnectionGuard> guard) {
     this.loop = loop;
     this.counters = counters;
     this.guard = guard;
+    this.tunnels = new Tunnels(settings.plan(), settings.self(), loop, guard, this::connect);
+  }
+
+  Tunnels tunnels() {
+    return tunnels;
   }
 
   /** Sets the address book. Connection attempts fail until it is set. */
@@ -99,9 +111,7 @@ final class Connector {
                 new ChannelInitializer<SocketChannel>() {
                   @Override
                   protected void initChannel(SocketChannel channel) {
-                    channel.pipeline().addLast(new SocketReadCounter(counters));
-                    guard.ifPresent(tls -> tls.connect(channel, peer));
-                    channel.pipeline().addLast(new FrameDecoder(), handler);
+                    initialize(channel, peer, handler);
                   }
                 })
             .connect(new InetSocketAddress(host, port));
@@ -110,5 +120,12 @@ final class Connector {
         failed.run();
       }
     });
+  }
+
+  /** Adds the handlers of a connection to a peer. */
+  void initialize(Channel channel, String peer, ChannelHandler handler) {
+    channel.pipeline().addLast(new SocketReadCounter(counters));
+    guard.ifPresent(tls -> tls.connect(channel, peer));
+    channel.pipeline().addLast(new FrameDecoder(), handler);
   }
 }

@@ -4,6 +4,8 @@ import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.transport.forwarding.ForwardOpen;
+import dev.dedalus.transport.relay.RelayRequest;
+import dev.dedalus.transport.relay.Tunnels;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import dev.dedalus.transport.tls.PeerNames;
 import io.netty.buffer.ByteBuf;
@@ -20,12 +22,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class IncomingConnection extends PeerConnection {
   private static final String MISADDRESSED = "its address belongs to another process or plan";
+  private static final String WRONG_CERTIFICATE = "the certificate does not have the sender's name";
 
   private final PeerNetwork network;
   private final Optional<ConnectionGuard> guard;
   private @Nullable Peer peer;
   private boolean repairing;
   private boolean forwarding;
+  private boolean relaying;
+
+  /** The initiator of the last hop, if this connection has arrived through a tunnel. */
+  private @Nullable String lastHop;
 
   IncomingConnection(PeerNetwork network, Optional<ConnectionGuard> guard) {
     super(network);
@@ -47,7 +54,7 @@ final class IncomingConnection extends PeerConnection {
 
   @Override
   boolean isGreeted() {
-    return peer != null || repairing || forwarding;
+    return peer != null || repairing || forwarding || relaying;
   }
 
   @Override
@@ -88,6 +95,7 @@ final class IncomingConnection extends PeerConnection {
           FORWARD_OPEN,
           FORWARD,
           FORWARD_RESULT,
+          RELAY,
           REPAIR,
           REPAIR_DATA ->
           throw new MalformedFrameException("a " + frame.type() + " frame from a sender");
@@ -97,6 +105,10 @@ final class IncomingConnection extends PeerConnection {
   private void firstFrame(Channel channel, Frame frame) throws MalformedFrameException {
     if (repairing) {
       throw new MalformedFrameException("a " + frame.type() + " frame after REPAIR");
+    } else if (relaying) {
+      throw new MalformedFrameException("a " + frame.type() + " frame before the answer to RELAY");
+    } else if (frame.type() == FrameType.RELAY && lastHop == null) {
+      relay(channel, RelayRequest.read(frame));
     } else if (frame.type() == FrameType.HELLO) {
       greet(channel, Hello.read(frame));
     } else if (frame.type() == FrameType.REPAIR) {
@@ -127,6 +139,40 @@ final class IncomingConnection extends PeerConnection {
     }
   }
 
+  private void relay(Channel channel, RelayRequest request) {
+    relaying = true;
+    NetworkSettings settings = network.settings();
+    Tunnels tunnels = network.connector().tunnels();
+    if (!authorizes(channel, request.from())) {
+      refuse(channel, new Refuse(Refuse.Reason.NAME, Epoch.NONE, WRONG_CERTIFICATE));
+    } else if (!request.plan().equals(settings.plan()) || !request.to().equals(settings.self())) {
+      refuse(channel, new Refuse(Refuse.Reason.PLAN, Epoch.NONE, MISADDRESSED));
+    } else if (request.target().equals(settings.self())) {
+      IncomingConnection inner = new IncomingConnection(network, guard);
+      inner.lastHop = request.from();
+      tunnels.accept(
+          channel,
+          request,
+          () -> {
+            Acceptor.initialize(channel, network.counters(), guard, inner);
+            channel.pipeline().fireChannelActive();
+          });
+    } else if (canExtend(request)) {
+      tunnels.relay(channel, request);
+    } else {
+      var _ = channel.close();
+    }
+  }
+
+  /** Whether the target understands tunnels, and this process may have a direct path to it. */
+  private boolean canExtend(RelayRequest request) {
+    return network.peers().stream()
+        .filter(known -> known.name().equals(request.target()) && !known.epoch().equals(Epoch.NONE))
+        .findFirst()
+        .map(Peer::canBeNextHop)
+        .orElse(request.targetUnderstands());
+  }
+
   /** Passes the connection of a router of the previous plan to the receiver. */
   private void openForwarding(Channel channel, ForwardOpen open) {
     NetworkSettings settings = network.settings();
@@ -150,10 +196,7 @@ final class IncomingConnection extends PeerConnection {
   private void greet(Channel channel, Hello hello) {
     NetworkSettings settings = network.settings();
     if (!authorizes(channel, hello.from())) {
-      refuse(
-          channel,
-          new Refuse(
-              Refuse.Reason.NAME, Epoch.NONE, "the certificate does not have the sender's name"));
+      refuse(channel, new Refuse(Refuse.Reason.NAME, Epoch.NONE, WRONG_CERTIFICATE));
     } else if (!hello.plan().equals(settings.plan())) {
       String plans = settings.self() + " runs plan " + settings.plan() + ", ";
       logRefusal(hello, Refuse.Reason.PLAN, plans + hello.from() + " runs " + hello.plan());
@@ -195,6 +238,11 @@ final class IncomingConnection extends PeerConnection {
     }
     welcome.write(out);
     var _ = channel.writeAndFlush(out, channel.voidPromise());
+    boolean isRelayed = lastHop != null && !lastHop.equals(hello.from());
+    if (isRelayed && from.link().isOpen() && !from.link().isRelayed()) {
+      // The way back has probably failed too. A handshake shows that sooner than the ack timeout.
+      from.link().reconnect();
+    }
   }
 
   private void refuse(Channel channel, Hello hello, Refuse.Reason reason, String text) {

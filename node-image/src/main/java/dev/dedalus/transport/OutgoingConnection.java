@@ -80,6 +80,7 @@ final class OutgoingConnection extends PeerConnection {
           FORWARD_OPEN,
           FORWARD,
           FORWARD_RESULT,
+          RELAY,
           REPAIR,
           REPAIR_DATA ->
           throw new MalformedFrameException("a " + frame.type() + " frame from a receiver");

@@ -2,8 +2,10 @@ package dev.dedalus.transport;
 
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.transport.relay.Detour;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Maintains the connection that carries the channel to a peer. It connects when there is something
  * to send, and reconnects with the same generation after a failure. Used by the network's thread.
  */
-final class OutgoingLink {
+final class OutgoingLink implements Detour.Link {
   private enum State {
     /** Nothing to send. */
     IDLE,
@@ -34,6 +36,7 @@ final class OutgoingLink {
   private final PeerNetwork network;
   private final Backoff backoff = new Backoff();
   private final AckTimeout ackTimeout;
+  private final Detour detour;
   private State state = State.IDLE;
   private @Nullable Channel connection;
   private int attempt;
@@ -48,6 +51,9 @@ final class OutgoingLink {
     this.peer = peer;
     this.network = network;
     this.ackTimeout = new AckTimeout(this, peer.outbox(), network);
+    long patienceMillis = network.settings().silenceMillisMax() / 3;
+    this.detour =
+        new Detour(peer.name(), this, network.connector().tunnels(), patienceMillis, network.log());
   }
 
   /**
@@ -142,22 +148,69 @@ final class OutgoingLink {
     state = State.OPENING;
     attempt++;
     int mine = attempt;
+    detour.attempting();
     network
         .connector()
         .connect(
             peer.name(),
             new OutgoingConnection(this, network),
             () -> {
-              if (mine == attempt && state == State.OPENING) {
+              if (mine == attempt && state == State.OPENING && connection == null) {
                 retryLater();
                 network.witnesses().stopWaitingFor(peer);
+                detour.unreachable();
               }
             });
   }
 
+  @Override
+  public boolean isOpening() {
+    return state == State.OPENING;
+  }
+
+  @Override
+  public boolean acceptsTunnels() {
+    return peer.epoch().hasLevel2();
+  }
+
+  @Override
+  public List<String> relays() {
+    return network.peers().stream()
+        .filter(other -> !other.equals(peer) && other.canBeNextHop())
+        .filter(other -> other.link().isOpen() || other.hasConnected())
+        .map(Peer::name)
+        .sorted()
+        .toList();
+  }
+
+  @Override
+  public void adopt(Channel tunnel) {
+    if (state == State.CLOSED) {
+      var _ = tunnel.close();
+      return;
+    }
+    Channel old = connection;
+    connection = null;
+    if (old != null) {
+      var _ = old.close();
+      peer.linkBroke();
+      peer.outbox().rewind();
+    }
+    state = State.OPENING;
+    attempt++;
+    detour.attempting();
+    network.connector().initialize(tunnel, peer.name(), new OutgoingConnection(this, network));
+    tunnel.pipeline().fireChannelActive();
+  }
+
+  /** Whether the connection passes through another process. */
+  boolean isRelayed() {
+    return detour.isRelayed();
+  }
+
   /** Adopts a newly established connection. */
   void connected(Channel opened) {
-    if (state != State.OPENING) {
+    if (state != State.OPENING || connection != null) {
       var _ = opened.close();
       return;
     }
@@ -202,6 +255,9 @@ final class OutgoingLink {
       failed = false;
       attemptFailed = false;
       reported = null;
+      queriesUnanswered = 0;
+      detour.opened();
+      peer.counters().relayed.set(isRelayed() ? 1 : 0);
       backoff.reset();
       network.group().opened(peer);
       network.witnesses().answered(peer);
@@ -282,6 +338,8 @@ final class OutgoingLink {
   void closed(Channel ended) {
     if (ended.equals(connection)) {
       connection = null;
+      detour.closed();
+      peer.counters().relayed.set(0);
       if (state != State.CLOSED) {
         peer.linkBroke();
         retryLater();

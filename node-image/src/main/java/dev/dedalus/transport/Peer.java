@@ -49,6 +49,13 @@ final class Peer {
     return incomingConnection != null;
   }
 
+  /**
+   * Whether the peer understands tunnels, and the direct path to it is not known to have failed.
+   */
+  boolean canBeNextHop() {
+    return epoch.hasLevel2() && !link.isBroken() && !link.isRelayed();
+  }
+
   String name() {
     return name;
   }

@@ -12,6 +12,7 @@ public final class PeerCounters {
   final SingleWriterCounter bytesReceived = new SingleWriterCounter();
   final SingleWriterCounter bytesUnconfirmed = new SingleWriterCounter();
   final SingleWriterCounter messagesLost = new SingleWriterCounter();
+  final SingleWriterCounter relayed = new SingleWriterCounter();
   final SingleWriterCounter failures = new SingleWriterCounter();
 
   PeerCounters(MeterRegistry registry, String peer) {
@@ -21,6 +22,7 @@ public final class PeerCounters {
     Metric.PEER_BYTES_RECEIVED.count(registry, bytesReceived, "peer", peer);
     Metric.PEER_BYTES_UNCONFIRMED.gauge(registry, bytesUnconfirmed::get, "peer", peer);
     Metric.PEER_MESSAGES_LOST.count(registry, messagesLost, "peer", peer);
+    Metric.PEER_RELAYED.gauge(registry, relayed::get, "peer", peer);
     Metric.PEER_FAILURES.count(registry, failures, "peer", peer);
   }
 

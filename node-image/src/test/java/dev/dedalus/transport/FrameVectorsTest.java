@@ -18,6 +18,7 @@ import dev.dedalus.frame.WireInput;
 import dev.dedalus.transport.forwarding.Forward;
 import dev.dedalus.transport.forwarding.ForwardOpen;
 import dev.dedalus.transport.forwarding.ForwardResult;
+import dev.dedalus.transport.relay.RelayRequest;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.BytesValue;
@@ -294,6 +295,7 @@ class FrameVectorsTest {
       case POSITION -> WalPosition.read(frame);
       case STORAGE -> GroupStorage.read(frame);
       case REPAIR -> RepairRequest.read(frame);
+      case RELAY -> RelayRequest.read(frame);
       case REPAIR_DATA -> frame.read(in -> in.skipBytes(1).skipBytes(in.readableBytes()));
       case FORWARD_OPEN -> ForwardOpen.read(frame);
       case FORWARD -> Forward.read(frame);

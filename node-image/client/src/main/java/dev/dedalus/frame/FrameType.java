@@ -2,7 +2,9 @@ package dev.dedalus.frame;
 
 import java.util.Optional;
 
-/** What a frame's body is. Numbers 1 to 15 are for processes, 16 to 31 for clients of a router. */
+/**
+ * What a frame's body is. Numbers 16 to 31 are for clients of a router, the others for processes.
+ */
 public enum FrameType {
   /** Opens a connection between processes: who sends, to whom, under which plan. */
   HELLO(1),
@@ -47,9 +49,11 @@ public enum FrameType {
   /** A client presents or replaces its token. */
   AUTHENTICATE(21),
   /** From a client, asks for a notice. From a router, tells the client to connect again. */
-  RETIRE(22);
+  RETIRE(22),
+  /** Opens one hop of a tunnel between processes, or confirms it. */
+  RELAY(32);
 
-  private static final FrameType[] BY_NUMBER = new FrameType[32];
+  private static final FrameType[] BY_NUMBER = new FrameType[RELAY.number + 1];
 
   static {
     for (FrameType type : values()) {

@@ -176,13 +176,15 @@ public final class ConnectionGuard implements AutoCloseable {
     handshaking.remove(channel);
     established.put(channel, connection);
     tls.plaintextConnections().addAndGet(plaintext);
-    var _ =
-        channel
-            .closeFuture()
-            .addListener(_ -> {
-              established.remove(channel);
-              tls.plaintextConnections().addAndGet(-plaintext);
-            });
+    var _ = channel.closeFuture().addListener(_ -> forget(channel));
+  }
+
+  /** Withdraws the admission of a connection that has closed, or has become part of a tunnel. */
+  public void forget(Channel channel) {
+    Connection connection = established.remove(channel);
+    if (connection != null && connection.chain().isEmpty()) {
+      tls.plaintextConnections().decrementAndGet();
+    }
   }
 
   /** Counts and logs a connection that TLS has failed or rejected. */
