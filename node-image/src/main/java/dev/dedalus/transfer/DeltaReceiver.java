@@ -14,12 +14,8 @@ import dev.dedalus.wal.SnapshotFile;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -38,13 +34,10 @@ public final class DeltaReceiver implements Closeable {
   private final int copies;
   private final Conversion conversion;
 
-  /** The source rows that have become each row of a relation with a many-to-one conversion. */
-  private final Map<EncodedRow, Set<Origin>> origins = new HashMap<>();
-
   /** The relations of which several sources can hold the same row, by their index in the header. */
   private final Set<Integer> shared = new HashSet<>();
 
-  private RowHolders holders = new RowHolders();
+  private final RowHolders holders;
   private Optional<Boolean> hostsSeveralChildren = Optional.empty();
   private Closeable closedTogether = () -> {};
   private Runnable loaded = () -> {};
@@ -57,27 +50,18 @@ public final class DeltaReceiver implements Closeable {
     void keep() throws IOException;
   }
 
-  private record EncodedRow(int relation, ByteBuffer row) {
-    static EncodedRow copy(int relation, WireInput row) {
-      int from = row.position();
-      byte[] bytes = Arrays.copyOfRange(row.array(), from, from + row.left());
-      return new EncodedRow(relation, ByteBuffer.wrap(bytes));
-    }
-
-    /** Returns the bytes of a copy. */
-    WireInput input() {
-      return new WireInput(row.array(), row.arrayOffset(), row.capacity());
-    }
+  @FunctionalInterface
+  private interface RowAction {
+    void row(int relation, boolean comes, WireInput row)
+        throws IOException, MalformedFrameException;
   }
-
-  /** A row of a source node. */
-  private record Origin(int copy, EncodedRow row) {}
 
   DeltaReceiver(
       FileReceiver files, Disk disk, RowAssignment assignment, int copies, Conversion conversion) {
     this.files = files;
     this.connection = files.coordinator();
     this.disk = disk;
+    this.holders = new RowHolders(disk, RowHolders.MEMORY_BYTES_MAX);
     this.assignment = assignment;
     this.copies = copies;
     this.conversion = conversion;
@@ -164,8 +148,7 @@ public final class DeltaReceiver implements Closeable {
               "another coordinator has taken over the migration; the node must restart")
           : gone;
     } finally {
-      holders = new RowHolders();
-      origins.clear();
+      holders.close();
     }
   }
 
@@ -177,6 +160,11 @@ public final class DeltaReceiver implements Closeable {
       trackOrigins((relation, comes, row) -> {});
     } catch (MalformedFrameException failed) {
       throw refuse(String.valueOf(failed.getMessage()));
+    } catch (IOException failed) {
+      throw refuse(
+          "cannot index the rows to merge: "
+              + Causes.describe(failed)
+              + "; check the free space of the node's volume");
     }
     // Deleting large files takes too long for the cutover. Later refusals still need this answer.
     var _ = hostsSeveralChildren();
@@ -239,25 +227,16 @@ public final class DeltaReceiver implements Closeable {
         while (hasAny && rows.next()) {
           for (Shard shard : filter.isManyToOne(rows) ? shards : List.<Shard>of()) {
             int number = filter.number(rows, shard);
-            if (number != RowFilter.NONE) {
-              Origin origin = new Origin(copy, EncodedRow.copy(rows.number(), rows.bytes()));
-              track(EncodedRow.copy(number, filter.bytes(rows)), origin, rows.comes(), to);
+            if (number != RowFilter.NONE
+                && holders.setOrigin(copy, rows.number(), number, rows.bytes(), rows.comes())) {
+              WireInput row = filter.bytes(rows);
+              if (holders.countOrigin(number, row, rows.comes())) {
+                to.row(number, rows.comes(), row);
+              }
             }
           }
         }
       }
-    }
-  }
-
-  private void track(EncodedRow row, Origin origin, boolean comes, DurableRowSink to)
-      throws MalformedFrameException {
-    Set<Origin> present = origins.computeIfAbsent(row, _ -> new HashSet<>());
-    boolean changes = comes ? present.add(origin) : present.remove(origin);
-    if (changes && present.size() == (comes ? 1 : 0)) {
-      to.row(row.relation(), comes, row.input());
-    }
-    if (present.isEmpty()) {
-      origins.remove(row);
     }
   }
 
@@ -266,7 +245,7 @@ public final class DeltaReceiver implements Closeable {
     return new RowFilter(assignment, rows.owner(), conversion, keyShards);
   }
 
-  private void read(int copy, DurableRowSink to) throws IOException, MalformedFrameException {
+  private void read(int copy, RowAction to) throws IOException, MalformedFrameException {
     try (SnapshotFile rows = SnapshotFile.open(disk, ReceivedFile.name(passes, copy))) {
       RowFilter filter = filter(rows);
       List<Shard> shards = filter.descendants();
