@@ -54,7 +54,7 @@ public final class AnswerBudget {
           String.format(
               Locale.ROOT,
               "stored answers use %.1f MB of their budget of %.1f MB; new requests with an"
-                  + " idempotency key may be rejected until answers expire, starting with reads",
+                  + " idempotency key may be rejected until answers expire",
               bytes / 1e6,
               budgetBytes / 1e6));
     } else if (warned && bytes < first / 2) {
@@ -83,13 +83,17 @@ public final class AnswerBudget {
     int eighths =
         switch (priority) {
           case LOW -> 4;
-          case MEDIUM -> 6;
+          case MEDIUM, TAKE -> 6;
           case HIGH -> 7;
-          case SESSION -> 8;
+          case SESSION, REMOVE -> 8;
         };
     long reserve = Math.max(RESERVE_BYTES_MIN, quota.limitBytes() / RESERVE_DIVISOR) / 8 * eighths;
     long share = quota.limitBytes() / 8 * quotaEighths / 8 * eighths;
     long leftByData = quota.headroomBytes() + usedBytes;
+    if (priority == Priority.TAKE || priority == Priority.REMOVE) {
+      // Consumers turn data into answers, and must outlast producers, which only the quota stops.
+      return Math.max(reserve, leftByData + reserve);
+    }
     return Math.max(reserve, Math.min(share, leftByData + reserve));
   }
 }

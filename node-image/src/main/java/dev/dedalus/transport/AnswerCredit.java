@@ -1,29 +1,38 @@
 package dev.dedalus.transport;
 
 import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
 /**
  * The part of a {@link QuotaGrant} that concerns stored answers.
  *
- * @param bytes for each {@link Priority}, the size of the answers that the router may still cause
+ * @param bytes for each {@link Priority}, the size of the answers that the router may still cause.
+ *     A node of level 1 omits the priorities of consumers.
  * @param lacksDisk whether some priority has no credit, although all would have with a larger disk
  */
 public record AnswerCredit(List<Long> bytes, boolean lacksDisk) {
   /** The classes of requests, in the order in which they are rejected as the answers grow. */
   public enum Priority {
-    /** Has an idempotency key, is exempt from the quota, and can have a large reply. */
+    /**
+     * Has an idempotency key, is exempt from the quota, can have a large reply, and may be a read.
+     */
     LOW,
-    /** Has an idempotency key, and either is exempt or can have a large reply. */
+    /** Has an idempotency key, is not exempt, and can have a large reply. */
     MEDIUM,
-    /** Any other request with an idempotency key. */
+    /** Has an idempotency key, is not exempt, and has a small reply. */
     HIGH,
     /** Belongs to a binary session, whose later requests free the answer. */
-    SESSION
+    SESSION,
+    /** A consumer that can have a large reply, such as the request that takes a job. */
+    TAKE,
+    /** A consumer with a small reply, such as the request that then deletes the job. */
+    REMOVE
   }
 
   private static final List<Priority> PRIORITIES = List.of(Priority.values());
+  private static final int LEVEL_1_PRIORITIES = 4;
 
   public AnswerCredit {
     bytes = List.copyOf(bytes);
@@ -31,16 +40,33 @@ public record AnswerCredit(List<Long> bytes, boolean lacksDisk) {
 
   /** Returns the credit for one priority. */
   public long bytes(Priority priority) {
-    return bytes.get(PRIORITIES.indexOf(priority));
+    int index = PRIORITIES.indexOf(priority);
+    if (index >= bytes.size()) {
+      return bytes(priority == Priority.TAKE ? Priority.HIGH : Priority.SESSION);
+    }
+    return bytes.get(index);
+  }
+
+  /** Returns the part that a router of level 1 can read. */
+  AnswerCredit forLevel1() {
+    return new AnswerCredit(bytes.subList(0, LEVEL_1_PRIORITIES), lacksDisk);
   }
 
   void write(ByteBuf out) {
-    bytes.forEach(out::writeLongLE);
+    bytes.subList(0, LEVEL_1_PRIORITIES).forEach(out::writeLongLE);
     out.writeBoolean(lacksDisk);
+    bytes.subList(LEVEL_1_PRIORITIES, bytes.size()).forEach(out::writeLongLE);
   }
 
   static AnswerCredit read(ByteBuf in) {
-    return new AnswerCredit(
-        Stream.generate(in::readLongLE).limit(PRIORITIES.size()).toList(), in.readBoolean());
+    List<Long> bytes = new ArrayList<>();
+    Stream.generate(in::readLongLE).limit(LEVEL_1_PRIORITIES).forEach(bytes::add);
+    boolean lacksDisk = in.readBoolean();
+    if (in.isReadable()) {
+      Stream.generate(in::readLongLE)
+          .limit(PRIORITIES.size() - LEVEL_1_PRIORITIES)
+          .forEach(bytes::add);
+    }
+    return new AnswerCredit(bytes, lacksDisk);
   }
 }

@@ -248,7 +248,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     receiver
         .quotaQueried(router.name(), query)
         .filter(_ -> connection.isWritable())
-        .ifPresent(grant -> grant.send(connection));
+        .ifPresent(grant -> grant.readableBy(router.epoch()).send(connection));
   }
 
   void quotaGranted(Peer node, QuotaGrant grant) {

@@ -29,6 +29,13 @@ public record QuotaGrant(
     this(settled, bytes, exceeded, Optional.empty());
   }
 
+  /** Returns the part that the router with an epoch can read. */
+  QuotaGrant readableBy(Epoch router) {
+    return router.hasLevel2()
+        ? this
+        : new QuotaGrant(settled, bytes, exceeded, answers.map(AnswerCredit::forLevel1));
+  }
+
   void send(Channel connection) {
     ByteBuf out = connection.alloc().ioBuffer();
     write(out);

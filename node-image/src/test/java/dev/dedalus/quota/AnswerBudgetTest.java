@@ -28,10 +28,10 @@ class AnswerBudgetTest {
 
   @Test
   void prioritiesRunOutOneAfterAnother() {
-    assertEquals(List.of(40L, 60L, 70L, 80L), credit(0, 0));
+    assertEquals(List.of(40L, 60L, 70L, 80L, 134L, 136L), credit(0, 0));
     assertEquals(10 * MB, budget.share(4).bytes().getFirst());
-    assertEquals(List.of(0L, 19L, 29L, 39L), credit(41, 0));
-    assertEquals(List.of(0L, 0L, 0L, 0L), credit(81, 0));
+    assertEquals(List.of(0L, 19L, 29L, 39L, 93L, 95L), credit(41, 0));
+    assertEquals(List.of(0L, 0L, 0L, 0L, 53L, 55L), credit(81, 0));
     assertEquals(81e6, registry.get("dedalus.answers.used.bytes").gauge().value());
     assertEquals(80e6, registry.get("dedalus.answers.budget.bytes").gauge().value());
     assertEquals(1, logged.size());
@@ -39,9 +39,9 @@ class AnswerBudgetTest {
 
   @Test
   void aFullStoreHasOnlyAReserve() {
-    assertEquals(List.of(4L, 6L, 7L, 8L), credit(20, 324));
-    assertEquals(List.of(0L, 1L, 2L, 3L), credit(25, 324));
-    assertEquals(List.of(4L, 6L, 7L, 8L), credit(0, 500));
+    assertEquals(List.of(4L, 6L, 7L, 8L, 6L, 8L), credit(20, 324));
+    assertEquals(List.of(0L, 1L, 2L, 3L, 1L, 3L), credit(25, 324));
+    assertEquals(List.of(4L, 6L, 7L, 8L, 6L, 8L), credit(0, 500));
   }
 
   @Test
@@ -50,17 +50,30 @@ class AnswerBudgetTest {
         AnswerUsage.estimated(0, 5 * MB),
         new Usage(15 * MB, 384 * MB),
         Optional.of(new Usage(5 * MB, 16 * MB)));
-    assertEquals(new AnswerCredit(List.of(0L, MB, 2 * MB, 3 * MB), true), budget.share(1));
+    assertEquals(
+        new AnswerCredit(List.of(0L, MB, 2 * MB, 3 * MB, 11_750_000L, 12 * MB), true),
+        budget.share(1));
   }
 
   @Test
   void denseAnswersGetTheSameShareOfTheMemory() {
     budget.update(
         new AnswerUsage(20 * MB, 30 * MB), new Usage(30 * MB, 384 * MB), Optional.empty());
-    assertEquals(List.of(60 * MB, 100 * MB, 120 * MB, 140 * MB), budget.share(1).bytes());
+    assertEquals(
+        List.of(60 * MB, 100 * MB, 120 * MB, 140 * MB, 248 * MB, 252 * MB),
+        budget.share(1).bytes());
 
     budget.update(
         new AnswerUsage(20 * MB, 30 * MB), new Usage(384 * MB, 384 * MB), Optional.empty());
-    assertEquals(List.of(8 * MB, 12 * MB, 14 * MB, 16 * MB), budget.share(1).bytes());
+    assertEquals(
+        List.of(8 * MB, 12 * MB, 14 * MB, 16 * MB, 12 * MB, 16 * MB), budget.share(1).bytes());
+  }
+
+  @Test
+  void consumersCanTurnAllDataOfAFullStoreIntoAnswers() {
+    for (int answers = 0; answers <= 128; answers++) {
+      assertEquals(List.of(6L, 8L), credit(answers, 384 - 3L * answers).subList(4, 6));
+    }
+    assertEquals(List.of(0L, 2L), credit(134, 0).subList(4, 6));
   }
 }

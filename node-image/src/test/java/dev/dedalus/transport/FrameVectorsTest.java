@@ -12,6 +12,7 @@ import dev.dedalus.client.Refused;
 import dev.dedalus.client.Retire;
 import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameDecoder;
+import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
@@ -164,6 +165,16 @@ class FrameVectorsTest {
     QuotaGrant grant = new QuotaGrant(4_096, QuotaGrant.DISK_FULL, "disk");
     assertWritten("frames/quota-grant-disk-full", grant::write);
     assertEquals(grant, QuotaGrant.read(frame("frames/quota-grant-disk-full")));
+  }
+
+  @Test
+  void onlyARouterOfLevel2GetsTheCreditForConsumers() throws Exception {
+    AnswerCredit credit = new AnswerCredit(List.of(0L, 10L, 20L, 30L, 40L, 50L), true);
+    QuotaGrant grant = new QuotaGrant(4_096, 512, "", Optional.of(credit));
+    assertWritten(
+        "frames/quota-grant-answers", grant.readableBy(new Epoch(1, 0xded41e7e_10000000L))::write);
+    byte[] whole = written(grant.readableBy(new Epoch(1, 0xded41e7e_20000000L))::write);
+    assertEquals(grant, QuotaGrant.read(FrameLayout.take(Unpooled.wrappedBuffer(whole))));
   }
 
   @Test

@@ -25,4 +25,13 @@ public final class StoredAnswers {
         .map(Declaration.Table::name)
         .toList();
   }
+
+  /**
+   * Returns whether a component is known to store no answer to a read. That holds for a replicated
+   * service. A plan has only its expansion, which is recognized by a durable table of every
+   * revision.
+   */
+  public static boolean excludeReads(CheckedProgram program, String component) {
+    return tables(program, component).contains("raft::unkeyed_replies");
+  }
 }

@@ -46,13 +46,13 @@ final class AnswerAdmission {
   }
 
   private boolean tryAdmit(InFlightRequest request, Priority priority) {
-    if (credit.isExhausted(priority)
+    if (credit.isExhausted(request.entry().isConsumer() ? keyedPriority(request.entry()) : priority)
         && !request.session().freesAnswers(request.shard(), request.low())) {
       request.makeRetryOnly();
       return true;
     }
     if (priority != Priority.SESSION) {
-      if (!credit.coversAnswer(priority)) {
+      if (!credit.coversAnswer(priority) || (priority == Priority.TAKE && overtakes(request))) {
         return false;
       }
       request.reservedBytes = answerBytes(request);
@@ -60,6 +60,18 @@ final class AnswerAdmission {
     }
     request.session().mayStore(request.shard(), request.id());
     return true;
+  }
+
+  /**
+   * Returns whether an earlier request of another priority is held. The large reservations of
+   * {@link Priority#TAKE} would otherwise occupy the smaller credit of producers indefinitely.
+   */
+  private boolean overtakes(InFlightRequest take) {
+    return !held.isEmpty()
+        && held.entrySet().stream()
+            .anyMatch(queue ->
+                queue.getKey() != Priority.TAKE
+                    && queue.getValue().getFirst().arrivedNanos() - take.arrivedNanos() <= 0);
   }
 
   boolean isHeld(InFlightRequest request) {
@@ -111,15 +123,21 @@ final class AnswerAdmission {
    * A session's first request may be its only one, so its large reply counts like that of a key.
    */
   private static Priority priority(InFlightRequest request) {
-    boolean exempt = request.entry().request().exemptFromQuota();
-    if (request.id() == SessionNumbers.IDEMPOTENCY_KEY_ID
-        && request.entry().answerSize() == AnswerSize.VARIABLE) {
-      return exempt ? Priority.LOW : Priority.MEDIUM;
+    boolean countsAsKeyed =
+        request.hasIdempotencyKey()
+            || (request.id() == SessionNumbers.IDEMPOTENCY_KEY_ID
+                && request.entry().answerSize() == AnswerSize.VARIABLE);
+    return countsAsKeyed ? keyedPriority(request.entry()) : Priority.SESSION;
+  }
+
+  private static Priority keyedPriority(RequestType entry) {
+    if (entry.answerSize() != AnswerSize.VARIABLE) {
+      return entry.isConsumer() ? Priority.REMOVE : Priority.HIGH;
     }
-    if (request.hasIdempotencyKey()) {
-      return exempt ? Priority.MEDIUM : Priority.HIGH;
+    if (entry.isConsumer()) {
+      return Priority.TAKE;
     }
-    return Priority.SESSION;
+    return entry.request().exemptFromQuota() ? Priority.LOW : Priority.MEDIUM;
   }
 
   /** An upper estimate, which includes the request because a program may store its key. */

@@ -7,6 +7,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.Request.Target;
+import dev.dedalus.semantics.StoredAnswers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,8 @@ import java.util.Optional;
  * @param part the name of the part that reads the request, or of the component if no part does
  * @param instances the number of logical nodes of the component
  * @param rows the builder of the encoded rows
+ * @param isConsumer whether the request is exempt from the quota, and cannot be a read that stores
+ *     a large answer
  */
 public record RequestType(
     int number,
@@ -28,7 +31,8 @@ public record RequestType(
     String part,
     int instances,
     RequestRows rows,
-    AnswerSize answerSize) {
+    AnswerSize answerSize,
+    boolean isConsumer) {
 
   /** Returns the request types of a placement, in catalogue order. */
   public static List<RequestType> of(Placement placement, Catalogue catalogue) {
@@ -43,6 +47,11 @@ public record RequestType(
               .findFirst()
               .orElse(request.component());
       int number = entries.size();
+      AnswerSize answerSize = AnswerSize.of(placement.program(), catalogue.requests().get(number));
+      boolean isConsumer =
+          request.exemptFromQuota()
+              && (answerSize != AnswerSize.VARIABLE
+                  || StoredAnswers.excludeReads(placement.program(), request.component()));
       entries.add(
           new RequestType(
               number,
@@ -51,7 +60,8 @@ public record RequestType(
               part,
               placement.program().component(request.component()).instances(),
               new RequestRows(relation, catalogue),
-              AnswerSize.of(placement.program(), catalogue.requests().get(number))));
+              answerSize,
+              isConsumer));
     }
     return entries;
   }

@@ -116,7 +116,8 @@ class QuotaAdmissionTest {
             put.part(),
             put.instances(),
             put.rows(),
-            put.answerSize()),
+            put.answerSize(),
+            false),
         id,
         100_000,
         Value.of(5));

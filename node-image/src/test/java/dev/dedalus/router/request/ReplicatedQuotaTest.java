@@ -36,14 +36,35 @@ class ReplicatedQuotaTest {
         found@c(id, "") :~ get(c, id, _, _), seen(c).
       }
       """;
+  private static final String SERVICE =
+      """
+      program sample;
+      request push(id: int, key: int) sharded by key -> done;
+      request take(id: int, key: int) sharded by key -> taken exempt from quota;
+      request ack(id: int, key: int) sharded by key -> done;
+      reply done(id: int);
+      reply taken(id: int, body: string);
+      component store replicated survives 1 {
+        table jobs(key: int, hidden: bool) key (key) sharded by key;
+        jobs(k, false) :+ push(_, _, k).
+        jobs(k, true) :+ take(_, _, k), jobs(k, false).
+        delete jobs(k, _) :+ ack(_, _, k).
+        done@c(id) :~ push(c, id, _).
+        done@c(id) :~ ack(c, id, _).
+        taken@c(id, "") :~ take(c, id, _).
+      }
+      """;
   private static final long MB = 1 << 20;
   private static final long PLENTY = 100 * MB;
   private static final ClientValue SESSION = new ClientValue(-1, 0);
 
-  private final ShardedTracker router =
-      new ShardedTracker(
-          ShardedSample.of(PROGRAM, 2, 1), RouterLimits.standard(), QuotaQuery.Outcome.SENT);
+  private ShardedTracker router = router(PROGRAM);
   private int keys;
+
+  private static ShardedTracker router(String program) {
+    return new ShardedTracker(
+        ShardedSample.of(program, 2, 1), RouterLimits.standard(), QuotaQuery.Outcome.SENT);
+  }
 
   private void grant(int replica, long bytes, String exceeded) {
     router.grant("store-" + replica + "-0", bytes, exceeded);
@@ -78,7 +99,9 @@ class ReplicatedQuotaTest {
     if (router.sent.isEmpty()) {
       return router.ended.isEmpty() ? "held" : router.ended.getLast();
     }
-    return ((IntValue) router.sent.getLast().row().get(3)).value() <= StoredAnswers.RETRY_ONLY
+    return router.sent.getLast().row().values().stream()
+            .anyMatch(
+                value -> value instanceof IntValue(long low) && low <= StoredAnswers.RETRY_ONLY)
         ? "retry-only"
         : "sent";
   }
@@ -137,9 +160,9 @@ class ReplicatedQuotaTest {
     budget(0L, MB, MB, MB);
     assertEquals(List.of("retry-only", "sent"), List.of(keyed("get"), keyed("delete")));
     budget(0L, 0L, MB, MB);
-    assertEquals(List.of("retry-only", "sent"), List.of(keyed("delete"), keyed("put")));
+    assertEquals(List.of("sent", "sent"), List.of(keyed("delete"), keyed("put")));
     budget(0L, 0L, 0L, MB);
-    assertEquals("retry-only", keyed("put"));
+    assertEquals(List.of("sent", "retry-only"), List.of(keyed("delete"), keyed("put")));
     assertEquals("sent", send(SESSION, "put", 0, 1, Long.MIN_VALUE));
     budget(0L, 0L, 0L, 0L);
     router.sent.clear();
@@ -189,5 +212,32 @@ class ReplicatedQuotaTest {
     assertEquals("sent", send(SESSION, "put", 0, 1, 1));
     router.tracker.rejected(0, SESSION, 1, refusal);
     assertEquals(List.of(), router.ended);
+  }
+
+  @Test
+  void producersStopBeforeConsumers() {
+    router = router(SERVICE);
+    budget(0L, 0L, 0L, 0L, PLENTY, PLENTY);
+    assertEquals(
+        List.of("retry-only", "sent", "sent"), List.of(keyed("push"), keyed("take"), keyed("ack")));
+    assertEquals("retry-only", send(SESSION, "push", 0, 5, 5));
+    assertEquals("sent", send(SESSION, "take", 0, 6, 5));
+    budget(0L, 0L, 0L, 0L, 0L, PLENTY);
+    assertEquals(List.of("retry-only", "sent"), List.of(keyed("take"), keyed("ack")));
+  }
+
+  @Test
+  void theReservationsOfConsumersDoNotStarveProducers() {
+    router = router(SERVICE);
+    budget(0L, 0L, MB, MB, PLENTY, PLENTY);
+    assertEquals(
+        List.of("sent", "held", "held"),
+        List.of(
+            send(ShardedTracker.CLIENT, "take", 0, 1, 1),
+            keyed("push"),
+            send(SESSION, "take", 0, 1, 1)));
+    router.reply("taken", 0, 1, Row.of(Value.of(1), Value.of("")));
+    router.advance(50);
+    assertEquals(2, router.sent.size());
   }
 }
