@@ -43,6 +43,7 @@ import dev.dedalus.placement.DeclaredTimers;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -151,7 +152,9 @@ public final class CompiledNode {
             batchBuilder,
             new CompiledTimers(DeclaredTimers.keyedMillis(placement, part)));
     this.preloader = new Preloader(planned, stores, code, worklist, schedule, wiring, limits);
-    this.tickLoop = new TickLoop(schedule.stages(), worklist, stores, registers(), batchBuilder);
+    HeadSink full = given.containment().readsFull() ? stores.arrivals(Relation.FULL) : null;
+    this.tickLoop =
+        new TickLoop(schedule.stages(), worklist, stores, registers(), batchBuilder, full);
   }
 
   private @Nullable RegisterRelation[] registers() {
@@ -171,6 +174,11 @@ public final class CompiledNode {
    */
   public static CompiledNode of(Placement placement, PhysicalNode node, StepSettings settings) {
     return new PartCompiler(placement).compile(node, settings, false);
+  }
+
+  /** Returns the limits of the current or last step, and what it has used. */
+  public StepBudget budget() {
+    return budget;
   }
 
   NodeMemory memory() {

@@ -4,6 +4,7 @@ import dev.dedalus.engine.operators.CogroupOperator;
 import dev.dedalus.engine.operators.CompiledRuleSet;
 import dev.dedalus.engine.operators.CountedRelation;
 import dev.dedalus.engine.operators.FixpointOperator;
+import dev.dedalus.engine.operators.HeadSink;
 import dev.dedalus.engine.operators.NodeStores;
 import dev.dedalus.engine.operators.RegisterRelation;
 import dev.dedalus.engine.operators.StageWorklist;
@@ -34,18 +35,22 @@ final class TickLoop {
   private final StepBatchBuilder batchBuilder;
   private final FixpointOperator[] recursions;
   private final CogroupOperator[] allCogroups;
+  private final @Nullable HeadSink full;
 
   /**
    * Creates the loop of a node that has not run yet.
    *
    * @param registers indexed by the store of the register's current values
+   * @param full the sink of {@code self::full}, if rules read it
    */
   TickLoop(
       List<Runnable> stages,
       StageWorklist worklist,
       NodeStores stores,
       @Nullable RegisterRelation[] registers,
-      StepBatchBuilder batchBuilder) {
+      StepBatchBuilder batchBuilder,
+      @Nullable HeadSink full) {
+    this.full = full;
     this.batchBuilder = batchBuilder;
     this.stages = stages.toArray(Runnable[]::new);
     this.worklist = worklist;
@@ -74,6 +79,9 @@ final class TickLoop {
       }
       if (++ticks > ticksMax) {
         throw worklist.budget.tooManyTicks(changing);
+      }
+      if (full != null && worklist.budget.isFull()) {
+        full.derive();
       }
       for (int next = worklist.take(0); next >= 0; next = worklist.take(next)) {
         run(stages[next]);

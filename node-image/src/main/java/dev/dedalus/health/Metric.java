@@ -102,6 +102,18 @@ public enum Metric {
       "dedalus.work.seconds",
       "CPU time of the worker threads, excluding JIT compilation and garbage collection"),
   STEPS(NODE, COUNTER, "dedalus.steps", "Steps that the node has executed"),
+  REQUESTS_ABANDONED(
+      NODE,
+      COUNTER,
+      "dedalus.requests.abandoned",
+      "request",
+      "Attempts of requests that exceeded their budget or a limit, or whose function threw an exception"),
+  REQUESTS_DEFERRED(
+      NODE,
+      COUNTER,
+      "dedalus.requests.deferred",
+      "request",
+      "Attempts of commands that the leader dropped because it had no room. The router resends them"),
   STEP_FAILURES(
       NODE,
       COUNTER,

@@ -53,7 +53,8 @@ final class CompiledExecutor implements RuleExecutor {
         result.sends(),
         result.unsent(),
         result.batches(),
-        new StepCounts(result.ticks(), result.rows(), new LinkedHashMap<>()));
+        new StepCounts(
+            result.ticks(), result.rows(), new LinkedHashMap<>(), steps.budget().abandoned()));
   }
 
   private void count() {
@@ -121,5 +122,10 @@ final class CompiledExecutor implements RuleExecutor {
     return measured.isPresent()
         ? AnswerUsage.measured(rows, values, measured.getAsLong())
         : AnswerUsage.estimated(rows, values);
+  }
+
+  @Override
+  public Optional<String> runningRule() {
+    return steps.budget().runningRule();
   }
 }

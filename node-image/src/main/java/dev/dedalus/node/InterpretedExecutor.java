@@ -18,6 +18,7 @@ import dev.dedalus.wal.DurableRowSink;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** Executes rules with the reference interpreter. */
@@ -113,5 +114,10 @@ final class InterpretedExecutor implements RuleExecutor {
           };
     }
     return bytes;
+  }
+
+  @Override
+  public Optional<String> runningRule() {
+    return state.runningRule();
   }
 }

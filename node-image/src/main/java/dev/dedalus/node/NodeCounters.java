@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import dev.dedalus.health.AbandonedRequests;
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.SingleWriterCounter;
 import dev.dedalus.placement.Shard;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /** The metrics of a node. Only the node's thread updates them. */
 final class NodeCounters {
@@ -24,11 +26,18 @@ final class NodeCounters {
   final SingleWriterCounter blocked = new SingleWriterCounter();
   final SingleWriterCounter interpreted = new SingleWriterCounter();
 
+  final AbandonedRequests abandoned;
   private final MeterRegistry registry;
   private final Map<String, SingleWriterCounter> rowsCarried = new TreeMap<>();
   private final Map<Shard, ShardCounters> shards = new HashMap<>();
 
+  /** Creates metrics for steps that log nothing. */
   NodeCounters(MeterRegistry registry) {
+    this(registry, _ -> {});
+  }
+
+  NodeCounters(MeterRegistry registry, Consumer<String> log) {
+    this.abandoned = new AbandonedRequests(registry, log);
     this.registry = registry;
     Metric.STEPS.count(registry, steps);
     Metric.STEP_FAILURES.count(registry, stepFailures);

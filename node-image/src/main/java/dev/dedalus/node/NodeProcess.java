@@ -104,7 +104,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     this.barrier = kept.<DurabilityBarrier>map(one -> one).orElse(DurabilityBarrier.NOTHING);
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     ProcessMetrics.register(registry);
-    counters = new NodeCounters(registry);
+    counters = new NodeCounters(registry, log::warn);
     quota = new QuotaMonitor(kept.map(NodeWal::log), settings, registry, log);
     kept.ifPresent(one -> {
       one.attach(loop, this::planPass, this::fail);
@@ -126,6 +126,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     readiness.register(registry);
     recovery = new RecoveryProgress(settings, guard, network, readiness, barrier);
     executors = new RuleExecutorFactory(settings, relations, network, counters, barrier, log::warn);
+    executors.watchDisk(quota::isDiskOverfull);
     if (kept.flatMap(NodeWal::migration).isPresent()) {
       network.setLoading(true);
       network.listen();

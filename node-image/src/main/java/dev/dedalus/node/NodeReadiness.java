@@ -199,6 +199,11 @@ final class NodeReadiness {
     }
 
     @Override
+    public Optional<String> runningRule() {
+      return executor.runningRule();
+    }
+
+    @Override
     public boolean readsClock() {
       return executor.readsClock();
     }

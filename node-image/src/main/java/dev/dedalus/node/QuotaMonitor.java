@@ -114,6 +114,19 @@ final class QuotaMonitor implements AutoCloseable {
     return quota.exceeded();
   }
 
+  /**
+   * Whether the state is a quarter above the disk quota. Routers admit requests by their size, but
+   * a small request can write much more.
+   */
+  boolean isDiskOverfull() {
+    long capacity = capacityBytes;
+    if (wal.isEmpty() || capacity < 0) {
+      return false;
+    }
+    Usage disk = Usage.ofDisk(wal.get().durableBytes(), capacity);
+    return disk.usedBytes() / 5 * 4 > disk.limitBytes();
+  }
+
   @Override
   public void close() {
     var _ = diskThread.shutdownNow();

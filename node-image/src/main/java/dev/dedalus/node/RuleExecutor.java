@@ -76,4 +76,9 @@ interface RuleExecutor {
 
   /** Returns whether a relation without columns was true in the last tick of the last step. */
   boolean holds(String relation);
+
+  /** Returns the id and text of the rule that the step ran last. Any thread may call this. */
+  default Optional<String> runningRule() {
+    return Optional.empty();
+  }
 }

@@ -30,6 +30,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -44,6 +45,7 @@ final class RuleExecutorFactory {
   private final DurabilityBarrier barrier;
   private final Consumer<String> log;
   private final PartCompiler compiler;
+  private BooleanSupplier diskOverfull = () -> false;
   private boolean recovering;
   private Optional<Shard> failed = Optional.empty();
 
@@ -84,6 +86,7 @@ final class RuleExecutorFactory {
       return interpreted(life, kept);
     }
     counters.interpreted.set(0);
+    compiled.forEach(shard -> shard.budget().watchDisk(diskOverfull));
     int[] requests =
         settings.placement().program().requests().stream()
             .map(Request::relation)
@@ -131,6 +134,11 @@ final class RuleExecutorFactory {
         settings.routers(),
         relations,
         network);
+  }
+
+  /** Sets the condition under which later executors defer requests with large writes. */
+  void watchDisk(BooleanSupplier isOverfull) {
+    diskOverfull = isOverfull;
   }
 
   /** Sets whether the relation of {@code recovers from peers as} holds in later executors. */

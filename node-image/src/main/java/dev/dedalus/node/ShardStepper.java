@@ -208,6 +208,7 @@ final class ShardStepper {
     size.took(taken, after - before, targetNanos, stepped.counts().rows());
     counters.stepNanos.add(after - before);
     counters.steps.increment();
+    stepped.counts().abandoned().forEach(counters.abandoned::report);
     counters.ticks.add(stepped.counts().ticks());
     counters.rowsDerived.add(stepped.counts().rows());
     shardCounters.stepNanos.add(after - before);

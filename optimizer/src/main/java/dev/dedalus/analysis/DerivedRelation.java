@@ -27,6 +27,7 @@ record DerivedRelation(String component, String relation) implements Comparable<
               case REQUEST,
                   REPLY,
                   CLOCK,
+                  SIGNAL,
                   FACT,
                   COMPONENT,
                   SELF,

@@ -230,7 +230,7 @@ public final class DuplicateTolerance {
     List<Part> readers = placement.parts().stream().filter(part -> part.reads(message)).toList();
     // A duplicate causes a step, which a rule that reads the clock can notice.
     return !readers.isEmpty()
-        && readers.stream().noneMatch(placement::readsClock)
+        && readers.stream().noneMatch(placement::observesSteps)
         && readers.stream()
             .allMatch(part ->
                 part.rules().stream()

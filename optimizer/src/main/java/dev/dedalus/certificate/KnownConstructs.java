@@ -14,7 +14,7 @@ final class KnownConstructs {
 
   /**
    * Rejects a step that changes a part which reads the clock. No proof of the checker covers an
-   * arrival that accompanies all others.
+   * arrival that accompanies all others. The signals of the engine count as a clock.
    */
   static void requireClockReadersUnchanged(Placement before, Placement after)
       throws UnprovenException {
@@ -36,7 +36,8 @@ final class KnownConstructs {
     return part.rules().stream()
         .flatMap(rule -> rule.literals().stream())
         .flatMap(literal -> placement.relation(part.component(), literal.relation()).stream())
-        .anyMatch(relation -> relation.kind() == Relation.Kind.CLOCK);
+        .anyMatch(relation ->
+            relation.kind() == Relation.Kind.CLOCK || relation.kind() == Relation.Kind.SIGNAL);
   }
 
   static void require(PartView view) throws UnprovenException {

@@ -12,6 +12,7 @@ import java.util.Map;
  * Rules ready to run; engines share them.
  *
  * @param ruleIds by index
+ * @param ruleHeads the relation that each rule derives
  * @param occurrences by store: what follows from a change of it; for inner stores, inside the group
  * @param constant rules that hold without any changing row, until a negated one comes
  * @param stages of a tick, in order
@@ -22,6 +23,7 @@ import java.util.Map;
 record CompiledRules(
     Catalog catalog,
     List<String> ruleIds,
+    List<String> ruleHeads,
     LimitErrors errors,
     List<List<Occurrence>> occurrences,
     List<Instruction> constant,
@@ -38,7 +40,7 @@ record CompiledRules(
   /** Returns the same rules with other rows in the relations that never change. */
   CompiledRules withConstants(Map<String, List<Row>> rows) {
     return new CompiledRules(
-        catalog, ruleIds, errors, occurrences, constant, stages, inputs, rows, slots);
+        catalog, ruleIds, ruleHeads, errors, occurrences, constant, stages, inputs, rows, slots);
   }
 
   /** Part of a tick. */

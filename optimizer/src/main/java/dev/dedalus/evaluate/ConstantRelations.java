@@ -152,7 +152,7 @@ final class ConstantRelations {
           facts.add(new Fact(relation.name(), Row.EMPTY));
         }
       }
-      case REQUEST, REPLY, CHANNEL, TIMER, CLOCK, LOCAL -> {}
+      case REQUEST, REPLY, CHANNEL, TIMER, CLOCK, SIGNAL, LOCAL -> {}
     }
   }
 }

@@ -10,6 +10,7 @@ final class Frame {
 
   final Value[] slots;
   final RowStore[] stores;
+  final WorkMeter work;
 
   /** The changed row. */
   Row changed = Row.EMPTY;
@@ -22,7 +23,8 @@ final class Frame {
 
   private final Derivations derivations;
 
-  Frame(RowStore[] stores, int slots, Derivations derivations) {
+  Frame(RowStore[] stores, int slots, Derivations derivations, WorkMeter work) {
+    this.work = work;
     this.stores = stores;
     this.slots = new Value[slots];
     this.derivations = derivations;

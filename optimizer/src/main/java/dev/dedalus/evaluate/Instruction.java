@@ -42,6 +42,7 @@ public sealed interface Instruction {
       boolean hiding = hides == frame.storeSign;
       Cell[] cells = bucket.cells;
       for (int i = 0, size = bucket.size; i < size; i++) {
+        frame.work.visit();
         Row row = cells[i].row;
         if (!hiding || !row.equals(frame.changed)) {
           columns.copy(row, slots, frame.slots);
@@ -121,6 +122,7 @@ public sealed interface Instruction {
         frame.enumerate(this, from, to);
         for (long i = from; i <= to; i++) {
 
+          frame.work.visit();
           frame.slots[slot] = new IntValue(i);
           next.run(frame);
           if (i == Long.MAX_VALUE) {
@@ -137,6 +139,7 @@ public sealed interface Instruction {
     public void run(Frame frame) {
       if (set.value(frame.slots) instanceof SetValue(List<Value> elements)) {
         for (Value element : elements) {
+          frame.work.visit();
           if (pattern.match(element, frame.slots)) {
             next.run(frame);
           }

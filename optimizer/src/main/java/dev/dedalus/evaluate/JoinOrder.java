@@ -105,7 +105,13 @@ final class JoinOrder {
         names.size() == read.size()
             && rule.columns().equals(names.stream().map(BodyTranslation::variable).toList());
     boolean negated = rule.body().get(start) instanceof Absent;
-    return new Occurrence(negated, new IndexList(columns), slots(names), joined(), plan(copies));
+    return new Occurrence(
+        catalog.origin(rule.rule(), rule.head()),
+        negated,
+        new IndexList(columns),
+        slots(names),
+        joined(),
+        plan(copies));
   }
 
   /** The changing stores, each once, that literals to be joined read. */

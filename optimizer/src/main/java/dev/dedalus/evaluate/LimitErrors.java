@@ -9,6 +9,7 @@ import dev.dedalus.syntax.Rule;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -75,6 +76,11 @@ public final class LimitErrors {
         rule -> rule.body().stream().anyMatch(BodyItem.Range.class::isInstance));
   }
 
+  /** Returns the error for a rule whose rows or values would not fit in the heap. */
+  public StepException memory(int rule) {
+    return memory(numbered(rule).map(one -> one.shown().head().relation()).orElse("a rule"));
+  }
+
   /** Returns the error for a relation whose next rows would not fit in the heap. */
   public StepException memory(String relation) {
     return error(
@@ -85,11 +91,64 @@ public final class LimitErrors {
         rule -> true);
   }
 
+  /** Returns the error for a step that is out of work in the rule with this number. */
+  StepException work(long limit, int rule) {
+    return new StepException(
+        Limit.WORK,
+        "work limit exceeded: one step did more than "
+            + number(limit)
+            + " units of work."
+            + " Join large relations by equal columns, or raise the budget of a request"
+            + quote(rule),
+        numbered(rule).map(one -> GeneratedNames.shown(one.shown().head().relation())).stream()
+            .toList());
+  }
+
+  StepException requestWork(long limit) {
+    return overBudget(limit, "units of work");
+  }
+
+  /** Returns the error for a request whose values are too large. */
+  public StepException requestBytes(long limit) {
+    return overBudget(limit, "bytes");
+  }
+
+  private static StepException overBudget(long limit, String unit) {
+    return new StepException(
+        Limit.BUDGET,
+        "the request exceeded its budget of " + number(limit) + " " + unit,
+        List.of());
+  }
+
+  /** Returns the error for a request that must wait, because a resource is full. */
+  public StepException busy(String resource) {
+    return new StepException(
+        Limit.BUSY, "the " + resource + " has no room for the request at present", List.of());
+  }
+
+  /** Returns the id and the text of the rule with this number, which is negative for none. */
+  public Optional<String> describe(int rule) {
+    return numbered(rule).map(one -> one.id() + " " + quote(one.shown()));
+  }
+
+  String id(int rule) {
+    return numbered(rule).map(CheckedRule::id).orElse("");
+  }
+
+  private Optional<CheckedRule> numbered(int rule) {
+    return rule < 0 ? Optional.empty() : Optional.of(rules.get(rule));
+  }
+
   private StepException error(
       Limit limit, String text, Collection<String> relations, Predicate<Rule> suspect) {
     List<String> names = relations.stream().map(GeneratedNames::shown).distinct().sorted().toList();
     String subject = names.isEmpty() ? "the node's state" : "`" + String.join("`, `", names) + "`";
     return new StepException(limit, text.replace("%s", subject) + quote(names, suspect), names);
+  }
+
+  /** Returns the ending of an error that quotes one rule. */
+  String quote(int rule) {
+    return numbered(rule).map(one -> ". Rule: " + quote(one.shown())).orElse("");
   }
 
   private String quote(List<String> relations, Predicate<Rule> suspect) {

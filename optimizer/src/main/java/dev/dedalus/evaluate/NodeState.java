@@ -9,6 +9,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -114,6 +115,11 @@ public final class NodeState {
       throw new IllegalStateException("the rows of an older state are no longer available");
     }
     return engine.rows(relation);
+  }
+
+  /** Describes the rule that a step from this state is in. Another thread may call this. */
+  public Optional<String> runningRule() {
+    return Optional.ofNullable(engine).flatMap(held -> held.rules().errors().describe(held.rule()));
   }
 
   /** The carried facts, in order. */

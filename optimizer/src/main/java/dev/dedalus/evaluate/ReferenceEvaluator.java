@@ -5,9 +5,11 @@ import dev.dedalus.evaluate.ir.Catalog;
 import dev.dedalus.evaluate.ir.RuleSet;
 import dev.dedalus.evaluate.ir.TickOrder;
 import dev.dedalus.semantics.GeneratedNames;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -25,11 +27,22 @@ import org.jspecify.annotations.Nullable;
  * stratum by stratum. Its cost therefore depends on the size of the changes.
  */
 final class ReferenceEvaluator {
+  /** This evaluator takes about four times as long as compiled rules. */
+  private static final int WORK_PER_VISIT = 4;
+
+  /** It also interleaves the rules of a request, so they share the passes of this many rules. */
+  private static final int RULES_PER_REQUEST = 8;
+
   private final CompiledRules rules;
   private final RowStore[] stores;
   private final Frame frame;
   private final Derivations derivations;
   private final LimitMeter meter;
+  private final WorkMeter work;
+
+  /** The stage that settles {@code self::budget}, or -1. */
+  private final int budgetStage;
+
   private final @Nullable Recursion[] recursions;
   private final GateChannels gates;
   private final StepBatchBuilder batchBuilder;
@@ -42,6 +55,7 @@ final class ReferenceEvaluator {
   private List<RowChange> carried = new ArrayList<>();
   private List<RowChange> changes = new ArrayList<>();
   private TickListener listener = TickListener.NONE;
+  private StepSignals signals = new StepSignals(Containment.NONE);
   private long step;
   private boolean hasTicked;
 
@@ -58,9 +72,22 @@ final class ReferenceEvaluator {
     this.recursions = Recursion.all(rules, pendingStages);
     this.folds = new Folds(rules.stages(), stores, pendingStages);
     this.derivations = new Derivations(rules.catalog(), recursions, rules.ruleIds().size(), meter);
-    this.frame = new Frame(stores, rules.slots(), derivations);
+    this.work = new WorkMeter(rules.errors(), this::dataSize, WORK_PER_VISIT);
+    this.frame = new Frame(stores, rules.slots(), derivations, work);
+    Integer budget = rules.catalog().known(Relation.BUDGET);
+    this.budgetStage = budget == null ? -1 : rules.stages().indexOf(new Stage.Settle(budget));
     PendingStages.settle(rules.stages(), stores);
     fillConstants();
+  }
+
+  private long dataSize() {
+    return (signals.hasRequest() ? RULES_PER_REQUEST : 1)
+        * Arrays.stream(stores).mapToLong(RowStore::size).sum();
+  }
+
+  /** Returns the number of the rule that ran last. */
+  int rule() {
+    return work.rule();
   }
 
   private void fillConstants() {
@@ -75,7 +102,9 @@ final class ReferenceEvaluator {
 
   /** Derives, once, what follows from these facts. */
   void evaluate(Collection<Fact> facts, StepLimits limits) {
-    meter.startStep(limits.forStep(1, facts.size()));
+    StepAllowance allowance = limits.forStep(1, facts.size());
+    meter.startStep(allowance);
+    work.startStep(allowance);
     add(facts, 1);
     tick();
   }
@@ -110,6 +139,7 @@ final class ReferenceEvaluator {
       Collection<Fact> arrivals,
       StepBatch batch,
       StepAllowance allowance,
+      StepSignals ofStep,
       Predicate<Fact> forgets,
       TickListener ticksListener) {
     listener = ticksListener;
@@ -119,6 +149,8 @@ final class ReferenceEvaluator {
     batchBuilder.clear();
     derivations.startStep();
     meter.startStep(allowance);
+    work.startStep(allowance);
+    signals = ofStep;
     start();
     SortedMap<Integer, Collection<RowChange>> gated = batch.changes();
     add(arrivals, 1);
@@ -138,7 +170,8 @@ final class ReferenceEvaluator {
       ticks = untilQuiet(ticks + 1, Collections.emptySortedMap());
       end();
     }
-    return new StepCounts(ticks, derivations.rows(), derivations.perRule(rules.ruleIds()));
+    return new StepCounts(
+        ticks, derivations.rows(), derivations.perRule(rules.ruleIds()), signals.abandonments());
   }
 
   private void start() {
@@ -271,18 +304,35 @@ final class ReferenceEvaluator {
       hasTicked = true;
       rules.constant().forEach(rule -> rule.run(frame));
     }
+    List<Fact> signalled = signals.nextTick(work);
+    add(signalled, 1);
+    boolean awaitsBudget = !signals.containment().relations().isEmpty();
     for (int next = pendingStages.take(0); next >= 0; next = pendingStages.take(next)) {
+      if (awaitsBudget && next >= budgetStage) {
+        awaitsBudget = false;
+        signals.startRequest(input(Relation.BUDGET), work);
+      }
       switch (rules.stages().get(next)) {
         case Stage.Settle(int store) -> settle(store);
-        case Stage.Close(TickOrder.Group group) ->
-            Objects.requireNonNull(recursions[group.inner().getFirst()]).close(frame);
+        case Stage.Close(TickOrder.Group group) -> {
+          countIfContained(group.relations().getFirst(), true);
+          Objects.requireNonNull(recursions[group.inner().getFirst()]).close(frame);
+        }
         case Stage.Fold(RuleSet.AggregateRule rule, int index) -> folds.fold(rule, derivations);
         case Stage.Renumber(RuleSet.NumberingRule rule, int index) ->
             folds.renumber(rule, derivations);
       }
     }
+    add(signalled, -1);
+    signals.endTick(work);
+    work.endTick();
     meter.endTick();
     listener.tickEnded();
+  }
+
+  /** Retractions do not count for a request, because they undo the previous one. */
+  private void countIfContained(String head, boolean derives) {
+    work.suspendRequest(!derives || !signals.containment().relations().contains(head));
   }
 
   private void settle(int number) {
@@ -307,7 +357,11 @@ final class ReferenceEvaluator {
   private void follow(int number, RowStore store, Cell cell, int sign) {
     List<Occurrence> occurrences = rules.occurrences().get(number);
     for (int i = 0; i < occurrences.size(); i++) {
-      occurrences.get(i).run(frame, cell.row, sign);
+      Occurrence occurrence = occurrences.get(i);
+      if (signals.hasRequest()) {
+        countIfContained(rules.ruleHeads().get(occurrence.rule()), sign > 0);
+      }
+      occurrence.run(frame, cell.row, sign);
     }
     listener.changed(store.shape.role(), store.shape.relation(), cell.row, sign);
     switch (store.shape.role()) {

@@ -46,8 +46,8 @@ final class RuleCompiler {
   static CompiledRules compile(
       RuleSet rules, List<CheckedRule> checked, Map<String, List<Row>> constants) {
     translate(rules, checked);
-    List<String> ids = checked.stream().map(CheckedRule::id).toList();
-    return new RuleCompiler(rules).compile(ids, new LimitErrors(checked), constants);
+
+    return new RuleCompiler(rules).compile(checked, constants);
   }
 
   /** Adds the rules in plain terms to an empty set. */
@@ -55,11 +55,11 @@ final class RuleCompiler {
     for (int i = 0; i < checked.size(); i++) {
       RuleTranslation.add(rules, checked.get(i), i);
       rules.store(checked.get(i).rule().head().relation());
+      rules.catalog().endRule(i);
     }
   }
 
-  private CompiledRules compile(
-      List<String> ids, LimitErrors errors, Map<String, List<Row>> constants) {
+  private CompiledRules compile(List<CheckedRule> checked, Map<String, List<Row>> constants) {
     TickOrder order = TickOrder.of(rules);
     for (int store = 0; store < catalog.size(); store++) {
       occurrences.add(new ArrayList<>());
@@ -78,7 +78,16 @@ final class RuleCompiler {
       }
     }
     return new CompiledRules(
-        catalog, ids, errors, occurrences, constant, stages, inputs, constants, slots);
+        catalog,
+        checked.stream().map(CheckedRule::id).toList(),
+        checked.stream().map(rule -> rule.rule().head().relation()).toList(),
+        new LimitErrors(checked),
+        occurrences,
+        constant,
+        stages,
+        inputs,
+        constants,
+        slots);
   }
 
   private void compile(PlainRule rule, boolean recursive) {

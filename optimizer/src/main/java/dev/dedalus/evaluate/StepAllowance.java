@@ -9,9 +9,20 @@ package dev.dedalus.evaluate;
  * @param derivations the number of derivations in one tick; only a fixed budget limits them
  * @param unwatchedRows the number of rows that the step may derive before its memory is checked
  * @param heapBytes the heap space that rows may fill after that
+ * @param work the work that the step may do regardless of its data; see {@link WorkMeter}
+ * @param arrivals the number of the step's arrivals
+ * @param request the budget of each request in the step
  */
 public record StepAllowance(
-    long ticks, long rows, long rangeValues, long derivations, long unwatchedRows, long heapBytes) {
+    long ticks,
+    long rows,
+    long rangeValues,
+    long derivations,
+    long unwatchedRows,
+    long heapBytes,
+    long work,
+    long arrivals,
+    RequestBudget request) {
 
   /** A limit that is never reached, and to which counts can be added without overflow. */
   static final long UNLIMITED = Long.MAX_VALUE / 4;
@@ -20,7 +31,26 @@ public record StepAllowance(
   public static final StepAllowance ANY = ofTicks(UNLIMITED);
 
   static StepAllowance ofTicks(long ticks) {
-    return new StepAllowance(ticks, UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED, UNLIMITED);
+    return new StepAllowance(
+        ticks,
+        UNLIMITED,
+        UNLIMITED,
+        UNLIMITED,
+        UNLIMITED,
+        UNLIMITED,
+        UNLIMITED,
+        0,
+        RequestBudget.STANDARD);
+  }
+
+  /** Whether this is a {@link StepLimits#asFixedBudget fixed budget}. */
+  boolean isFixed() {
+    return derivations != UNLIMITED;
+  }
+
+  /** Multiplies two numbers that are not negative, up to {@link #UNLIMITED}. */
+  static long product(long a, long b) {
+    return b > 0 && a > UNLIMITED / b ? UNLIMITED : a * b;
   }
 
   /** Returns the number of integers from low to high, or a number above every limit. */

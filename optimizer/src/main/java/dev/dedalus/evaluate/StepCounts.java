@@ -2,6 +2,7 @@ package dev.dedalus.evaluate;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.SequencedMap;
 
 /**
@@ -11,9 +12,16 @@ import java.util.SequencedMap;
  * @param rows derivations that were new in their tick, those of intermediate results included
  * @param derived of these, the facts per rule, by the rule's id; in the order of the rules; rules
  *     without any are left out
+ * @param abandoned the requests that the step abandoned
  */
-public record StepCounts(long ticks, long rows, SequencedMap<String, Long> derived) {
+public record StepCounts(
+    long ticks, long rows, SequencedMap<String, Long> derived, List<Abandonment> abandoned) {
   public StepCounts {
     derived = Collections.unmodifiableSequencedMap(new LinkedHashMap<>(derived));
+  }
+
+  /** Creates the counts of a step that abandoned nothing. */
+  public StepCounts(long ticks, long rows, SequencedMap<String, Long> derived) {
+    this(ticks, rows, derived, List.of());
   }
 }

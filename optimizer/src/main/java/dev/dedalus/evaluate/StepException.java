@@ -40,6 +40,12 @@ public final class StepException extends RuntimeException {
     /** A range had too many values. The limit is the same in every step. */
     RANGE,
     /** The rows would not fit in the heap of this process. */
-    MEMORY
+    MEMORY,
+    /** The rules did too much work; see {@link WorkMeter}. */
+    WORK,
+    /** A request exceeded its budget. This abandons the request, and never fails the step. */
+    BUDGET,
+    /** The node has no room for a request at present. This too only abandons the request. */
+    BUSY
   }
 }

@@ -10,6 +10,7 @@ import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -24,6 +25,7 @@ public final class StepFunction {
   private final InitialRows init;
   private final GateChannels gates;
   private final boolean readsClock;
+  private final Containment containment;
 
   private StepFunction(
       CompiledRules rules,
@@ -31,7 +33,9 @@ public final class StepFunction {
       StepLimits limits,
       InitialRows init,
       GateChannels gates,
-      boolean readsClock) {
+      boolean readsClock,
+      Containment containment) {
+    this.containment = containment;
     this.rules = rules;
     this.constantRules = constantRules;
     this.gates = gates;
@@ -71,7 +75,8 @@ public final class StepFunction {
         settings.limits(),
         InitialRows.of(placement, node),
         GateChannels.of(placement, part.name()),
-        placement.readsClock(part));
+        placement.readsClock(part),
+        Containment.of(placement, part));
   }
 
   /**
@@ -90,7 +95,22 @@ public final class StepFunction {
         settings.limits(),
         InitialRows.of(placement, node),
         gates,
-        readsClock);
+        readsClock,
+        containment);
+  }
+
+  /**
+   * Returns this function with another budget for requests. It can continue from the same states.
+   */
+  public StepFunction withRequestBudget(RequestBudget budget) {
+    return new StepFunction(
+        rules,
+        constantRules,
+        limits.withRequestBudget(budget),
+        init,
+        gates,
+        readsClock,
+        containment);
   }
 
   /** Returns the ids of the rules that steps evaluate. The others derive only constant rows. */
@@ -178,6 +198,32 @@ public final class StepFunction {
     if (!started) {
       listener.constants(rules.constants());
     }
+    // A cost estimate must not count a request that was abandoned.
+    StepSignals signals = new StepSignals(limits.fixed() ? Containment.NONE : containment);
+    BufferedTicks buffer = new BufferedTicks();
+    boolean isDirect =
+        listener.equals(TickListener.NONE) || signals.containment().relations().isEmpty();
+    try {
+      Optional<StepResult> result = Optional.empty();
+      while (result.isEmpty()) {
+        buffer.clear();
+        result = attempt(state, arrivals, batch, signals, forgets, isDirect ? listener : buffer);
+      }
+      return result.get();
+    } finally {
+      buffer.replay(listener);
+    }
+  }
+
+  /** Returns empty if a request was abandoned, so that the step must be repeated. */
+  private Optional<StepResult> attempt(
+      NodeState state,
+      Collection<Fact> arrivals,
+      StepBatch batch,
+      StepSignals signals,
+      Predicate<Fact> forgets,
+      TickListener listener) {
+    boolean started = state.isStarted();
     ReferenceEvaluator engine = state.take(rules);
     boolean moved = engine != null;
     if (engine == null) {
@@ -193,25 +239,30 @@ public final class StepFunction {
           state.recoveredRows() > 0
               ? limits.forRecovery(state.recoveredRows())
               : limits.forStep(count + batch.entries().size(), engine.storedRows());
-      StepCounts counts = engine.step(input, batch, allowance, forgets, listener);
+      StepCounts counts = engine.step(input, batch, allowance, signals, forgets, listener);
       NodeState next = NodeState.of(engine);
       if (moved) {
         state.supersede(next, engine.changes());
       }
-      return new StepResult(
-          next,
-          engine.messages(),
-          engine.batches(!started),
-          engine.standing(),
-          engine.changes(),
-          counts);
+      return Optional.of(
+          new StepResult(
+              next,
+              engine.messages(),
+              engine.batches(!started),
+              engine.standing(),
+              engine.changes(),
+              counts));
     } catch (StepException | FunctionException exceeded) {
       if (moved) {
         state.supersede(NodeState.of(engine), engine.changes());
         List<Fact> before = state.facts();
         state.supersede(NodeState.carrying(before), List.of());
       }
-      throw exceeded;
+      if (!signals.hasRequest()) {
+        throw exceeded;
+      }
+      signals.abandon(exceeded, engine);
+      return Optional.empty();
     }
   }
 

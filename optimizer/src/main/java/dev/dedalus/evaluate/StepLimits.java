@@ -8,8 +8,10 @@ package dev.dedalus.evaluate;
  * @param rows the number of rows that a relation may gain in a tick, and of values in a range
  * @param heapBytes the heap space that the rows of a node may fill
  * @param fixed whether the limits are a fixed budget for each step; see {@link #asFixedBudget}
+ * @param request the budget of a request, which also determines the work of a step
  */
-public record StepLimits(long ticks, long rows, long heapBytes, boolean fixed) {
+public record StepLimits(
+    long ticks, long rows, long heapBytes, boolean fixed, RequestBudget request) {
 
   /** The limits of the language: 1,000,000 ticks and 1,000,000 rows. */
   public static final StepLimits STANDARD = new StepLimits(1_000_000, 1_000_000);
@@ -20,9 +22,12 @@ public record StepLimits(long ticks, long rows, long heapBytes, boolean fixed) {
   /** The derivations that each recovered row adds to a fixed budget. */
   private static final long FIXED_PER_RECOVERED_ROW = 1_000;
 
+  /** The work of a step with a fixed budget, which takes the reference evaluator a few seconds. */
+  private static final long FIXED_WORK = 200_000_000;
+
   /** Creates limits for this process. The old generation has at least two thirds of the heap. */
   public StepLimits(long ticks, long rows) {
-    this(ticks, rows, Runtime.getRuntime().maxMemory() / 3 * 2, false);
+    this(ticks, rows, Runtime.getRuntime().maxMemory() / 3 * 2, false, RequestBudget.STANDARD);
   }
 
   /**
@@ -31,12 +36,17 @@ public record StepLimits(long ticks, long rows, long heapBytes, boolean fixed) {
    * including duplicates. Nodes and tests of programs do not use such limits.
    */
   public StepLimits asFixedBudget() {
-    return new StepLimits(ticks, rows, heapBytes, true);
+    return new StepLimits(ticks, rows, heapBytes, true, request);
   }
 
   /** Returns the same limits for a heap of another size. */
   public StepLimits withHeapBytes(long other) {
-    return new StepLimits(ticks, rows, other, fixed);
+    return new StepLimits(ticks, rows, other, fixed, request);
+  }
+
+  /** Returns the same limits with another budget for each request. */
+  public StepLimits withRequestBudget(RequestBudget other) {
+    return new StepLimits(ticks, rows, heapBytes, fixed, other);
   }
 
   /**
@@ -47,7 +57,8 @@ public record StepLimits(long ticks, long rows, long heapBytes, boolean fixed) {
    */
   public StepAllowance forStep(long arrivals, long storedRows) {
     if (fixed) {
-      return new StepAllowance(ticks, rows, rows, rows, rows, StepAllowance.UNLIMITED);
+      return new StepAllowance(
+          ticks, rows, rows, rows, rows, StepAllowance.UNLIMITED, FIXED_WORK, arrivals, request);
     }
     return new StepAllowance(
         scale(ticks, arrivals, storedRows),
@@ -55,7 +66,10 @@ public record StepLimits(long ticks, long rows, long heapBytes, boolean fixed) {
         rows,
         StepAllowance.UNLIMITED,
         rows,
-        heapBytes);
+        heapBytes,
+        request.stepWork(),
+        arrivals,
+        request);
   }
 
   /**
@@ -64,7 +78,8 @@ public record StepLimits(long ticks, long rows, long heapBytes, boolean fixed) {
    */
   public StepAllowance forRecovery(long recoveredRows) {
     if (fixed) {
-      return new StepLimits(ticks, rows + FIXED_PER_RECOVERED_ROW * recoveredRows, heapBytes, true)
+      return new StepLimits(
+              ticks, rows + FIXED_PER_RECOVERED_ROW * recoveredRows, heapBytes, true, request)
           .forStep(1, 0);
     }
     return StepAllowance.ofTicks(scale(ticks, 1, recoveredRows));
@@ -72,7 +87,6 @@ public record StepLimits(long ticks, long rows, long heapBytes, boolean fixed) {
 
   private static long scale(long limit, long arrivals, long storedRows) {
     long each = Math.min(limit, StepAllowance.UNLIMITED) + PER_STORED_ROW * storedRows;
-    long count = Math.max(1, arrivals);
-    return each > StepAllowance.UNLIMITED / count ? StepAllowance.UNLIMITED : each * count;
+    return StepAllowance.product(each, Math.max(1, arrivals));
   }
 }

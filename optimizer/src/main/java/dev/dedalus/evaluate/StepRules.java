@@ -41,6 +41,7 @@ public final class StepRules {
   private final InitialRows start;
   private final GateChannels gates;
   private final LimitErrors errors;
+  private final Containment containment;
 
   /**
    * A register.
@@ -67,7 +68,7 @@ public final class StepRules {
     this.constantRules = changing.once();
     this.constants = changing.constants();
     this.terms = new IdentityHashMap<>();
-    this.errors = new LimitErrors(changing.rules());
+    this.containment = Containment.of(placement, placement.part(node.part()));
     this.gates = GateChannels.of(placement, node.part());
     List<CheckedRule> plain = new ArrayList<>(changing.rules());
     Part part = placement.part(node.part());
@@ -80,6 +81,7 @@ public final class StepRules {
     }
     RuleCompiler.translate(rules, plain);
     this.sources = List.copyOf(plain);
+    this.errors = new LimitErrors(plain);
     this.start = InitialRows.of(placement, node);
   }
 
@@ -94,6 +96,7 @@ public final class StepRules {
     this.start = start;
     this.gates = other.gates;
     this.errors = other.errors;
+    this.containment = other.containment;
   }
 
   /**
@@ -227,6 +230,11 @@ public final class StepRules {
   /** Returns the errors for exceeded limits, which quote these rules. */
   public LimitErrors errors() {
     return errors;
+  }
+
+  /** Returns the relations that an engine may abandon. */
+  public Containment containment() {
+    return containment;
   }
 
   /** The channels that go through gates. */

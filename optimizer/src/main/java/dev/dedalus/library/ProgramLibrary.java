@@ -51,6 +51,7 @@ public final class ProgramLibrary {
           "lib/raft/balancing.ded",
           "lib/raft/clock.ded",
           "lib/raft/compaction.ded",
+          "lib/raft/containment.ded",
           "lib/raft/election.ded",
           "lib/raft/failures.ded",
           "lib/raft/joining.ded",
@@ -78,10 +79,16 @@ public final class ProgramLibrary {
   /** The revision that added each file that is newer than its folder. */
   private static final Map<String, Integer> FILE_ADDED_IN =
       Map.of(
-          "lib/raft/reads.ded", 5,
-          "lib/raft/service.ded", 5,
-          "lib/raft/timed.ded", 5,
-          "lib/raft/untimed.ded", 5);
+          "lib/raft/containment.ded",
+          5,
+          "lib/raft/reads.ded",
+          5,
+          "lib/raft/service.ded",
+          5,
+          "lib/raft/timed.ded",
+          5,
+          "lib/raft/untimed.ded",
+          5);
 
   private ProgramLibrary() {}
 

@@ -211,6 +211,23 @@ public record Placement(
     return added != null ? Optional.of(added) : program.relation(component, name);
   }
 
+  /**
+   * Whether a part's rules read a {@link Relation.Kind#SIGNAL signal}, which a program can hide.
+   */
+  public boolean readsSignal(Part part, String name) {
+    return part.reads(name)
+        && relation(part.component(), name).orElseThrow().kind() == Relation.Kind.SIGNAL;
+  }
+
+  /**
+   * Whether a part's rules read the clock or a signal, which belong to the steps of one process.
+   */
+  public boolean observesSteps(Part part) {
+    return readsClock(part)
+        || readsSignal(part, Relation.FULL)
+        || readsSignal(part, Relation.ABANDONED);
+  }
+
   /** Whether a part's rules read the built-in relation {@code self::clock}. */
   public boolean readsClock(Part part) {
     return part.reads(Relation.CLOCK)

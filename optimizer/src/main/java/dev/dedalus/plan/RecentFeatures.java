@@ -97,11 +97,18 @@ public final class RecentFeatures {
   }
 
   private void builtIns(Component component) {
-    for (String name : List.of(Relation.CLOCK, Relation.FAILED, Relation.STOPPING)) {
+    for (String name :
+        List.of(
+            Relation.CLOCK,
+            Relation.FAILED,
+            Relation.STOPPING,
+            Relation.FULL,
+            Relation.ABANDONED)) {
       Relation relation = component.relations().get(name);
       boolean isBuiltIn =
           relation != null
               && (relation.kind() == Relation.Kind.CLOCK
+                  || relation.kind() == Relation.Kind.SIGNAL
                   || relation.kind() == Relation.Kind.TIMER
                   || relation.kind() == Relation.Kind.INCARNATION);
       for (CheckedRule rule : component.rules()) {

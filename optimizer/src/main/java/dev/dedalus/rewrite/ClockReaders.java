@@ -8,11 +8,12 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Protects the components that read {@code self::clock} from all rewrites except those for shards.
  * The clock accompanies every arrival, so it joins all of them, and two processes would read two
- * clocks.
+ * clocks. The same holds for the signals {@code self::full} and {@code self::abandoned}.
  */
 final class ClockReaders {
   private ClockReaders() {}
@@ -30,23 +31,31 @@ final class ClockReaders {
   private static Optional<Refusal> refusal(
       Placement placement, Step step, Predicate<Part> isChanged) {
     return placement.parts().stream()
-        .filter(part -> placement.readsClock(part) && isChanged.test(part))
+        .filter(part -> placement.observesSteps(part) && isChanged.test(part))
         .findFirst()
         .map(part -> RefusedException.of(step, violation(part)).refusal());
   }
 
   private static Violation violation(Part part) {
+    String read =
+        Stream.of(Relation.CLOCK, Relation.FULL, Relation.ABANDONED)
+            .filter(part::reads)
+            .findFirst()
+            .orElseThrow();
     CheckedRule rule =
-        part.rules().stream().filter(one -> one.reads(Relation.CLOCK)).findFirst().orElseThrow();
+        part.rules().stream().filter(one -> one.reads(read)).findFirst().orElseThrow();
     BodyItem.Literal literal =
         rule.literals().stream()
-            .filter(one -> one.relation().equals(Relation.CLOCK))
+            .filter(one -> one.relation().equals(read))
             .findFirst()
             .orElseThrow();
     return Violation.of(
         "clock",
         rule,
         literal,
-        part.component() + " reads the clock of one process, so only `sharded by` can scale it");
+        part.component()
+            + " reads "
+            + (read.equals(Relation.CLOCK) ? "the clock" : "`" + read + "`")
+            + " of one process, so only `sharded by` can scale it");
   }
 }

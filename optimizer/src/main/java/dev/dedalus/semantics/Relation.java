@@ -30,6 +30,15 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
   /** The relation that rules derive to delay the stop that {@link #STOPPING} has announced. */
   public static final String BUSY = "self::busy";
 
+  /** The signal that holds in the remaining ticks of a step that has done enough work. */
+  public static final String FULL = "self::full";
+
+  /** The signal that the engine has abandoned the rules that depend on {@link #BUDGET}. */
+  public static final String ABANDONED = "self::abandoned";
+
+  /** The relation {@code (percent, may_wait)} that rules derive to give a request a budget. */
+  public static final String BUDGET = "self::budget";
+
   public Relation {
     columns = List.copyOf(columns);
   }
@@ -81,6 +90,8 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
     TIMER,
     /** {@code self::clock(wall, elapsed)}: accompanies the other arrivals of a step. */
     CLOCK,
+    /** {@code self::full} or {@code self::abandoned}, which the engine can add to any tick. */
+    SIGNAL,
     /** Derived by rules, tables included. */
     LOCAL,
     /** Listed by {@code fact} statements. */
@@ -107,14 +118,23 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
     return new Fact(STOPPING, dev.dedalus.value.Row.EMPTY);
   }
 
+  /** Whether rules derive a relation of this name for the runtime to read. */
+  public static boolean isReadByRuntime(String name) {
+    return name.equals(BUSY) || name.equals(BUDGET);
+  }
+
   /** The number of columns. */
   public int arity() {
     return columns.size();
   }
 
-  /** Whether its facts arrive: a channel, request or timer, or the clock. */
+  /** Whether its facts arrive: a channel, request or timer, the clock or a signal. */
   public boolean isArrival() {
-    return kind == Kind.REQUEST || kind == Kind.CHANNEL || kind == Kind.TIMER || kind == Kind.CLOCK;
+    return kind == Kind.REQUEST
+        || kind == Kind.CHANNEL
+        || kind == Kind.TIMER
+        || kind == Kind.CLOCK
+        || kind == Kind.SIGNAL;
   }
 
   /**
@@ -124,7 +144,7 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
   public boolean isBuiltIn() {
     return switch (kind) {
       case FACT, COMPONENT, SELF, ORDINAL, SHARD, SHARD_COUNT, INCARNATION -> true;
-      case REQUEST, REPLY, CHANNEL, TIMER, CLOCK, LOCAL -> false;
+      case REQUEST, REPLY, CHANNEL, TIMER, CLOCK, SIGNAL, LOCAL -> false;
     };
   }
 }

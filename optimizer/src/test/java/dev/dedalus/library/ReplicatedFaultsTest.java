@@ -26,6 +26,17 @@ class ReplicatedFaultsTest {
     return Services.start(Services.text("rows"), f);
   }
 
+  /**
+   * Returns the service with a view that fails the step of `explode`, which cannot be abandoned.
+   */
+  private static String failingView() {
+    return LibraryVariant.replace(
+        Services.text("rows"),
+        Map.of(
+            ":+ explode(_, id), n in id..2000000.",
+            ":+ explode(_, _), n = 0.\n  wide(i) :- last(n), n == 0, i in n..2000000."));
+  }
+
   private static List<NodeValue> followers(RaftCluster group) {
     NodeValue leader = server(group.leader());
     return group.nodes("server").stream().filter(node -> !node.equals(leader)).toList();
@@ -192,7 +203,7 @@ class ReplicatedFaultsTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
   void aCommandThatFailsIsSkippedAndItsNeighborsAreNot(int f) {
-    RaftCluster group = rows(f);
+    RaftCluster group = Services.start(failingView(), f);
     group.recoverFromFailedSteps("server");
     int leader = group.leader();
     group.client(1).via(server(leader)).submit(1, "fill", 2, "x", HOUR_MILLIS);
@@ -213,12 +224,16 @@ class ReplicatedFaultsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void aReadThatExceedsALimitIsRejectedAfterTheSecondFailure(int f) {
+  void aReadWithoutABudgetIsRejectedAfterTheSecondFailure(int f) {
     String text =
         Services.text("rows")
             .replace(
                 "value(c, id, k), data(k, v, _).", "value(c, id, n), k in 1..n, data(k, v, _).");
-    RaftCluster group = new RaftCluster(RaftVariant.placement(text, Map.of("f", f)), 1);
+    RaftCluster group =
+        new RaftCluster(
+            RaftVariant.placement(
+                text, Map.of("f", f), Map.of("self::budget(100, false)", "self::budget(0, false)")),
+            1);
     group.recoverFromFailedSteps("server");
     group.call("fill", 1, "x", HOUR_MILLIS);
     // Keyed timers do not fire, because the simulator would end the servers' caution at once.
@@ -234,7 +249,7 @@ class ReplicatedFaultsTest {
     RaftCluster group =
         new RaftCluster(
             RaftVariant.placement(
-                Services.text("rows"),
+                failingView(),
                 Map.of("f", 1),
                 RaftVariant.LASTING_REPLIES,
                 Map.of("const batch_entries = 4096;", "const batch_entries = 1;")),
@@ -256,7 +271,7 @@ class ReplicatedFaultsTest {
 
   @Test
   void aSkipWaitsForAFormerLeaderThatMayHaveExecutedTheCommand() {
-    RaftCluster group = rows(1);
+    RaftCluster group = Services.start(failingView(), 1);
     group.recoverFromFailedSteps("server");
     NodeValue former = server(group.leader());
     List<NodeValue> others = followers(group);

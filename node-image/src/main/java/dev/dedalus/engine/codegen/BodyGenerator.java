@@ -69,7 +69,7 @@ final class BodyGenerator {
     this.objects = objects;
     this.worklist = worklist;
     this.context = context;
-    this.terms = new TermGenerator(code, objects, codec);
+    this.terms = new TermGenerator(code, objects, codec, worklist.budget.work);
     this.smallSets = new SmallRowSetGenerator(code, objects, terms);
     this.scans = new ScanGenerator(code, stores, objects, terms);
     this.heads = new HeadGenerator(code, objects, terms, context);
@@ -82,11 +82,19 @@ final class BodyGenerator {
     if (!context.isTransient()) {
       heads.skipIgnoredRetraction(stores.headOf(start.head()), fail);
     }
+    RuntimeMember.WORK_ENTER.emit(
+        objects.load(code, worklist.budget.work).loadConstant(join.rule()));
+    visit();
     read(start.store(), row, join.columns(), join.slots());
     if (context.scope() == null) {
       heads.read(stores.table(start.store()), row, terms.byColumn(join.columns(), join.slots()));
     }
     write(join.rest(), fail);
+  }
+
+  /** Emits the count of one iteration, which throws if the work exceeds a limit. */
+  private void visit() {
+    RuntimeMember.WORK_VISIT.emit(objects.load(code, worklist.budget.work));
   }
 
   /** Emits loads of the columns of a row, whose number is in a local variable. */
@@ -213,6 +221,7 @@ final class BodyGenerator {
     }
     write(lookup.next(), next);
     code.labelBinding(next);
+    visit();
     successor.run();
     code.istore(row).goto_(loop);
   }
@@ -307,6 +316,7 @@ final class BodyGenerator {
     terms.load(high.pieces().getFirst());
     code.lcmp().ifgt(fail);
 
+    visit();
     write(enumerate.next(), next);
     code.labelBinding(next);
     code.lload(at).loadConstant(Long.MAX_VALUE).lcmp().ifeq(fail);
@@ -319,12 +329,16 @@ final class BodyGenerator {
       code.goto_(fail);
       return;
     }
+    objects.load(code, worklist.budget);
+    terms.load(set.pieces().getFirst());
+    RuntimeMember.BUDGET_COUNT_VALUE.emit(code.l2i());
     SetEncoding.Cursor cursor = terms.cursor(set.type());
     objects.load(code, cursor);
     terms.load(set.pieces().getFirst());
     RuntimeMember.CURSOR_OPEN.emit(code.l2i());
     Label loop = code.newBoundLabel();
     RuntimeMember.CURSOR_NEXT.emit(objects.load(code, cursor)).ifeq(fail);
+    visit();
     Type element = ((Type.SetOf) set.type()).element();
     terms.match(elements.pattern(), terms.read(element, cursor.element, 0), loop);
     write(elements.next(), loop);

@@ -11,6 +11,7 @@ import dev.dedalus.engine.storage.Index;
 import dev.dedalus.engine.storage.OrderedScan;
 import dev.dedalus.engine.storage.SetEncoding;
 import dev.dedalus.engine.storage.Table;
+import dev.dedalus.evaluate.WorkMeter;
 import java.lang.classfile.CodeBuilder;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
@@ -63,9 +64,12 @@ final class RuntimeMember {
 
   static final RuntimeMember BUDGET_COUNT_RANGE =
       method(StepBudget.class, "countRange", int.class, long.class, long.class, boolean.class);
+  static final RuntimeMember WORK_ENTER = method(WorkMeter.class, "enter", int.class);
+  static final RuntimeMember WORK_VISIT = method(WorkMeter.class, "visit");
+  static final RuntimeMember BUDGET_COUNT_VALUE = method(StepBudget.class, "countValue", int.class);
   static final RuntimeMember AGGREGATE_FOLD = method(CogroupAggregate.class, "fold");
   static final RuntimeMember EXTREME_ROW = method(MinMaxPruning.Search.class, "row");
-  static final RuntimeMember FUNCTION_APPLY = method(FunctionCall.class, "apply");
+  static final RuntimeMember FUNCTION_APPLY = method(FunctionCall.class, "apply", WorkMeter.class);
   static final RuntimeMember LEAF_COMPARE =
       method(TermGenerator.LeafComparison.class, "compare", long.class, long.class);
 

@@ -5,6 +5,7 @@ import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.engine.storage.LeafColumn;
 import dev.dedalus.engine.storage.RowComparator;
 import dev.dedalus.engine.storage.SetEncoding;
+import dev.dedalus.evaluate.WorkMeter;
 import dev.dedalus.evaluate.ir.Expression;
 import dev.dedalus.evaluate.ir.IndexList;
 import dev.dedalus.evaluate.ir.Pattern;
@@ -32,9 +33,11 @@ final class TermGenerator {
   private final CodeBuilder code;
   private final RuleObjects objects;
   private final LeafCodec codec;
+  private final WorkMeter work;
   private final Map<Integer, Operand> slots = new HashMap<>();
 
-  TermGenerator(CodeBuilder code, RuleObjects objects, LeafCodec codec) {
+  TermGenerator(CodeBuilder code, RuleObjects objects, LeafCodec codec, WorkMeter work) {
+    this.work = work;
     this.code = code;
     this.objects = objects;
     this.codec = codec;
@@ -183,7 +186,7 @@ final class TermGenerator {
     FunctionCall call =
         new FunctionCall(function, arguments.stream().map(Operand::type).toList(), codec);
     store(call.arguments, arguments);
-    RuntimeMember.FUNCTION_APPLY.emit(objects.load(code, call)).ifeq(fail);
+    RuntimeMember.FUNCTION_APPLY.emit(objects.load(objects.load(code, call), work)).ifeq(fail);
     return call;
   }
 
@@ -266,7 +269,7 @@ final class TermGenerator {
         load(right.pieces().get(i));
         code.lcmp();
       } else {
-        objects.load(code, new LeafComparison(leaf, codec));
+        objects.load(code, new LeafComparison(leaf, codec, work));
         load(left.pieces().get(i));
         load(right.pieces().get(i));
         RuntimeMember.LEAF_COMPARE.emit(code);
@@ -281,8 +284,16 @@ final class TermGenerator {
   }
 
   /** Compares leaves that are not plain numbers. */
-  record LeafComparison(LeafColumn leaf, LeafCodec codec) {
+  record LeafComparison(LeafColumn leaf, LeafCodec codec, WorkMeter work) {
     public int compare(long left, long right) {
+      if (leaf.isHandle()) {
+        int a = codec.blobs().length((int) left);
+        int b = codec.blobs().length((int) right);
+        // Sets are decoded for a comparison, and texts are compared many bytes at a time.
+        long bytes =
+            leaf.kind() == LeafColumn.Kind.SET ? (long) a + b : Math.min(a, b) / Long.BYTES;
+        work.visit(bytes / WorkMeter.BYTES_PER_VISIT, 1);
+      }
       return left == right ? 0 : RowComparator.compare(leaf, left, right, codec);
     }
   }

@@ -27,6 +27,7 @@ final class AggregateFunctions {
 
   private final RowLayout columns;
   private final LeafCodec codec;
+  private final StepBudget budget;
   private final Folded[] folds;
   private final int[] starts;
   private final List<Accumulator> accumulators = new ArrayList<>();
@@ -62,7 +63,13 @@ final class AggregateFunctions {
    * @param head the layout of the head
    */
   AggregateFunctions(
-      AggregateRule rule, StoredRows body, RowLayout columns, RowLayout head, LeafCodec codec) {
+      AggregateRule rule,
+      StoredRows body,
+      RowLayout columns,
+      RowLayout head,
+      LeafCodec codec,
+      StepBudget budget) {
+    this.budget = budget;
     this.columns = columns;
     this.codec = codec;
     this.made = new long[head.width()];
@@ -137,7 +144,7 @@ final class AggregateFunctions {
     return switch (kind) {
       case COUNT -> at -> made[at] = values.collect(body, rows).count();
       case SUM -> at -> made[at] = values.collect(body, rows).sum();
-      case COLLECT -> at -> made[at] = values.collect(body, rows).set();
+      case COLLECT -> at -> made[at] = values.collect(body, rows).set(budget);
       case MIN, MAX, CHOOSE, INDEX -> throw new IllegalArgumentException("not of values: " + kind);
     };
   }

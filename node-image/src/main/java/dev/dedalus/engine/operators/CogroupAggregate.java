@@ -25,7 +25,8 @@ public final class CogroupAggregate {
             .filter(body::mayDiffer)
             .toArray();
     AggregateFunctions folds =
-        new AggregateFunctions(rule, body, columns, stores.columns(rule.head()), codec);
+        new AggregateFunctions(
+            rule, body, columns, stores.columns(rule.head()), codec, stores.budget());
     return new CogroupAggregate(body, columns.width(), group, cogroups.headOf(rule.head()), folds);
   }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 public final class FixpointOperator implements Runnable, RuleScope {
   private final Map<Integer, RecursiveRelation> relations = new HashMap<>();
   private final Map<Integer, List<Integer>> rules = new HashMap<>();
+  private final List<MaintainedRecursion> maintained = new ArrayList<>();
   private final List<Table> transientInputs = new ArrayList<>();
   private final StageWorklist worklist;
   private final IntList startRules = new IntList();
@@ -66,10 +67,13 @@ public final class FixpointOperator implements Runnable, RuleScope {
     change(sign);
   }
 
-  /** Reports an insertion (1) or a deletion (-1) in the input of a recursive store. */
-  void input(RecursiveRelation relation, int row, int sign) {
-    relation.come(row);
-    change(sign);
+  /** Keeps a relation up to date, and returns the listener for the changes of its input. */
+  DeltaListener maintain(MaintainedRecursion relation) {
+    maintained.add(relation);
+    return (row, sign) -> {
+      relation.come(row);
+      change(sign);
+    };
   }
 
   /** Schedules an extension of the result (1) or a full recomputation (-1). */
@@ -83,9 +87,9 @@ public final class FixpointOperator implements Runnable, RuleScope {
     CompiledRuleSet rule = Objects.requireNonNull(code);
     readTransientRows = transientInputs.stream().anyMatch(table -> table.top > 0);
     if (stale || readTransientRows) {
-      relations.values().forEach(RecursiveRelation::restart);
+      maintained.forEach(MaintainedRecursion::restart);
     } else {
-      relations.values().forEach(RecursiveRelation::extend);
+      maintained.forEach(MaintainedRecursion::extend);
       for (int i = 0; i < startRules.size; i++) {
         rule.runRecursive(startRules.items[i], startRows.items[i]);
       }
@@ -93,8 +97,13 @@ public final class FixpointOperator implements Runnable, RuleScope {
     startRules.clear();
     startRows.clear();
     stale = false;
-    while (grow(rule)) {}
-    relations.values().forEach(RecursiveRelation::publish);
+    close();
+    maintained.forEach(MaintainedRecursion::publish);
+  }
+
+  /** Runs the rules until the working tables no longer grow. */
+  void close() {
+    while (grow(Objects.requireNonNull(code))) {}
   }
 
   private boolean grow(CompiledRuleSet code) {

@@ -3,6 +3,8 @@ package dev.dedalus.engine.operators;
 import dev.dedalus.engine.storage.CanonicalEncoder;
 import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.engine.storage.RowLayout;
+import dev.dedalus.evaluate.WorkMeter;
+import dev.dedalus.function.ByteSize;
 import dev.dedalus.function.BytesFunction;
 import dev.dedalus.function.GenericFunction;
 import dev.dedalus.function.ProgramFunction;
@@ -19,6 +21,12 @@ import org.jspecify.annotations.Nullable;
  * BytesFunction} nor a {@link LeafFunction}.
  */
 public final class FunctionCall implements BytesFunction.Result {
+  /** The work of a call with boxed or encoded arguments, for each unit of the function's cost. */
+  private static final int CALL_WORK = 24;
+
+  /** Such a call also takes this much longer for each byte than a {@link LeafFunction}. */
+  private static final int BYTES_WORK = 3;
+
   /** The leaves of the arguments. */
   public final long[] arguments;
 
@@ -37,6 +45,10 @@ public final class FunctionCall implements BytesFunction.Result {
   private final CanonicalEncoder[] writers;
   private final RowBytes bytes = new RowBytes(LeafCodec.BUFFER_BYTES_RETAINED);
   private final int[] ends;
+  private final long callWork;
+
+  /** The leaves of the arguments whose length determines the time of a call. */
+  private final int[] scanned;
 
   public FunctionCall(ProgramFunction function, List<Type> types, LeafCodec codec) {
     this.function = function;
@@ -52,6 +64,20 @@ public final class FunctionCall implements BytesFunction.Result {
             .map(type -> CanonicalEncoder.of(type, codec))
             .toArray(CanonicalEncoder[]::new);
     this.ends = new int[types.size()];
+    this.callWork = (long) Math.clamp(CALL_WORK * function.cost(), CALL_WORK, Integer.MAX_VALUE);
+    this.scanned =
+        direct != null && function instanceof ByteSize ? new int[0] : this.types.handles();
+  }
+
+  /** Like {@link #apply()}, but first counts the work of the call. */
+  public boolean apply(WorkMeter work) {
+    long length = 0;
+    for (int leaf : scanned) {
+      length += codec.blobs().length((int) arguments[leaf]);
+    }
+    long visits = length / WorkMeter.BYTES_PER_VISIT;
+    work.visit(visits, direct == null ? callWork + BYTES_WORK * visits : 1);
+    return apply();
   }
 
   /** Calls the function, and returns whether it has a value for the arguments. */

@@ -25,6 +25,7 @@ final class GroupByOperator implements MemoryOwner {
   private final Table groups;
   private final StepBudget budget;
   private final int store;
+  private final AggregateRule rule;
   private final AggregateFunctions folds;
   private final long[] made;
   private final IntList rows = new IntList();
@@ -53,12 +54,13 @@ final class GroupByOperator implements MemoryOwner {
       StepBudget budget) {
     this.budget = budget;
     this.store = rule.body();
+    this.rule = rule;
     this.body = body;
     this.byGroup = byGroup;
     this.head = head;
     this.headRows = head instanceof CountedRelation rows ? rows : null;
     this.groups = new Table(columns.offsets().get(rule.groupSize()));
-    this.folds = new AggregateFunctions(rule, body, columns, made, codec);
+    this.folds = new AggregateFunctions(rule, body, columns, made, codec, budget);
     this.made = folds.made;
     this.heads = new long[8 * made.width()];
   }
@@ -99,6 +101,7 @@ final class GroupByOperator implements MemoryOwner {
     }
     if (group >= counts.length) {
       int size = 2 * counts.length;
+      budget.reserve((long) size * made.length * Long.BYTES);
       counts = Arrays.copyOf(counts, size);
       marked = Arrays.copyOf(marked, size);
       hasHead = Arrays.copyOf(hasHead, size);
@@ -152,15 +155,21 @@ final class GroupByOperator implements MemoryOwner {
 
   /** Aggregates a transient body. */
   void foldTransient() {
-    for (int row = 0; row < body.top; row++) {
-      mark(row, 1);
+    budget.enter(rule.rule(), rule.head(), 0);
+    try {
+      for (int row = 0; row < body.top; row++) {
+        budget.work.visit();
+        mark(row, 1);
+      }
+      for (int group = 0; group < groups.top; group++) {
+        budget.work.visit();
+        make(group);
+        head.derive(made, 0);
+      }
+    } finally {
+      touched.clear();
+      groups.clear();
     }
-    for (int group = 0; group < groups.top; group++) {
-      make(group);
-      head.derive(made, 0);
-    }
-    touched.clear();
-    groups.clear();
   }
 
   private boolean isMade(int from) {
@@ -175,6 +184,7 @@ final class GroupByOperator implements MemoryOwner {
         for (int row = byGroup.first(); row != Table.NONE; row = byGroup.next(row)) {
           rows.add(row);
         }
+        budget.enter(rule.rule(), rule.head(), rows.size);
         folds.rescan(group, rows);
       }
     }

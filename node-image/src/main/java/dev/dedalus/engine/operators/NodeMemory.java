@@ -2,6 +2,7 @@ package dev.dedalus.engine.operators;
 
 import dev.dedalus.engine.storage.BlobPool;
 import dev.dedalus.engine.storage.Capacity;
+import dev.dedalus.evaluate.WorkMeter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -51,6 +52,40 @@ public final class NodeMemory {
       bytes += owner.usedBytes();
     }
     return bytes;
+  }
+
+  /** Returns the heap space of the values, without visiting the relations. */
+  long blobBytes() {
+    return blobs.usedBytes();
+  }
+
+  int blobLength(int handle) {
+    return blobs.length(handle);
+  }
+
+  /** Returns the size of the values in all retained rows, as if no rows shared a value. */
+  long valueBytes() {
+    long bytes = 0;
+    for (MemoryOwner owner : owners) {
+      bytes += owner instanceof CountedRelation rows ? rows.blobBytes() : 0;
+    }
+    return bytes;
+  }
+
+  /** Returns the visits of one pass over all rows and values; see {@link WorkMeter}. */
+  long dataSize() {
+    long rows = 0;
+    for (MemoryOwner owner : owners) {
+      rows +=
+          switch (owner) {
+            case CountedRelation counted -> counted.table.size();
+            case TransientRelation brief -> brief.table.size();
+            case RecursiveRelation working -> working.table.size();
+            case CogroupOperator cogroups -> cogroups.rows().carried();
+            default -> 0;
+          };
+    }
+    return rows + Math.max(blobs.blockBytes(), valueBytes()) / WorkMeter.BYTES_PER_VISIT;
   }
 
   /** Makes the heap limit of each shard's steps apply to the rows of all these shards together. */

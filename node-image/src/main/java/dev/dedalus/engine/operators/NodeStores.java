@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -124,9 +125,9 @@ public final class NodeStores {
     FixpointOperator made = new FixpointOperator(worklist);
     for (int store : cycle.stores()) {
       Table table = new Table(columns.get(store).width());
-      CountedRelation input = rows(plan.cycles().input(store));
+      IntSupplier published = plan.isTransient(store) ? () -> 0 : rows(store)::size;
       RecursiveRelation relation =
-          new RecursiveRelation(table, indexes(store, table), input, rows(store), worklist, store);
+          new RecursiveRelation(table, indexes(store, table), published, worklist, store);
       made.add(store, relation);
       memory.add(relation);
     }
@@ -343,5 +344,9 @@ public final class NodeStores {
 
   public NodeMemory memory() {
     return memory;
+  }
+
+  StepBudget budget() {
+    return worklist.budget;
   }
 }

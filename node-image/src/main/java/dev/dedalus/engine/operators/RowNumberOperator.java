@@ -17,6 +17,8 @@ import java.util.List;
 /** Evaluates a rule that numbers rows with {@code index}. Any change renumbers all rows. */
 final class RowNumberOperator implements MemoryOwner {
 
+  private final NumberingRule rule;
+  private final StepBudget budget;
   private final Table body;
   private final Index all;
   private final HeadSink head;
@@ -55,7 +57,10 @@ final class RowNumberOperator implements MemoryOwner {
       Index all,
       HeadSink head,
       int width,
-      LeafCodec codec) {
+      LeafCodec codec,
+      StepBudget budget) {
+    this.rule = rule;
+    this.budget = budget;
 
     this.body = body;
     this.all = all;
@@ -102,19 +107,26 @@ final class RowNumberOperator implements MemoryOwner {
     for (int row = 0; row < body.top; row++) {
       rows.add(row);
     }
-    number();
-    for (int i = 0; i < headCount; i++) {
-      head.derive(heads, i * width);
+    try {
+      number();
+      for (int i = 0; i < headCount; i++) {
+        budget.work.visit();
+        head.derive(heads, i * width);
+      }
+    } finally {
+      headCount = 0;
     }
-    headCount = 0;
   }
 
   private void number() {
+    budget.enter(rule.rule(), rule.head(), rows.size);
     sort.sort(rows);
-    headCount = rows.size;
-    if (heads.length < headCount * width) {
-      heads = new long[2 * headCount * width];
+    if (heads.length < rows.size * width) {
+      int size = (rows.size + rows.size / 8) * width;
+      budget.reserve((long) size * Long.BYTES);
+      heads = new long[size];
     }
+    headCount = rows.size;
     int different = 0;
     for (int i = 0; i < headCount; i++) {
       if (i > 0 && !isSame(rows.items[i - 1], rows.items[i])) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds the ordered list of the stages of a tick. Stores are taken in dependency order. Each
@@ -34,6 +35,7 @@ public final class StageSchedule {
   private final Map<Integer, List<DeltaListener>> marks = new HashMap<>();
   private final Map<Integer, List<Runnable>> folds = new HashMap<>();
   private final StageWorklist worklist;
+  private @Nullable ContainedStages contained;
 
   public StageSchedule(
       StepRules given,
@@ -62,7 +64,11 @@ public final class StageSchedule {
       }
       for (RecursiveComponents.Cycle cycle : plan.cycles().all()) {
         if (cycle.stores().contains(store) && begun.addAll(cycle.stores())) {
-          close(cycle, joins, code);
+          if (plan.isTransient(store)) {
+            closeTransient(cycle, joins, code);
+          } else {
+            close(cycle, joins, code);
+          }
         }
       }
       plan.aggregates().stream().filter(rule -> rule.head() == store).forEach(this::group);
@@ -72,6 +78,7 @@ public final class StageSchedule {
         stageOf[store] = stages.size();
         stages.add(rows);
       }
+      contain(store);
     }
     readers.forEach((store, by) -> {
       if (stores.owner(store) instanceof TransientRelation relation) {
@@ -85,7 +92,11 @@ public final class StageSchedule {
     fixpoint.run(code, stages.size());
     for (int store : cycle.stores()) {
       RecursiveRelation relation = (RecursiveRelation) fixpoint.headOf(store);
-      mark(plan.cycles().input(store), (row, sign) -> fixpoint.input(relation, row, sign));
+      int input = plan.cycles().input(store);
+      MaintainedRecursion maintained =
+          new MaintainedRecursion(relation, stores.rows(input), stores.rows(store));
+      stores.memory().add(maintained);
+      mark(input, fixpoint.maintain(maintained));
     }
     for (int i = 0; i < joins.recursive().size(); i++) {
       int rule = i;
@@ -110,6 +121,38 @@ public final class StageSchedule {
       }
     }
     stages.add(fixpoint);
+  }
+
+  private void closeTransient(
+      RecursiveComponents.Cycle cycle, JoinPlans joins, CompiledRuleSet code) {
+    FixpointOperator fixpoint = stores.recursionOf(cycle.stores().getFirst());
+    fixpoint.run(code, stages.size());
+    TransientFixpoint stage = new TransientFixpoint(fixpoint);
+    for (int store : cycle.stores()) {
+      int input = plan.cycles().input(store);
+      reads(input);
+      stage.add(
+          stores.table(input), (RecursiveRelation) fixpoint.headOf(store), stores.headOf(store));
+    }
+    for (int i = 0; i < joins.recursive().size(); i++) {
+      JoinPlans.Start rule = joins.recursive().get(i);
+      if (cycle.stores().containsAll(List.of(rule.head(), rule.store()))) {
+        fixpoint.follow(rule.store(), i);
+      }
+    }
+    stages.add(stage);
+  }
+
+  /** Adds the stage that runs the contained stages, which follow it, and extends it over them. */
+  private void contain(int store) {
+    if (plan.contained().isBudget(store)) {
+      reads(store);
+      contained = new ContainedStages(given, plan.contained(), stores, codec, worklist, stages);
+      stages.add(contained);
+    }
+    if (plan.contained().all().contains(store)) {
+      Objects.requireNonNull(contained).extend();
+    }
   }
 
   private void addTransient(int store, JoinPlans joins, CompiledRuleSet code) {
@@ -184,7 +227,8 @@ public final class StageSchedule {
             index(rule.body(), new IndexList(List.of())),
             stores.headOf(rule.head()),
             stores.columns(rule.head()).width(),
-            codec);
+            codec,
+            worklist.budget);
     stores.memory().add(numbering);
     if (plan.isTransient(rule.body())) {
       reads(rule.body());

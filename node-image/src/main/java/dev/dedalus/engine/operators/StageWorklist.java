@@ -124,6 +124,16 @@ public final class StageWorklist {
     return word * Long.SIZE + Long.numberOfTrailingZeros(left);
   }
 
+  /** Like {@link #take(int)}, but leaves the stages from {@code end} on. */
+  int take(int from, int end) {
+    int stage = take(from);
+    if (stage >= end) {
+      schedule(stage);
+      return -1;
+    }
+    return stage;
+  }
+
   /** Whether nothing is scheduled, so that another tick would change nothing. */
   public boolean isQuiet() {
     for (long word : due) {

@@ -2,11 +2,17 @@ package dev.dedalus.engine.operators;
 
 import dev.dedalus.engine.storage.Capacity;
 import dev.dedalus.engine.storage.Table;
+import dev.dedalus.evaluate.Abandonment;
 import dev.dedalus.evaluate.LimitErrors;
 import dev.dedalus.evaluate.StepAllowance;
 import dev.dedalus.evaluate.StepException;
+import dev.dedalus.evaluate.WorkMeter;
 import dev.dedalus.evaluate.ir.Catalog;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the work of a step and enforces its {@link StepAllowance}.
@@ -17,10 +23,21 @@ import java.util.List;
  * much. So duplicates, rows that are retracted within the tick, and rows that are moved or
  * recomputed must not be reported.
  */
-public final class StepBudget {
+public final class StepBudget implements WorkMeter.Gauge {
+  /** Deriving a row takes about as long as this many visits. */
+  private static final long DERIVATION_WORK = 4;
+
+  /** A step's share is this part of the heap space for rows, which is 1/64 of the heap. */
+  private static final long SHARES = 42;
+
+  /** Smaller allocations are only counted afterwards. */
+  private static final long RESERVED_BYTES_MIN = 256 << 10;
 
   /** The space for a row in the lists of a step's changes, while one of these lists grows. */
   private static final long LISTED_ROW_BYTES = 24;
+
+  /** Counts the loops of the rules. */
+  public final WorkMeter work;
 
   private final Catalog catalog;
   private final LimitErrors errors;
@@ -30,15 +47,22 @@ public final class StepBudget {
   /** The rows that a relation may gain in this tick, including the rows that only move. */
   private long rowsMax = allowance.rows();
 
+  private long movedRows;
   private long tick;
   private long derived;
   private long deleted;
   private long rangeValues;
+  private long blobBytesBefore;
+  private long writtenBytes;
+  private @Nullable RequestMemory request;
+  private final List<Abandonment> abandoned = new ArrayList<>();
+  private BooleanSupplier diskOverfull = () -> false;
 
   public StepBudget(Catalog catalog, LimitErrors errors, NodeMemory memory) {
     this.catalog = catalog;
     this.errors = errors;
     this.memory = memory;
+    this.work = new WorkMeter(errors, this, 1);
   }
 
   /** Starts a step, before its arrivals are added. */
@@ -46,12 +70,18 @@ public final class StepBudget {
     allowance = ofStep;
     derived = 0;
     deleted = 0;
+    blobBytesBefore = memory.blobBytes();
+    writtenBytes = 0;
+    abandoned.clear();
+    work.startStep(ofStep);
     nextTick();
   }
 
   /** Starts counting for another tick. */
   public void nextTick() {
     tick++;
+    work.endTick();
+    movedRows = 0;
     rowsMax = allowance.rows();
   }
 
@@ -106,24 +136,22 @@ public final class StepBudget {
   /** Allows for up to this many existing rows that move to other tables in this tick. */
   void allowMovedRows(long rows) {
     rowsMax += rows;
+    movedRows += rows;
   }
 
   /** Checks a lower bound on the number of rows that a store gains in this tick. */
   void checkGain(int store, long rows) {
     if (rows > rowsMax) {
-      throw errors.rows(allowance.rows(), relation(store));
+      throw errors.rows(Math.min(rowsMax, allowance.rows()), relation(store));
     }
   }
 
-  /**
-   * Checks, after a row was added to a table, that the heap has room for another page. Pages need
-   * no contiguous space, so they may exceed the allowance by a quarter.
-   */
+  /** Checks, after a row was added to a table, that the heap has room for another page. */
   void checkRoom(int store, Table table) {
     if (table.top >= Capacity.RETAINED
         && table.isFull()
         && derived > allowance.unwatchedRows()
-        && (memory.processBytes() + LISTED_ROW_BYTES * table.top) / 5 * 4 > allowance.heapBytes()) {
+        && !hasRoom(LISTED_ROW_BYTES * table.top)) {
       throw errors.memory(relation(store));
     }
   }
@@ -137,6 +165,124 @@ public final class StepBudget {
         && memory.processBytes() + bytes + bytes / 2 > allowance.heapBytes()) {
       throw errors.memory(relation(store));
     }
+  }
+
+  /** Pages and values need no contiguous space, so they may exceed the allowance by a quarter. */
+  private boolean hasRoom(long bytes) {
+    return (memory.processBytes() + bytes) / 5 * 4 <= allowance.heapBytes();
+  }
+
+  /**
+   * Requests get four fifths of the heap, so that a follower has room for what its leader has
+   * executed.
+   */
+  boolean hasRoomForRequest(long bytes) {
+    return (memory.processBytes() + bytes) / 6 * 5 <= allowance.heapBytes();
+  }
+
+  /** Returns the new bytes after which a step is {@link #isFull full}. */
+  long shareBytes() {
+    return allowance.heapBytes() / SHARES;
+  }
+
+  /** Whether {@code self::full} holds in the next tick. */
+  public boolean isFull() {
+    return newValueBytes() + writtenBytes > shareBytes()
+        || work.isStepFull()
+        || !abandoned.isEmpty();
+  }
+
+  private long newValueBytes() {
+    return memory.blobBytes() - blobBytesBefore;
+  }
+
+  /** Counts the work of reading a value. */
+  public void countValue(int handle) {
+    work.visit(memory.blobLength(handle) / WorkMeter.BYTES_PER_VISIT, 0);
+  }
+
+  /** Records that an aggregate or a numbering runs, over this many rows. */
+  void enter(int rule, int head, long rows) {
+    work.enter(catalog.origin(rule, head));
+    work.visit(rows, 0);
+  }
+
+  /** Checks the heap before an operator allocates this many bytes at once. */
+  void reserve(long bytes) {
+    if (bytes >= RESERVED_BYTES_MIN) {
+      checkBytes(bytes);
+    }
+  }
+
+  @Override
+  public void check() {
+    checkBytes(0);
+  }
+
+  private void checkBytes(long more) {
+    if (request != null) {
+      request.check(more);
+    } else if (abandoned.isEmpty() && newValueBytes() + more > 3 * shareBytes() && !hasRoom(more)) {
+
+      throw errors.memory(work.rule());
+    }
+  }
+
+  @Override
+  public long dataSize() {
+    return memory.dataSize();
+  }
+
+  @Override
+  public long surcharge() {
+    return DERIVATION_WORK * derived;
+  }
+
+  /** Starts a request, which may gain as many rows as if it had arrived alone. */
+  void startRequest(long percent, RequestMemory ofRequest) {
+    request = ofRequest;
+    rowsMax = allowance.rows() / Math.max(1, allowance.arrivals());
+    work.startRequest(percent);
+  }
+
+  void endRequest() {
+    request = null;
+    rowsMax = allowance.rows() + movedRows;
+    work.endRequest();
+  }
+
+  void abandonRequest(Abandonment reason) {
+    work.abandonRequest();
+    endRequest();
+    abandoned.add(reason);
+  }
+
+  /** Describes the rule that ran last. Another thread may call this. */
+  public Optional<String> runningRule() {
+    return errors.describe(work.rule());
+  }
+
+  /** Returns the requests that this step has abandoned. */
+  public List<Abandonment> abandoned() {
+    return abandoned.isEmpty() ? List.of() : List.copyOf(abandoned);
+  }
+
+  long requestBytes() {
+    return allowance.request().bytes();
+  }
+
+  /** Counts the values that a request writes. */
+  void countWritten(long bytes) {
+    writtenBytes += bytes;
+  }
+
+  /** Sets the condition under which requests with large writes must wait. */
+  public void watchDisk(BooleanSupplier isOverfull) {
+    diskOverfull = isOverfull;
+  }
+
+  boolean isDiskOverfull() {
+    return diskOverfull.getAsBoolean();
   }
 
   private String relation(int store) {

@@ -152,10 +152,7 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
     sizeBefore = table.top;
     laterSizeBefore = hasLater ? later.top : 0;
     tickAfter = worklist.budget.tick();
-    for (Index index : indexes) {
-      index.clear();
-    }
-    table.clear();
+    clear();
     if (!hasLater) {
       return false;
     }
@@ -166,6 +163,19 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
     }
     later.clear();
     return true;
+  }
+
+  private void clear() {
+    for (Index index : indexes) {
+      index.clear();
+    }
+    table.clear();
+  }
+
+  /** Removes the rows of this tick before their readers have run, and releases their space. */
+  void discard() {
+    clear();
+    trim();
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.dedalus.evaluate.ir.Catalog.Role;
 import dev.dedalus.evaluate.ir.Fold;
 import dev.dedalus.evaluate.ir.PlainItem;
 import dev.dedalus.evaluate.ir.PlainRule;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.syntax.Term.AggregateKind;
 import java.util.HashSet;
@@ -102,7 +103,8 @@ public final class DuplicateAnalysis {
     return catalog.shape(store).role() == Role.RELATION
         && plan.isTransient(store)
         && !plan.isNextTickTransient(store)
-        && !plan.isDerived(store);
+        && !plan.isDerived(store)
+        && !Set.of(Relation.FULL, Relation.ABANDONED).contains(catalog.shape(store).relation());
   }
 
   /** Whether the head contains everything that an item binds. */

@@ -5,6 +5,7 @@ import dev.dedalus.evaluate.ir.PlainRule;
 import dev.dedalus.semantics.StronglyConnected;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -17,6 +18,7 @@ final class EvaluationOrder {
   private final List<PlainRule> rules;
   private final List<Set<Integer>> together = new ArrayList<>();
   private List<Integer> stores = List.of();
+  private Optional<ContainedStores> contained = Optional.empty();
 
   /**
    * Sorts the stores.
@@ -52,6 +54,15 @@ final class EvaluationOrder {
     return false;
   }
 
+  /** Makes the contained stores adjacent, and puts {@code self::abandoned} after them. */
+  void contain(ContainedStores some) {
+    if (!some.all().isEmpty()) {
+      contained = Optional.of(some);
+      together.add(some.all());
+      sort();
+    }
+  }
+
   private boolean trySort() {
     StoreDependencies edges = new StoreDependencies(given);
     edges.add(rules, cycles.aggregates(), cycles.numberings());
@@ -60,6 +71,7 @@ final class EvaluationOrder {
       cycle.stores().forEach(store -> edges.add(cycles.input(store), store));
     }
     together.forEach(edges::tie);
+    contained.ifPresent(some -> edges.add(some.budget(), some.abandoned()));
     List<Integer> sorted = new ArrayList<>();
     for (List<Integer> component : StronglyConnected.of(edges.all())) {
       if (component.size() > 1 && !together.contains(Set.copyOf(component))) {

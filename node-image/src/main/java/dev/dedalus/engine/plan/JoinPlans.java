@@ -78,7 +78,7 @@ public record JoinPlans(
     for (int i = 0; i < rule.body().size(); i++) {
       if (rule.body().get(i) instanceof PlainItem.Match(int store, _)
           && !given.catalog().shape(store).constant()
-          && !plan.isTransient(store)) {
+          && (!plan.isTransient(store) || plan.cycles().areMutual(store, rule.head()))) {
         recursive.add(start(given, rule, i));
       }
     }

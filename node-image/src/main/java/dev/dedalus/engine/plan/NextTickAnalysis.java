@@ -102,13 +102,16 @@ final class NextTickAnalysis {
     for (int store = 0; store < catalog.size(); store++) {
       edges.add(new ArrayList<>());
     }
-    for (PlainRule rule : plan.rules()) {
+    for (PlainRule rule : plan.rulesWithRecursive()) {
       for (PlainItem item : rule.body()) {
         if (item instanceof PlainItem.Match(int store, _) && plan.isTransient(store)) {
           edges.get(store).add(target(rule.head()));
         }
       }
     }
+    plan.contained().all().stream()
+        .filter(plan.cycles()::has)
+        .forEach(store -> edges.get(plan.cycles().input(store)).add(store));
     plan.aggregates().forEach(rule -> edges.get(rule.body()).add(target(rule.head())));
     plan.numberings().forEach(rule -> edges.get(rule.body()).add(target(rule.head())));
     return edges;

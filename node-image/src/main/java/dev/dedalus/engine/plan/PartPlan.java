@@ -59,6 +59,7 @@ public record PartPlan(
         + given.registers().size()
         + rules.cogroups().size()
         + rules.cycles().all().size()
+        + Math.min(1, rules.contained().all().size())
         + given.catalog().size();
   }
 }

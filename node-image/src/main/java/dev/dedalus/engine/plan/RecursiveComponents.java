@@ -95,6 +95,11 @@ public final class RecursiveComponents {
     return all;
   }
 
+  /** Whether two stores are in the same component. */
+  boolean areMutual(int store, int other) {
+    return all.stream().anyMatch(cycle -> cycle.stores.containsAll(List.of(store, other)));
+  }
+
   /** Whether a store is recursive. */
   boolean has(int store) {
     return inputs.containsKey(store);

@@ -36,6 +36,7 @@ public final class RulePlan {
   private final Set<Integer> carried = new HashSet<>();
   private final Map<Integer, Integer> shadows = new HashMap<>();
   private final RecursiveComponents cycles;
+  private final ContainedStores contained;
   private final EvaluationOrder order;
   private final NextTickAnalysis nextTick;
   private final DeletionRules deletions;
@@ -46,12 +47,13 @@ public final class RulePlan {
     this.given = given;
     this.catalog = given.catalog();
     this.cycles = new RecursiveComponents(given);
+    this.contained = new ContainedStores(given);
     for (PlainRule rule : cycles.rules()) {
       Optional<Integer> retained = retainedBy(rule, given);
       if (retained.isPresent() && rule.body().size() == 1 && !cycles.has(retained.get())) {
         isPersistent.add(retained.get());
       } else {
-        rules.add(rule);
+        rules.add(contained.withoutGuard(rule));
       }
     }
     rules.forEach(rule -> carry(rule.head()));
@@ -69,6 +71,9 @@ public final class RulePlan {
     do {
       classify();
     } while (nextTick.restrict());
+    if (!transientStores.containsAll(contained.all())) {
+      throw new NotCompiledException("`self::budget` can hold without an arrival");
+    }
     this.deletions = new DeletionRules(given, this);
     List<PlainRule> rewritten = deletions.rewrite();
     rules.clear();
@@ -76,6 +81,7 @@ public final class RulePlan {
     transientStores.addAll(deletions.projections());
     shadow();
     order.sort();
+    order.contain(contained);
     cogroups = CogroupFinder.of(given, this);
     antiJoins = AntiJoin.findAll(given, this);
   }
@@ -126,6 +132,11 @@ public final class RulePlan {
     return cycles;
   }
 
+  /** Returns the stores that the engine may abandon. */
+  public ContainedStores contained() {
+    return contained;
+  }
+
   /** Returns the cogroup plans. */
   public List<CogroupPlan> cogroups() {
     return cogroups;
@@ -141,6 +152,10 @@ public final class RulePlan {
     transientStores.clear();
     given.firstRows().forEach(first -> transientStores.add(first.fresh()));
     for (int store : order.stores()) {
+      if (contained.all().contains(store) && !contained.isBudget(store)) {
+        transientStores.add(store);
+        continue;
+      }
       Catalog.Shape shape = catalog.shape(store);
       boolean may =
           !shape.constant()
@@ -188,7 +203,7 @@ public final class RulePlan {
 
   private int shadow(int store, int arity, List<PlainRule> copies) {
     Catalog.Shape shape = catalog.shape(store);
-    if (shape.role() == Role.PROJECTION) {
+    if (shape.role() == Role.PROJECTION && !contained.all().contains(store)) {
       transientStores.remove(store);
       return store;
     }

@@ -25,7 +25,7 @@ public record LeafColumn(Kind kind, Type type) {
   }
 
   /** Whether the leaf is a handle into the {@link BlobPool}. */
-  boolean isHandle() {
+  public boolean isHandle() {
     return kind == Kind.TEXT || kind == Kind.SET;
   }
 

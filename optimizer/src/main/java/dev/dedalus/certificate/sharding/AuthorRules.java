@@ -99,7 +99,7 @@ final class AuthorRules {
   private void collectNames() {
     for (Relation relation : component.relations().values()) {
       boolean ofProtocol =
-          relation.name().startsWith(GENERATED) || relation.name().equals(Relation.BUSY);
+          relation.name().startsWith(GENERATED) || Relation.isReadByRuntime(relation.name());
       if (relation.kind() == Relation.Kind.LOCAL && !ofProtocol) {
         (relation.table().isPresent() ? tableNames : viewNames).add(relation.name());
       }

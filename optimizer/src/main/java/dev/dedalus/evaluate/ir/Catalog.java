@@ -16,6 +16,7 @@ public final class Catalog {
   private final Map<String, Integer> forgets = new HashMap<>();
   private final Map<String, Integer> standing = new HashMap<>();
   private final Map<String, Integer> keySizes = new HashMap<>();
+  private final List<Integer> origins = new ArrayList<>();
 
   /** The store of a relation's rows in a tick. */
   int relation(String name, boolean constant) {
@@ -46,6 +47,18 @@ public final class Catalog {
   /** A store of intermediate results, named by the relation they are for. */
   public int intermediate(Role role, String relation) {
     return add(new Shape(role, relation, false));
+  }
+
+  /** Records that the stores since the last call were added for the rule with this number. */
+  public void endRule(int number) {
+    while (origins.size() < shapes.size()) {
+      origins.add(number);
+    }
+  }
+
+  /** Returns the number of a rule, or for an intermediate result that of the rule that needs it. */
+  public int origin(int rule, int head) {
+    return rule >= 0 || head >= origins.size() ? rule : origins.get(head);
   }
 
   /** The number of the index of a store on these columns, in ascending order; none: all rows. */

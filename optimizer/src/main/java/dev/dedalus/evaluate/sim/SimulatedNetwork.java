@@ -2,6 +2,7 @@ package dev.dedalus.evaluate.sim;
 
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.NodeState;
+import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.placement.PhysicalNode;
@@ -241,6 +242,13 @@ public final class SimulatedNetwork {
     });
     wiped.remove(node);
     parts.forEach((each, function) -> route(each.restart(function), node));
+  }
+
+  /** Gives a node its own budget for requests, until the shard is split. */
+  public void setBudget(NodeValue node, RequestBudget budget) {
+    order.stream()
+        .filter(each -> each.logical().equals(node))
+        .forEach(each -> each.setBudget(budget));
   }
 
   private StepSettings nextStart(PhysicalNode physical, SimulationSettings base) {

@@ -3,6 +3,7 @@ package dev.dedalus.evaluate.sim;
 import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.NodeState;
+import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepResult;
@@ -43,6 +44,7 @@ final class SimulatedNode {
   private final WaitingMessages waiting;
   private StepFunction function;
   private NodeState state;
+  private Optional<RequestBudget> budget = Optional.empty();
   private long starts = 1;
   private long steps;
   private long ticks;
@@ -168,10 +170,16 @@ final class SimulatedNode {
     List<Fact> kept = state.facts();
     starts++;
     failed = false;
-    function = again;
+    function = budget.map(again::withRequestBudget).orElse(again);
     state = function.start(kept, all -> true);
     arm(timerFirings);
     return start();
+  }
+
+  /** Sets the budget of requests, also for later incarnations. */
+  void setBudget(RequestBudget other) {
+    budget = Optional.of(other);
+    function = function.withRequestBudget(other);
   }
 
   /** The number of its starts, including those of its ancestors. */

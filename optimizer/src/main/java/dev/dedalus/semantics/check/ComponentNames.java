@@ -27,6 +27,14 @@ final class ComponentNames {
           ofIntegers("self::shards", Relation.Kind.SHARD_COUNT, "number"),
           ofIntegers(Relation.CLOCK, Relation.Kind.CLOCK, "wall", "elapsed"),
           ofIntegers(Relation.STOPPING, Relation.Kind.TIMER),
+          ofIntegers(Relation.FULL, Relation.Kind.SIGNAL),
+          Signature.builtIn(
+              Relation.ABANDONED,
+              Relation.Kind.SIGNAL,
+              Span.NONE,
+              Signature.column("cause", Type.Basic.STRING),
+              Signature.column("rule", Type.Basic.STRING),
+              Signature.column("detail", Type.Basic.STRING)),
           ofIntegers(Relation.FAILED, Relation.Kind.INCARNATION));
 
   private final ProgramScope program;

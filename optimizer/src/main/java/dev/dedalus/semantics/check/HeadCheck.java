@@ -35,7 +35,7 @@ final class HeadCheck {
               DiagnosticCode.WRITES_ARRIVAL,
               name + "is a request: clients send it, and a rule cannot derive it",
               "send a message on a channel instead");
-      case TIMER, CLOCK ->
+      case TIMER, CLOCK, SIGNAL ->
           add(
               DiagnosticCode.WRITES_ARRIVAL,
               name + "is a timer: the clock fires it, and a rule cannot derive it",

@@ -27,7 +27,7 @@ import java.util.Set;
  */
 final class IncludedNames {
   private static final Set<String> BUILT_IN =
-      Set.of("self", "ordinal", "incarnation", Relation.BUSY);
+      Set.of("self", "ordinal", "incarnation", Relation.BUSY, Relation.BUDGET);
 
   /** The prefix of channels that plans generate. */
   private static final String RELAY = "relay";

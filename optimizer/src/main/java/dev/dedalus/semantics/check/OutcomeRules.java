@@ -348,6 +348,7 @@ final class OutcomeRules {
         case CHANNEL,
             TIMER,
             CLOCK,
+            SIGNAL,
             LOCAL,
             FACT,
             SELF,

@@ -139,6 +139,7 @@ final class RuleResolution {
           case REQUEST,
               TIMER,
               CLOCK,
+              SIGNAL,
               FACT,
               COMPONENT,
               SELF,

@@ -12,6 +12,7 @@ import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Generates the ordinary program that replicates a service with {@code lib/raft}, from library
@@ -67,11 +68,12 @@ public final class Expansion {
     GeneratedRules out = GeneratedRules.of(service);
     out.typeAlias(Names.PREFIX + "shard_key", service.keyType());
     RuleCopies commands = new RuleCopies(service, false);
-    commands.views().forEach(out::copy);
-    commands.rules().forEach(out::copy);
-    for (Rule rule : new RuleCopies(service, true).rules()) {
-      GuardedCalls.of(rule, written.typed(), out).forEach(out::copy);
-    }
+    List<Rule> copies =
+        Stream.of(commands.views(), commands.rules(), new RuleCopies(service, true).rules())
+            .flatMap(List::stream)
+            .toList();
+    copies.forEach(out::copy);
+    RuleOrigins.generate(service, copies, out);
     Term server = variable("r");
     out.derive(raft("server", server), atom(service.component().name(), server));
     RequestRules.generate(service, out);

@@ -285,7 +285,7 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
     }
 
     private static boolean isOwn(String relation) {
-      return !relation.startsWith(Names.PREFIX) && !relation.equals(Relation.BUSY);
+      return !relation.startsWith(Names.PREFIX) && !Relation.isReadByRuntime(relation);
     }
 
     private boolean is(String relation, Relation.Kind kind) {

@@ -13,6 +13,7 @@ import static dev.dedalus.semantics.replicated.Trees.variable;
 import static dev.dedalus.semantics.replicated.Trees.variables;
 
 import dev.dedalus.semantics.RejectReply;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Term;
@@ -26,6 +27,9 @@ import java.util.List;
 final class RequestRules {
 
   private static final Term LOW = variable("low");
+
+  /** Holds while a request runs, and lets the engine abandon everything that follows from it. */
+  private static final BodyItem BUDGET = atom(Relation.BUDGET, ANY, ANY);
 
   private final GeneratedRules out;
   private final Handler handler;
@@ -82,6 +86,7 @@ final class RequestRules {
     out.derive(
         atom(Names.of("read", name), READ, CLIENT, ID, fields),
         raft("queries", submitted(), READ),
+        BUDGET,
         packing.unpack(fields, BYTES));
     if (handler.readsTime()) {
       out.derive(raft("needs_now"), raft("read_only", tuple(ANY, ANY, ANY, tuple(tag, ANY, ANY))));
@@ -93,9 +98,6 @@ final class RequestRules {
     BodyItem.Literal decoded = atom(Names.of("decoded", name), CLIENT, ID, fields);
     out.derive(decoded, raft("applies", ANY, submitted()), packing.unpack(fields, BYTES));
     handler.key().ifPresent(key -> out.derive(raft("key", fields.get(key)), decoded));
-    out.derive(
-        atom(Names.of("command", name), CLIENT, ID, fields),
-        decoded,
-        raft("executes", ANY, ANY, ANY, ANY));
+    out.derive(atom(Names.of("command", name), CLIENT, ID, fields), decoded, BUDGET);
   }
 }

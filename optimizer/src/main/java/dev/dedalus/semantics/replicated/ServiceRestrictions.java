@@ -157,7 +157,9 @@ public final class ServiceRestrictions {
           span,
           "names that begin with `" + Names.PREFIX + "` belong to the generated protocol",
           "choose another prefix");
-    } else if (name.equals(Relation.BUSY)) {
+    } else if (Relation.isReadByRuntime(name)
+        || name.equals(Relation.FULL)
+        || name.equals(Relation.ABANDONED)) {
       refuse(span, "`" + name + "` belongs to the generated protocol", "choose another name");
     }
   }

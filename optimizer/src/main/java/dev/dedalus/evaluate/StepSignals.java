@@ -1,0 +1,87 @@
+package dev.dedalus.evaluate;
+
+import dev.dedalus.semantics.Relation;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Decides in which ticks of one step the reference evaluator adds {@code self::full} and {@code
+ * self::abandoned}. That evaluator cannot undo a part of a tick. When a request fails, it repeats
+ * the whole step with the same signals, and with {@code self::abandoned} in that request's tick.
+ */
+final class StepSignals {
+  private static final Fact FULL = new Fact(Relation.FULL, Row.EMPTY);
+
+  private final Containment containment;
+  private final NavigableMap<Long, Abandonment> abandoned = new TreeMap<>();
+  private long fullFromTick = Long.MAX_VALUE;
+  private long tick;
+
+  /** The percentage of the budget that the current tick has offered, or 0. */
+  private long percent;
+
+  StepSignals(Containment containment) {
+    this.containment = containment;
+  }
+
+  Containment containment() {
+    return containment;
+  }
+
+  /** Starts a tick, and returns its signals. */
+  List<Fact> nextTick(WorkMeter work) {
+    tick++;
+    percent = 0;
+    // A repetition must reach the abandoned tick on the same path.
+    if (containment.readsFull()
+        && (abandoned.isEmpty() ? work.isStepFull() : tick > abandoned.lastKey())) {
+      fullFromTick = Math.min(fullFromTick, tick);
+    }
+    Abandonment abandonment = abandoned.get(tick);
+    if (abandonment == null) {
+      return tick < fullFromTick ? List.of() : List.of(FULL);
+    }
+    return tick < fullFromTick ? List.of(abandonment.fact()) : List.of(FULL, abandonment.fact());
+  }
+
+  /** Starts the tick's request, if it has one. All rules of {@code self::budget} must have run. */
+  void startRequest(RowStore budget, WorkMeter work) {
+    percent =
+        budget.cells().stream()
+            .filter(cell -> cell.count + cell.pending > 0)
+            .mapToLong(cell -> ((Value.IntValue) cell.row.get(0)).value())
+            .min()
+            .orElse(0);
+    if (hasRequest()) {
+      work.startRequest(percent);
+    }
+  }
+
+  /** Whether the current tick has a request that can be abandoned. */
+  boolean hasRequest() {
+    return percent > 0;
+  }
+
+  /** Ends the tick's request, so that a later failure is not attributed to it. */
+  void endTick(WorkMeter work) {
+    percent = 0;
+    work.endRequest();
+  }
+
+  /** Abandons the current request, and prepares the repetition of the step. */
+  void abandon(RuntimeException failure, ReferenceEvaluator failed) {
+    String request = containment.requestsOf(relation -> !failed.rows(relation).isEmpty());
+    abandoned.put(
+        tick, Abandonment.of(request, percent, failure, failed.rules().errors(), failed.rule()));
+    tick = 0;
+    percent = 0;
+  }
+
+  List<Abandonment> abandonments() {
+    return List.copyOf(abandoned.values());
+  }
+}
