@@ -43,6 +43,9 @@ sealed interface Action {
   /** From now on, the wall clock of a node is ahead by this much, or behind if it is negative. */
   record SetClock(int node, long offsetMillis) implements Action {}
 
+  /** From now on, a request may do this much work on a node, however much data the node has. */
+  record SetBudget(int node, int work) implements Action {}
+
   /** Executes one of the script's statements that can come next. */
   record Statement(int index, int target) implements Action {}
 
@@ -69,7 +72,7 @@ sealed interface Action {
   /** Whether the action makes something fail. */
   default boolean isFault() {
     return switch (this) {
-      case Drop _, Repeat _, Partition _, Split _, SetClock _ -> true;
+      case Drop _, Repeat _, Partition _, Split _, SetClock _, SetBudget _ -> true;
       case NodeEvent event ->
           event.change() != NodeChange.START && event.change() != NodeChange.RESUME;
       default -> false;

@@ -1,5 +1,6 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.testing.Action.NodeChange;
@@ -255,6 +256,19 @@ final class ActiveFaults {
     String error = Math.abs(offsetMillis) + " ms " + (offsetMillis < 0 ? "behind" : "ahead");
     inject(
         FaultKind.CLOCK_JUMP, "set the clock of", node, offsetMillis == 0 ? " right" : " " + error);
+    return true;
+  }
+
+  /** Sets a server's budget for requests, and returns whether it did. */
+  boolean setBudget(Action.SetBudget change) {
+    if (!setup.hasBudgets() || change.node() >= setup.nodes.size()) {
+      return false;
+    }
+    NodeValue node = setup.nodes.get(change.node());
+    RequestBudget budget = new RequestBudget(change.work(), RequestBudget.STANDARD.bytes(), 0);
+    cluster.network().networks().forEach(shard -> shard.setBudget(node, budget));
+    inject(
+        FaultKind.BUDGET, "limit the requests on", node, " to " + change.work() + " units of work");
     return true;
   }
 

@@ -148,6 +148,7 @@ final class Execution {
       case Action.Split _ -> faults.split();
       case Action.SetClock(int node, long millis) ->
           node < setup.nodes.size() && faults.setClock(setup.nodes.get(node), millis);
+      case Action.SetBudget budget -> faults.setBudget(budget);
       case Action.Statement statement -> statement(statement);
       case Action.Send send -> send(send);
       case Action.Retry(int client, int target) ->

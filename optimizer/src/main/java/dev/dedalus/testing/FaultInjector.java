@@ -6,12 +6,16 @@ import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /** Begins and ends random crashes, pauses, partitions and disk losses in one run. */
 final class FaultInjector {
   /** From a repaired clock to one that is off by a year. */
   private static final List<Long> CLOCK_ERRORS_MILLIS =
       List.of(0L, 3L, 200L, 5_000L, 3_600_000L, 31_536_000_000L);
+
+  /** From a budget that fails every request to one that fails hardly any. */
+  private static final List<Integer> BUDGETS = List.of(16, 64, 128, 1_000_000, 10_000_000);
 
   private final Execution run;
   private final FaultMix mix;
@@ -29,6 +33,9 @@ final class FaultInjector {
     run.faults.recoveries().forEach(this::endLater);
     if (mix.faults().contains(FaultKind.CLOCK_JUMP) && random.nextBoolean()) {
       setClock(random.nextInt(run.setup.nodes.size()));
+    }
+    if (mix.faults().contains(FaultKind.BUDGET)) {
+      IntStream.range(0, run.setup.nodes.size()).forEach(this::setBudget);
     }
     scheduleNext();
   }
@@ -93,6 +100,7 @@ final class FaultInjector {
       case TWO_WAY_PARTITION -> partition(node, true);
       case SPLIT -> run.apply(new Action.Split());
       case CLOCK_JUMP -> setClock(node);
+      case BUDGET -> setBudget(node);
       case STAYED_DOWN -> {
         if (random.nextInt(4) == 0) {
           leaveDown(node);
@@ -123,6 +131,10 @@ final class FaultInjector {
   private void setClock(int node) {
     long millis = CLOCK_ERRORS_MILLIS.get(random.nextInt(CLOCK_ERRORS_MILLIS.size()));
     run.apply(new Action.SetClock(node, random.nextBoolean() ? millis : -millis));
+  }
+
+  private void setBudget(int node) {
+    run.apply(new Action.SetBudget(node, BUDGETS.get(random.nextInt(BUDGETS.size()))));
   }
 
   private void crash(int node) {

@@ -14,7 +14,8 @@ public enum FaultKind {
   SPLIT("splits", "splits"),
   CLOCK_JUMP("clockJumps", "clock jumps"),
   REPEATED_MESSAGE("repeatedMessages", "repeated messages"),
-  STOP("announcedStops", "announced stops");
+  STOP("announcedStops", "announced stops"),
+  BUDGET("changedBudgets", "changed budgets");
 
   private final String key;
   private final String plural;

@@ -95,6 +95,9 @@ record FaultMix(
     if (setup.processes.stream().anyMatch(setup.placement::announcesStop) && random.nextBoolean()) {
       kinds.add(FaultKind.STOP);
     }
+    if (setup.hasBudgets() && random.nextInt(3) == 0) {
+      kinds.add(FaultKind.BUDGET);
+    }
     return kinds;
   }
 

@@ -79,6 +79,7 @@ final class ScheduleCodec {
         case Action.Retry(int client, int target) -> write(out, 10, client, target);
         case Action.SetClock(int node, long millis) ->
             write(out, 11, node, millis < 0 ? 1 : 0, Math.abs(millis));
+        case Action.SetBudget(int node, int work) -> write(out, 13, node, work);
         case Action.Repeat(int process, Pick pick) ->
             write(out, 12, process, pick.group(), pick.rank());
       }
@@ -113,6 +114,7 @@ final class ScheduleCodec {
       case 10 -> new Action.Retry(read(in), read(in));
       case 11 -> new Action.SetClock(read(in), read(in) == 1 ? -readLong(in) : readLong(in));
       case 12 -> new Action.Repeat(read(in), new Pick(read(in), read(in), 0));
+      case 13 -> new Action.SetBudget(read(in), read(in));
       default -> throw new IllegalArgumentException("unknown kind of action");
     };
   }

@@ -155,7 +155,7 @@ final class SearchTotals {
 
   /**
    * Returns the count of every kind of fault. Only the clocks of a timed service can jump, and
-   * repeated messages and announced stops are listed only if there were any.
+   * repeated messages, announced stops and changed budgets are listed only if there were any.
    */
   static SortedMap<FaultKind, Long> faults(RunCoverage coverage, boolean clocksJump) {
     SortedMap<FaultKind, Long> faults = new TreeMap<>();
@@ -163,7 +163,7 @@ final class SearchTotals {
       boolean applies =
           switch (kind) {
             case CLOCK_JUMP -> clocksJump;
-            case REPEATED_MESSAGE, STOP -> coverage.faults.containsKey(kind);
+            case REPEATED_MESSAGE, STOP, BUDGET -> coverage.faults.containsKey(kind);
             default -> true;
           };
       if (applies) {

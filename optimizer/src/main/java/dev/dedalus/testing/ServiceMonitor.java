@@ -110,11 +110,14 @@ final class ServiceMonitor {
     return result instanceof ServiceHistory.Linearizable;
   }
 
-  /** After a failed step, a leader rejects all reads that may have caused it. */
+  /**
+   * After a failed step, a leader rejects all reads that may have caused it. The model also knows
+   * no budget. An excused request is left out of the history, so it must have had no effect.
+   */
   private boolean isExcused(History.Operation operation) {
     Value failed = Value.of(RejectReply.Kind.FAILED.text());
-    return cluster.hasFailedStep()
-        && checker.isRead(operation.request())
+    return (cluster.hasExceededBudget()
+            || (cluster.hasFailedStep() && checker.isRead(operation.request())))
         && operation.reply().stream()
             .filter(reply -> reply.relation().equals(RejectReply.NAME))
             .anyMatch(reply -> reply.row().get(1 + RejectReply.KIND_COLUMN).equals(failed));

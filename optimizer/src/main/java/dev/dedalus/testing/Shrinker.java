@@ -124,6 +124,7 @@ final class Shrinker {
     remove(action -> action instanceof Action.Partition || action instanceof Action.Heal);
     remove(action -> action instanceof Action.Retry);
     remove(action -> action instanceof Action.SetClock);
+    remove(action -> action instanceof Action.SetBudget);
     for (Action.NodeChange change : Action.NodeChange.values()) {
       remove(action -> action instanceof Action.NodeEvent event && event.change() == change);
     }

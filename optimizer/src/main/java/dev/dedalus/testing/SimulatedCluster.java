@@ -1,5 +1,6 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.evaluate.Abandonment;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.NodeState;
 import dev.dedalus.evaluate.StepBatch;
@@ -38,6 +39,7 @@ final class SimulatedCluster {
   private long nowMillis;
   private int position;
   private boolean hasFailedStep;
+  private boolean hasExceededBudget;
   private long lastSignature;
 
   /** Starts all nodes. Their first steps have run afterwards. */
@@ -93,6 +95,10 @@ final class SimulatedCluster {
 
   boolean hasFailedStep() {
     return hasFailedStep;
+  }
+
+  boolean hasExceededBudget() {
+    return hasExceededBudget;
   }
 
   NodeClocks clocks() {
@@ -174,6 +180,9 @@ final class SimulatedCluster {
       boolean changed = process.stepped(first, result, nowMillis);
       touched.add(process.node);
       coverage.steps++;
+      hasExceededBudget |=
+          result.counts().abandoned().stream()
+              .anyMatch(one -> one.cause() == Abandonment.Cause.BUDGET);
       long signature = node.part().hashCode();
       for (String rule : result.counts().derived().keySet()) {
         coverage.firedRules.add(rule);

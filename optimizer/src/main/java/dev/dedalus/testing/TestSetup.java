@@ -8,6 +8,7 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.ObservedRelations;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.ScriptPhase;
@@ -110,6 +111,12 @@ final class TestSetup {
 
   boolean hasTimedService() {
     return hasTimedService;
+  }
+
+  /** Whether the program is a service whose requests can be abandoned. */
+  boolean hasBudgets() {
+    return service.isPresent()
+        && program.components().getFirst().relations().containsKey(Relation.BUDGET);
   }
 
   /** Whether a timer may fire before it is due. A service's retries rely on one that may not. */

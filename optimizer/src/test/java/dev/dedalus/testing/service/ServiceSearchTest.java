@@ -52,6 +52,11 @@ class ServiceSearchTest {
         "raft::wanted(j, 0, 0) :- raft::clears()",
         "raft::wanted(j, 1, 0) :- raft::clears()",
         "`never raft::replicas_differ::accounts` is violated"),
+    A_LEADER_SKIPS_AN_ACKNOWLEDGED_COMMAND(
+        "bank",
+        ", !raft::unconfirmed()",
+        "",
+        "`never raft::replicas_differ::\\w+` is violated|the history is not linearizable|a command has received different replies"),
     THE_LEADER_TRUSTS_THE_LATEST_CLOCK(
         "cache",
         "raft::reached(t, n), raft::majority(m), n >= m",
