@@ -49,7 +49,7 @@ enum ProductModule {
       "engine.codegen",
       "engine.io",
       "engine",
-      "cutover timer transfer router.request router.access",
+      "cutover timer node.flow transfer router.request router.access",
       "router.http router.binary router.succession",
       "node router",
       "replicas training"),

@@ -3,6 +3,7 @@ package dev.dedalus.engine;
 import dev.dedalus.engine.codegen.RuleGenerator;
 import dev.dedalus.engine.codegen.SharedRuleClasses;
 import dev.dedalus.engine.io.DurableState;
+import dev.dedalus.engine.io.Inbox;
 import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.engine.io.NetworkBridge;
 import dev.dedalus.engine.io.NetworkContext;
@@ -44,7 +45,6 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.wal.ChangeBuffer;
@@ -249,6 +249,14 @@ public final class CompiledNode {
         sends, unsent() - before, batchBuilder.batches(first), standing, ticks, budget.derived());
   }
 
+  /** Frees memory between steps, as the end of the next step would. */
+  public void reclaim() {
+    if (started) {
+      sweepBlobs();
+      memory.compact();
+    }
+  }
+
   private void sweepBlobs() {
     if (bridge != null) {
       bridge.inbox().retainBlobs();
@@ -365,7 +373,7 @@ public final class CompiledNode {
    *
    * @return the sink for incoming messages
    */
-  public RowSink connect(NetworkContext wire) {
+  public Inbox connect(NetworkContext wire) {
     NetworkBridge made = new NetworkBridge(wire, stores, catalog, codec);
     bridge = made;
     return made.inbox();

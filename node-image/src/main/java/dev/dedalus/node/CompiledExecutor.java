@@ -2,11 +2,13 @@ package dev.dedalus.node;
 
 import dev.dedalus.engine.CompiledNode;
 import dev.dedalus.engine.StoreInspector;
+import dev.dedalus.engine.io.Inbox;
 import dev.dedalus.engine.io.NetworkContext;
 import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepCounts;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.node.RuleExecutor.Stepped;
 import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
@@ -24,7 +26,7 @@ import java.util.OptionalLong;
 final class CompiledExecutor implements RuleExecutor {
   private final CompiledNode steps;
   private final NodeCounters counters;
-  private final RowSink rows;
+  private final Inbox rows;
   private final RowTimers timers;
   private final int[] requests;
   private final boolean readsClock;
@@ -81,6 +83,21 @@ final class CompiledExecutor implements RuleExecutor {
   @Override
   public int waiting() {
     return steps.waiting();
+  }
+
+  @Override
+  public long waitingBytes() {
+    return rows.bytes();
+  }
+
+  @Override
+  public int waitingWithin(long bytes) {
+    return rows.sizeWithin(bytes);
+  }
+
+  @Override
+  public void reclaim() {
+    steps.reclaim();
   }
 
   @Override

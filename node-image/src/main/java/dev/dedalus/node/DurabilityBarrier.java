@@ -45,6 +45,11 @@ interface DurabilityBarrier {
     return Optional.empty();
   }
 
+  /** Returns the greatest encoded size of the rows in the WAL that the process found. */
+  default long recoveredBytesMax() {
+    return 0;
+  }
+
   /** Gives the WAL an opportunity for idle-time work. */
   default void rest() {}
 

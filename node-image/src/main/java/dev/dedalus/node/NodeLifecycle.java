@@ -17,8 +17,10 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -159,6 +161,9 @@ final class NodeLifecycle {
         || reason instanceof SupersededException) {
       log.error("stops: " + Causes.describe(reason));
       return ExitStatus.FAILED;
+    }
+    if (reason instanceof UncheckedIOException unchecked) {
+      return report(Objects.requireNonNull(unchecked.getCause()));
     }
     if (reason instanceof IOException disk) {
       log.error("stops, because it cannot write to its disk: " + sentence(disk));

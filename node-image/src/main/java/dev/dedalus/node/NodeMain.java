@@ -12,7 +12,9 @@ import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.process.ListenAddress;
+import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.process.NodeName;
+import dev.dedalus.process.TerminationMessage;
 import dev.dedalus.transport.AddressFile;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.NameLookup;
@@ -28,7 +30,10 @@ public final class NodeMain {
 
   /** Runs the node and exits with an {@link ExitStatus}. */
   public static void main(String[] arguments) {
-    Runtime.getRuntime().halt(run(arguments));
+    TerminationMessage.CONTAINER.prepare(MemoryBudget.PROCESS);
+    int status = run(arguments);
+    TerminationMessage.CONTAINER.write("the node stopped; its log gives the cause");
+    Runtime.getRuntime().halt(status);
   }
 
   private static int run(String... arguments) {

@@ -9,6 +9,8 @@ import dev.dedalus.health.Log;
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.health.ThreadWatchdog;
+import dev.dedalus.node.flow.ArrivalThrottle;
+import dev.dedalus.node.flow.PacedTransport;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.storage.NodeStorage;
 import dev.dedalus.storage.StorageGuard;
@@ -28,7 +30,6 @@ import dev.dedalus.transport.RowSink;
 import dev.dedalus.transport.WireMessage;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.value.Fact;
-import dev.dedalus.wal.DurableRowSink;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.channel.EventLoop;
@@ -62,6 +63,8 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
   private final PauseAwareClock clock = new PauseAwareClock(Clock.SYSTEM);
   private final CompletableFuture<Throwable> failed = new CompletableFuture<>();
   private final PeerNetwork network;
+  private final PacedTransport paced;
+  private final ArrivalThrottle throttle;
   private final NodeHost host;
   private final int healthPort;
   private final Future<?> watching;
@@ -117,7 +120,9 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     guard = new StorageGuard(role, storage, log::info, this::fail);
     storage.ifPresent(own -> StorageMetrics.register(registry, own::status));
     network = new PeerNetwork(loop, settings.network(), relations, this, guard, registry, log);
-    sender = new NetworkMessageSender(settings, relations, network, this::arrived, counters);
+    paced = new PacedTransport(network, loop, this::planPass);
+    throttle = new ArrivalThrottle(network, loop, this::stepLoop);
+    sender = new NetworkMessageSender(settings, relations, paced, this::arrived, counters);
     throughGate = settings.throughGate();
     arriving = new InboundRowSink(relations, throughGate, this::planPass);
     readiness = new NodeReadiness(settings.placement(), settings.node(), Clock.SYSTEM);
@@ -125,7 +130,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     Metric.NODE_READY.gauge(registry, () -> waitsFor().isEmpty() ? 1 : 0);
     readiness.register(registry);
     recovery = new RecoveryProgress(settings, guard, network, readiness, barrier);
-    executors = new RuleExecutorFactory(settings, relations, network, counters, barrier, log::warn);
+    executors = new RuleExecutorFactory(settings, relations, paced, counters, barrier, log::warn);
     executors.watchDisk(quota::isDiskOverfull);
     if (kept.flatMap(NodeWal::migration).isPresent()) {
       network.setLoading(true);
@@ -135,7 +140,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     if (kept.isPresent()) {
       TrialStart.runIfMigrating(kept.get(), settings.epoch(), executors, quota);
     }
-    stepLoop = begin(settings.epoch(), this::restore);
+    stepLoop = begin(settings.epoch(), DurableRowSource.atStart(wal));
     kept.ifPresent(one -> one.reportOffsets(guard::durable));
     Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, loop).join();
     ThreadWatchdog watchdog = ThreadWatchdog.of(thread, loop);
@@ -170,12 +175,6 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
   public static NodeProcess start(NodeSettings settings, Optional<NodeWal> kept, Log log)
       throws IOException {
     return new NodeProcess(settings, kept, NodeHost.of(settings), log);
-  }
-
-  private void restore(DurableRowSink to) throws IOException {
-    if (wal.isPresent()) {
-      wal.get().restore(to);
-    }
   }
 
   private StepLoop begin(Epoch life, DurableRowSource rows) throws IOException {
@@ -272,6 +271,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     if (repair.isPending()) {
       return Optional.empty();
     }
+    throttle.arriving(from);
     return stepLoop()
         .rows()
         .map(rows -> arriving.to(rows, fact -> stepLoop().cameThroughGate(from, fact)));
@@ -302,36 +302,20 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
 
   @Override
   public void startedAgain() {
+    paced.clear();
     if (!running && wal.flatMap(NodeWal::migration).isPresent()) {
       fail(new SupersededException("its restart group has changed before the migration's cutover"));
       return;
     }
     barrier.startLife(network.life().startMillis());
     try {
-      DurableRowSource rows = durableRows();
+      DurableRowSource rows = DurableRowSource.after(this::stepLoop, wal, failedShard.isPresent());
       stepLoop = null;
       arriving.detach();
       stepLoop = begin(network.life(), rows);
     } catch (IOException reason) {
       fail(reason);
     }
-  }
-
-  /**
-   * Returns the rows that the next incarnation starts with. They come from the WAL, unless a write
-   * is stalled. The memory of the current incarnation then has the rows of that write as well.
-   */
-  private DurableRowSource durableRows() throws IOException {
-    if (wal.isEmpty()) {
-      return DurableRowSource.NONE;
-    }
-    if (wal.get().awaitWrites()) {
-      return wal.get()::replay;
-    }
-    if (failedShard.isPresent()) {
-      throw new IOException("a step failed, and the WAL cannot be read while a write is stalled");
-    }
-    return stepLoop()::handOut;
   }
 
   @Override
@@ -353,6 +337,9 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
 
   private void pass() {
     passPlanned = false;
+    if (running) {
+      paced.drain();
+    }
     if (fence().isRaised()) {
       network.hold(true);
       return;
@@ -385,6 +372,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
       return;
     }
     recovery.update();
+    throttle.update();
     planTimer();
     planPublish();
   }
@@ -436,7 +424,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     }
     var left = stepLoop().nanosLeft();
     clock.sleeps(left.orElse(Long.MAX_VALUE));
-    if (left.isPresent() && !network.isBlocked() && !barrier.isWriting()) {
+    if (left.isPresent() && !paced.isBlocked() && !barrier.isWriting()) {
       timer = loop.schedule(this::pass, left.getAsLong(), TimeUnit.NANOSECONDS);
     }
   }

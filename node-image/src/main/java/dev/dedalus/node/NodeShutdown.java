@@ -2,6 +2,7 @@ package dev.dedalus.node;
 
 import dev.dedalus.health.Log;
 import dev.dedalus.process.ExitStatus;
+import dev.dedalus.process.TerminationMessage;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -99,6 +100,7 @@ final class NodeShutdown {
 
   private synchronized void exit() {
     closeNode();
+    TerminationMessage.CONTAINER.write("");
     Runtime.getRuntime().halt(ExitStatus.DONE);
   }
 }

@@ -293,6 +293,11 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
   }
 
   @Override
+  public long recoveredBytesMax() {
+    return log.recoveredBytesMax();
+  }
+
+  @Override
   public Optional<WalSchema> schema() {
     return Optional.of(kept);
   }

@@ -68,6 +68,7 @@ final class QuotaMonitor implements AutoCloseable {
 
   /** Updates the quota between two steps. */
   void measure(StepLoop steps) {
+    steps.reclaim();
     update(steps.peakStateBytes());
     if (!answerTables.isEmpty() && steps.hasStarted()) {
       quota.updateAnswers(steps.answerUsage(answerTables));

@@ -50,6 +50,19 @@ interface RuleExecutor {
     return 0;
   }
 
+  /** Returns the size of the messages that are queued in the executor. */
+  default long waitingBytes() {
+    return 0;
+  }
+
+  /** Returns how many of the oldest queued messages it takes to reach a size, or all. */
+  default int waitingWithin(long bytes) {
+    return waiting();
+  }
+
+  /** Frees unused memory between two steps. */
+  default void reclaim() {}
+
   /** Returns whether the rules read {@code self::clock}. */
   default boolean readsClock() {
     return false;

@@ -18,6 +18,9 @@ import dev.dedalus.health.RateLimitedLog;
 import dev.dedalus.placement.DeclaredTimers;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.process.MemoryBudget;
+import dev.dedalus.process.TerminationMessage;
+import dev.dedalus.quota.LoadForecast;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.timer.Clock;
 import dev.dedalus.timer.KeyedTimers;
@@ -96,7 +99,7 @@ final class RuleExecutorFactory {
         perShard(at -> new CompiledExecutor(compiled.get(at), counters, context(at), requests));
     // Loading comes last, because in a migration it ends only at the cutover, while clients wait.
     if (barrier.schema().isPresent()) {
-      load(compiled, kept, barrier.changes().orElseThrow());
+      load(compiled, to -> kept.handOut(forecast(compiled, to)), barrier.changes().orElseThrow());
     }
     return executors;
   }
@@ -124,6 +127,15 @@ final class RuleExecutorFactory {
   /** Loads the initial rows into compiled shards whose changes never reach the WAL. */
   void loadUnlogged(List<CompiledNode> compiled, DurableRowSource kept) throws IOException {
     load(compiled, kept, new ChangeBuffer());
+  }
+
+  private DurableRowSink forecast(List<CompiledNode> compiled, DurableRowSink to) {
+    return new LoadForecast(
+        to,
+        barrier.recoveredBytesMax(),
+        () -> compiled.stream().mapToLong(CompiledNode::peakStateBytes).sum(),
+        MemoryBudget.PROCESS,
+        log.andThen(TerminationMessage.CONTAINER::write));
   }
 
   private NetworkContext context(int position) {

@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.node.RuleExecutor.Stepped;
+import dev.dedalus.node.flow.ValueBytes;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.timer.Clock;
@@ -31,6 +32,7 @@ final class ShardStepper {
   private final GateEnd gate;
   private final Deque<Fact> waiting = new ArrayDeque<>();
   private final StepSize size;
+  private long waitingBytes;
   private boolean started;
   private boolean stopAnnounced;
 
@@ -78,6 +80,7 @@ final class ShardStepper {
   /** Queues an arrival for the next step. */
   void arrived(Fact fact) {
     waiting.add(fact);
+    waitingBytes += ValueBytes.of(fact.row());
   }
 
   /** Queues {@code self::stopping()} ahead of the other arrivals, unless it has been queued. */
@@ -98,14 +101,19 @@ final class ShardStepper {
     return waiting.size() + executor.waiting();
   }
 
+  /** Returns the size of the queued arrivals. */
+  long waitingBytes() {
+    return waitingBytes + executor.waitingBytes();
+  }
+
   /** Returns whether the first step has completed. */
   boolean hasStarted() {
     return started;
   }
 
   /**
-   * Takes no arrivals and fires no timers before the given time. The pause ends early when {@link
-   * StepSize#MAX} arrivals are queued, which bounds the queue.
+   * Takes no arrivals and fires no timers before the given time. The pause ends early when the
+   * arrivals of a full step are queued, so that they leave room for those of other shards.
    */
   void pauseUntil(long nanos) {
     resumeNanos = nanos;
@@ -113,7 +121,10 @@ final class ShardStepper {
   }
 
   private boolean isPaused(long now) {
-    return paused && resumeNanos - now > 0 && waiting() < StepSize.MAX;
+    return paused
+        && resumeNanos - now > 0
+        && waiting() < StepSize.MAX
+        && waitingBytes() < StepSize.BYTES;
   }
 
   /** Returns whether an arrival or a due timer waits for a step. */
@@ -179,8 +190,10 @@ final class ShardStepper {
       arrivals.addAll(keyedTimers.take(room - Math.min(waiting(), room / 2), now));
     }
     int limit = limitWith(arrivals);
-    while (!waiting.isEmpty() && arrivals.size() < limit) {
+    long leftBytes = waitingBytes - StepSize.BYTES;
+    while (!waiting.isEmpty() && arrivals.size() < limit && waitingBytes > leftBytes) {
       Fact fact = waiting.remove();
+      waitingBytes -= ValueBytes.of(fact.row());
       if (requests.contains(fact.relation())) {
         counters.requestsTaken.increment();
       }
@@ -194,9 +207,10 @@ final class ShardStepper {
     return Math.max(size.most(), taken.size() + 1);
   }
 
-  private long step(List<Fact> arrivals, StepBatch batch, int most, long targetNanos) {
+  private long step(List<Fact> arrivals, StepBatch batch, int limit, long targetNanos) {
     long before = clock.nanos();
-    int taken = most == 0 ? 0 : arrivals.size() + executor.waiting();
+    int taken = limit == 0 ? 0 : arrivals.size() + executor.waitingWithin(StepSize.BYTES);
+    int most = Math.min(limit, taken);
     Stepped stepped =
         executor.readsClock() && started && taken > 0
             ? executor.step(clock.read().addedTo(arrivals), batch, most + 1)

@@ -1,8 +1,10 @@
 package dev.dedalus.node;
 
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.node.flow.ArrivalThrottle;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.timer.Clock;
@@ -31,7 +33,7 @@ import java.util.stream.Collectors;
  * <p>The busy shards divide {@link StepSize#NANOS} evenly. A pass that has used that time ends, and
  * the next pass begins with the following shard, so no shard steps twice while another one waits.
  */
-final class StepLoop {
+final class StepLoop implements ArrivalThrottle.Arrivals {
   private final int firstShard;
   private final ShardStepper[] shards;
   private final Optional<RowSink> rows;
@@ -175,6 +177,27 @@ final class StepLoop {
       waiting += shard.waiting();
     }
     return waiting;
+  }
+
+  @Override
+  public boolean isFull() {
+    long bytes = 0;
+    for (ShardStepper shard : shards) {
+      bytes += shard.waitingBytes();
+    }
+    return bytes >= MemoryBudget.PROCESS.arrivalBytes();
+  }
+
+  @Override
+  public boolean dependsOnSiblings() {
+    return sender.isBlocked() || !shards[0].gate().takesArrivals();
+  }
+
+  /** Frees the memory that no step has freed, because the node is idle. */
+  void reclaim() {
+    for (ShardStepper shard : shards) {
+      shard.executor().reclaim();
+    }
   }
 
   private boolean runSteps() {

@@ -1,5 +1,7 @@
 package dev.dedalus.node;
 
+import dev.dedalus.process.MemoryBudget;
+
 /**
  * Adapts the number of arrivals per step. Steps must stay short regardless of the backlog and the
  * host's speed, because timers fire only between steps. A long step would, for example, delay a
@@ -17,6 +19,9 @@ final class StepSize {
 
   /** The target for the maximum number of rows that a step derives. */
   static final long ROWS = 1_000_000;
+
+  /** A step takes no further arrival once those that it has taken have this size. */
+  static final long BYTES = MemoryBudget.PROCESS.stepArrivalBytes();
 
   private int size = MAX;
 

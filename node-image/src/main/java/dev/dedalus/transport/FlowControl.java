@@ -31,7 +31,9 @@ final class FlowControl {
 
   /** Whether the node may read from a peer. */
   boolean mayRead(Peer peer) {
-    return !loading && ((!isBlocked() && !held) || siblings.contains(peer.name()));
+    return !loading
+        && !peer.flow().isPaused()
+        && ((!isBlocked() && !held) || siblings.contains(peer.name()));
   }
 
   /** Sets whether the node has no state yet, and so cannot take any message. Thread-safe. */

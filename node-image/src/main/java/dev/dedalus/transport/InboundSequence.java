@@ -85,7 +85,7 @@ final class InboundSequence {
     return confirmed == received;
   }
 
-  /** The bytes of the batches received since the last acknowledgement. */
+  /** The bytes of the batches received since the last {@link #confirm}. */
   long bytesUnconfirmed() {
     return bytesUnconfirmed;
   }
@@ -97,8 +97,21 @@ final class InboundSequence {
 
   /** Acknowledges all consumed messages. */
   Ack confirm() {
-    confirmed = taken;
     bytesUnconfirmed = 0;
+    return confirmWithBatch();
+  }
+
+  /**
+   * Whether an acknowledgement is due and may travel with a batch. The peer may have stopped
+   * reading batches, so one that frees much of its window takes the channel's own connection.
+   */
+  boolean mayConfirmWithBatch() {
+    return isConfirmDue() && bytesUnconfirmed < NetworkSettings.CONFIRM_BYTES;
+  }
+
+  /** Like {@link #confirm}, for an acknowledgement that travels with a batch. */
+  Ack confirmWithBatch() {
+    confirmed = taken;
     return new Ack(generation, taken);
   }
 }

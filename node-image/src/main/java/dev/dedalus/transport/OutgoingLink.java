@@ -89,9 +89,9 @@ final class OutgoingLink implements Detour.Link {
     if (!canWrite(to)) {
       return;
     }
-    if (peer.incoming().isConfirmDue()) {
+    if (peer.incoming().mayConfirmWithBatch()) {
       ByteBuf confirm = to.alloc().ioBuffer(FrameLayout.HEADER_BYTES + 16);
-      peer.incoming().confirm().write(confirm);
+      peer.incoming().confirmWithBatch().write(confirm);
       var _ = to.write(confirm, to.voidPromise());
     }
     var _ = writePosition(to);

@@ -18,6 +18,7 @@ final class Peer {
   private final PeerCounters counters;
   private final Outbox outbox;
   private final OutgoingLink link;
+  private final PeerFlow flow;
   private final InboundSequence incoming = new InboundSequence();
 
   /**
@@ -38,6 +39,7 @@ final class Peer {
     this.isRouter = PeerNames.isRouter(name);
     this.restrictedToRouter = network.settings().tls().isPresent() && isRouter;
     this.link = new OutgoingLink(this, network);
+    this.flow = new PeerFlow(this, network);
   }
 
   boolean isRouter() {
@@ -82,6 +84,10 @@ final class Peer {
 
   OutgoingLink link() {
     return link;
+  }
+
+  PeerFlow flow() {
+    return flow;
   }
 
   InboundSequence incoming() {
@@ -227,6 +233,7 @@ final class Peer {
   void confirmed(Ack ack) throws MalformedFrameException {
     if (ack.generation() == outbox.generation()) {
       outbox.confirm(ack.taken());
+      flow.acknowledged();
       counters.bytesUnconfirmed.set(outbox.bytes());
       network.confirmed(this);
     }

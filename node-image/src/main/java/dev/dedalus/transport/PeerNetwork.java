@@ -216,6 +216,8 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     staged.add(peer);
     if (peer.outbox().bytes() > settings.unconfirmedBytesMax()) {
       overflow(peer);
+    } else if (peer.outbox().bytes() > PeerFlow.WINDOW_BYTES_MIN) {
+      enforceTotalLimit();
     }
   }
 
@@ -310,7 +312,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     }
   }
 
-  private void fail(Peer peer) {
+  void fail(Peer peer) {
     peer.counters().failures.increment();
     logOnce(
         "failed " + peer.name(),

@@ -29,6 +29,32 @@ public interface Transport {
    */
   void send(int to, int tag, RowBytes row);
 
+  /** A message that refers to its values, and is encoded when its channel has room. */
+  interface DeferredMessage {
+    /** Returns its heap space, without the values that {@link Transport#retained} reports. */
+    long heapBytes();
+
+    /** Stages the message. */
+    void sendTo(Transport network, int to, int tag);
+
+    /** Releases its values, after it was sent or dropped. */
+    default void release() {}
+  }
+
+  /** Whether a message whose values have this size must go to {@link #defer}. */
+  default boolean mustDefer(int to, int tag, long valueBytes) {
+    return false;
+  }
+
+  /** Takes over a message, and stages it when its channel has room. */
+  default void defer(int to, int tag, DeferredMessage message) {
+    message.sendTo(this, to, tag);
+    message.release();
+  }
+
+  /** Records a change in the size of the values that only deferred messages still refer to. */
+  default void retained(long bytes) {}
+
   /** Marks all messages received so far as consumed, so that they may be acknowledged. */
   void taken();
 

@@ -21,6 +21,8 @@ final class WalRecovery {
   private Optional<SegmentHeader> owner = Optional.empty();
   private long lifeMillis = Long.MIN_VALUE;
   private boolean hadRows;
+  private long rowBytes;
+  private long rowBytesMax;
 
   /**
    * Prepares the recovery of a directory.
@@ -114,6 +116,11 @@ final class WalRecovery {
             hadRows || snapshot.isPresent()));
   }
 
+  /** Returns the greatest encoded size that the rows reach in the files that were validated. */
+  long rowBytesMax() {
+    return rowBytesMax;
+  }
+
   private static End endOf(BlockReader blocks) {
     return new End(
         blocks.id(), blocks.number(), blocks.blockPosition(), blocks.position(), blocks.size());
@@ -128,6 +135,7 @@ final class WalRecovery {
         if (read(blocks)) {
           return Optional.of(number);
         }
+        rowBytes = 0;
         if (number == 1) {
           throw UnreadableWalException.damaged(
               disk, name, blocks.position(), "no segment contains these restored rows");
@@ -158,6 +166,8 @@ final class WalRecovery {
           lifeMillis = Math.max(lifeMillis, rows.lifeMillis());
         } else {
           hadRows = true;
+          rowBytes += rows.comes() ? rows.row().left() : -rows.row().left();
+          rowBytesMax = Math.max(rowBytesMax, rowBytes);
         }
       }
     }

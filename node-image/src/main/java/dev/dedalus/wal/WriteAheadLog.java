@@ -174,6 +174,11 @@ public final class WriteAheadLog implements Closeable {
     return lifeMillis;
   }
 
+  /** Returns the greatest encoded size that the rows reach during {@link #restore}. */
+  public long recoveredBytesMax() {
+    return recovery.rowBytesMax();
+  }
+
   /** Replays the recovered snapshot and segments into a sink. */
   public void restore(DurableRowSink to) throws IOException {
     if (found.isPresent()) {

@@ -10,11 +10,14 @@ import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.process.MemoryBudget;
+import dev.dedalus.quota.LoadForecast;
 import dev.dedalus.quota.Usage;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.wal.ChangeBuffer;
 import dev.dedalus.wal.DurableRowSink;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
@@ -48,6 +51,30 @@ class StoreCapacityTest {
     assertCapacity((int) (LIMIT_BYTES / 250), 140_000, "raft::replies", StoreCapacityTest::reply);
   }
 
+  @Test
+  void recoveryReleasesTheSpaceOfTheOldestKeys() throws MalformedFrameException {
+    schema.begin(sink);
+    load(sink, 80_000, "data", key -> data(key, 8));
+    sink.endBatch();
+    long full = node.peakStateBytes();
+    load((number, _, row) -> sink.row(number, false, row), 76_000, "data", key -> data(key, 8));
+    sink.endBatch();
+    assertTrue(node.peakStateBytes() < full / 2, node.peakStateBytes() + " of " + full);
+  }
+
+  @Test
+  void aNodeNamesTheMemoryThatItsDataNeedsBeforeTheHeapIsFull() throws MalformedFrameException {
+    List<String> warnings = new ArrayList<>();
+    MemoryBudget small = new MemoryBudget(64 << 20, 32 << 20);
+    load(
+        new LoadForecast(sink, 400_000_000, node::peakStateBytes, small, warnings::add),
+        100,
+        "data",
+        key -> data(key, 100_000));
+    assertEquals(1, warnings.size());
+    assertTrue(warnings.getFirst().contains("memory limit to 896Mi"), warnings::toString);
+  }
+
   private static List<Value> reply(int n) {
     Value one = Value.of(1);
     Value client = new Value.ClientValue(n, n);
@@ -66,20 +93,20 @@ class StoreCapacityTest {
   private void assertCapacity(int least, int rows, String relation, IntFunction<List<Value>> row)
       throws MalformedFrameException {
     schema.begin(sink);
-    load(rows, relation, row);
+    load(sink, rows, relation, row);
     var _ = node.step(List.of(), StepBatch.EMPTY);
     assertEquals(rows, node.contents().carriedCount(relation));
     long capacity = LIMIT_BYTES * rows / node.peakStateBytes();
     assertTrue(capacity >= least, capacity + " rows");
   }
 
-  private void load(int rows, String relation, IntFunction<List<Value>> row)
+  private void load(DurableRowSink to, int rows, String relation, IntFunction<List<Value>> row)
       throws MalformedFrameException {
     int number =
         schema.relations().stream().map(each -> each.relation().name()).toList().indexOf(relation);
     LoggedRelation logged = schema.relations().get(number);
     for (int n = 0; n < rows; n++) {
-      sink.row(number, true, logged.rows().bytes(Row.of(row.apply(n))));
+      to.row(number, true, logged.rows().bytes(Row.of(row.apply(n))));
     }
   }
 }

@@ -10,8 +10,10 @@ import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepCounts;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.node.RuleExecutor.Stepped;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.storage.StorageRole;
 import dev.dedalus.timer.KeyedTimers;
 import dev.dedalus.transport.Epoch;
@@ -20,6 +22,7 @@ import dev.dedalus.transport.RowSink;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
@@ -235,6 +238,21 @@ class ShardedStepLoopTest {
     shards.forEach(shard -> shard.step(List.of(), StepBatch.EMPTY, 1));
     assertEquals(Optional.empty(), readiness.waitsFor());
     assertTrue(readiness.hasHeld());
+  }
+
+  @Test
+  void queuesAndStepsAreBoundedInBytes() {
+    int bytes = 100_000;
+    Fact large = new Fact("ping", Row.of(Value.of("x".repeat(bytes - 24))));
+    long queued = 0;
+    for (; !loop.isFull(); queued++) {
+      loop.arrived(3, large);
+    }
+    assertEquals(Math.ceilDiv(MemoryBudget.PROCESS.arrivalBytes(), bytes), queued);
+
+    assertTrue(loop.pass());
+    assertEquals(Math.ceilDiv(StepSize.BYTES, bytes), arrivalsTaken[3]);
+    assertFalse(loop.isFull());
   }
 
   @Test

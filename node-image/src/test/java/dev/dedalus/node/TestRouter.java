@@ -90,6 +90,7 @@ final class TestRouter implements Receiver, AutoCloseable {
     replies.add(
         shard + message.relation().name() + "@" + message.client().orElseThrow() + message.row());
     network.taken();
+    loop.execute(network::flush);
   }
 
   /** Waits for so many replies. */

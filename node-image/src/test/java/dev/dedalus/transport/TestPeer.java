@@ -61,6 +61,10 @@ final class TestPeer implements Receiver, AutoCloseable {
     return NetworkSettings.of("plan", name, new Epoch(1, 1), 0);
   }
 
+  EventLoop loop() {
+    return loop;
+  }
+
   int port() {
     return network.port();
   }

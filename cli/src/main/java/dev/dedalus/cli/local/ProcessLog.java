@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The output of a process, kept in a file up to a size limit, with its last lines in memory. */
@@ -49,9 +50,15 @@ final class ProcessLog implements AutoCloseable {
     }
   }
 
-  /** The last lines, oldest first. */
+  /** The last lines, oldest first, with the advice that a process without memory cannot give. */
   synchronized List<String> last() {
-    return List.copyOf(last);
+    List<String> lines = new ArrayList<>(last);
+    if (lines.stream().anyMatch(line -> line.contains(OutOfMemoryError.class.getName()))) {
+      lines.add(
+          "The process needs a larger heap. Set _JAVA_OPTIONS=-XmxSIZE to the size that its log"
+              + " names, or else to twice the current size (docs/operate/memory.md).");
+    }
+    return List.copyOf(lines);
   }
 
   @Override

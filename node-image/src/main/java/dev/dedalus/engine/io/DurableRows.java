@@ -111,6 +111,15 @@ final class DurableRows implements RetentionListener {
     }
   }
 
+  /** Releases the space of the staged rows that were deleted again. */
+  void compactStaged() {
+    Table rows = staged;
+    if (rows != null && rows.isSparse()) {
+      rows.compact(Integer.MAX_VALUE, (_, _) -> {});
+      rows.trim();
+    }
+  }
+
   /** Returns the recovered rows that wait for the first step, or null if there are none. */
   @Nullable Table staged() {
     return staged;
@@ -141,6 +150,11 @@ final class DurableRows implements RetentionListener {
     } else if (staged == null || !removeIfPresent(staged, cells, from)) {
       markUnlogged(row);
     }
+  }
+
+  @Override
+  public boolean hasUnloggedRows() {
+    return inserted.size > 0;
   }
 
   private void markUnlogged(int row) {

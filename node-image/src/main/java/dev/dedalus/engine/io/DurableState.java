@@ -151,6 +151,9 @@ public final class DurableState implements DurableRowSink {
     if (takeBatch()) {
       preloader.propagateBeforeStep(size());
       sweep.run();
+      // Later rows may need the space that the node had released when it wrote them.
+      stores.memory().compactFully();
+      rows.forEach(DurableRows::compactStaged);
     }
   }
 

@@ -8,7 +8,10 @@ import dev.dedalus.transport.RowSink;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Queues decoded messages, in order of arrival, until a step consumes them. */
+/**
+ * Queues decoded messages, in order of arrival, until a step consumes them. The first cell of an
+ * entry has the relation in its lower half, and the size of the message in its upper half.
+ */
 public final class Inbox implements RowSink {
   private final WireRowCodec[] columns;
   private final @Nullable HeadSink[] heads;
@@ -16,12 +19,14 @@ public final class Inbox implements RowSink {
   private final BlobPool blobs;
   private final RowQueue queue = new RowQueue();
   private int count;
+  private long bytes;
 
   /** The number of cells at the head of the queue whose blobs are already retained. */
   private int heldCells;
 
   private int beginCells;
   private int beginCount;
+  private long beginBytes;
 
   /**
    * Creates an empty inbox.
@@ -43,6 +48,7 @@ public final class Inbox implements RowSink {
   public void begin() {
     beginCells = queue.tail - queue.head;
     beginCount = count;
+    beginBytes = bytes;
   }
 
   @Override
@@ -50,24 +56,29 @@ public final class Inbox implements RowSink {
       throws MalformedFrameException {
     int width = columns[relation].width();
     queue.reserve(width + 1);
+    int start = in.position();
+    long pooled = blobs.usedBytes();
     columns[relation].read(in, queue.cells, queue.tail + 1);
     if (isNew && heads[relation] != null) {
-      keep(relation, width);
+      // A shared value takes no space yet, and the elements of a set take more than their encoding.
+      long values = Math.max(in.position() - start, blobs.usedBytes() - pooled);
+      keep(relation, width, values + Long.BYTES * (width + 1L));
     }
   }
 
-  /** Queues a message that the node sends to itself. */
+  /** Queues a message that the node sends to itself. It has no size, so it never pauses a peer. */
   void add(int relation, long[] row, int from) {
     int width = columns[relation].width();
     if (heads[relation] != null) {
       queue.reserve(width + 1);
       System.arraycopy(row, from, queue.cells, queue.tail + 1, width);
-      keep(relation, width);
+      keep(relation, width, 0);
     }
   }
 
-  private void keep(int relation, int width) {
-    queue.cells[queue.tail] = relation;
+  private void keep(int relation, int width, long size) {
+    queue.cells[queue.tail] = size << Integer.SIZE | relation;
+    bytes += size;
 
     queue.tail += width + 1;
     count++;
@@ -77,6 +88,7 @@ public final class Inbox implements RowSink {
   public void drop() {
     queue.tail = queue.head + beginCells;
     count = beginCount;
+    bytes = beginBytes;
   }
 
   @Override
@@ -93,6 +105,25 @@ public final class Inbox implements RowSink {
   /** Returns the number of queued messages. */
   public int size() {
     return count;
+  }
+
+  /** Returns the size of the queued messages. */
+  public long bytes() {
+    return bytes;
+  }
+
+  /** Returns how many of the oldest messages it takes to reach a size, or the number of all. */
+  public int sizeWithin(long bytesMax) {
+    if (bytes <= bytesMax) {
+      return count;
+    }
+    int messages = 0;
+    long sum = 0;
+    for (int at = queue.head; sum < bytesMax; messages++) {
+      sum += queue.cells[at] >>> Integer.SIZE;
+      at += columns[(int) queue.cells[at]].width() + 1;
+    }
+    return messages;
   }
 
   /**
@@ -112,6 +143,7 @@ public final class Inbox implements RowSink {
         releaseBlobs(relation, at + 1);
       }
       counts[relation]++;
+      bytes -= cells[at] >>> Integer.SIZE;
       at += columns[relation].width() + 1;
     }
     queue.head = at;

@@ -39,6 +39,7 @@ public final class NetworkBridge {
     this.taken = new long[count];
     this.inbox = new Inbox(columns, heads, codec.blobs());
     this.stores = stores;
+    codec.blobs().pins().reportTo(wire.network()::retained);
     Optional<Gate> gate = wire.placement().gateAt(wire.self().part());
     this.unsent = gate.map(one -> new GateOutbox(stores, codec.blobs()));
     Set<String> united =
@@ -67,7 +68,8 @@ public final class NetworkBridge {
                 columns[number],
                 destinations,
                 wire.network(),
-                inbox);
+                inbox,
+                codec.blobs().pins());
       }
     }
   }
@@ -88,7 +90,8 @@ public final class NetworkBridge {
       if (unsent.isPresent()) {
         unsent.get().add(store, row);
       } else {
-        send(store, table.page(row), table.offset(row), row > first);
+        // The row before the first of a page is in other cells.
+        send(store, table.page(row), table.offset(row), row > first && table.offset(row) > 0);
       }
     }
     RelationSender sender = senders[store];

@@ -70,6 +70,15 @@ final class WireRowCodec {
     return handles;
   }
 
+  /** Returns the total length of a row's strings, bytes and sets. */
+  long valueBytes(long[] cells, int from) {
+    long bytes = 0;
+    for (int leaf : handles) {
+      bytes += blobs.length((int) cells[from + leaf]);
+    }
+    return bytes;
+  }
+
   /** Reads a row. */
   void read(WireInput in, long[] out, int from) throws MalformedFrameException {
     read(in, in.position(), out, from);

@@ -46,6 +46,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   public final RowStates states = new RowStates();
   private int present;
   private boolean ends;
+  private boolean heldByNumber;
   private boolean limited = true;
 
   /**
@@ -139,6 +140,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
 
   /** Adds one unit of support to the row in {@link #key}, and returns its number. */
   int hold() {
+    heldByNumber = register == null;
     int row = row();
     hold(row, 1);
     return row;
@@ -294,6 +296,11 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   /** Returns the number of rows that are listed for this tick, its end, or the end of the step. */
   int pendingRows() {
     return touched.size() + touchedNext.size() + forgettable.tentativeRows();
+  }
+
+  /** Whether, between steps, no list and no other operator has the number of a row. */
+  boolean mayRenumber() {
+    return !heldByNumber && pendingRows() + transientRows.size == 0 && !retention.hasUnloggedRows();
   }
 
   private void checkGain(int rows) {
@@ -474,11 +481,11 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   @Override
   public void trim() {
     table.trim(indexes);
-    states.trim(table.top);
+    states.trim(table.capacity());
     transientRows.trim();
     touched.trim();
     touchedNext.trim();
-    forgettable.trim(table.top);
+    forgettable.trim(table.capacity());
   }
 
   /** Returns the total length of the strings, bytes and sets in the rows. */

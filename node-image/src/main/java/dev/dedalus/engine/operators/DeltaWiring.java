@@ -58,6 +58,10 @@ public final class DeltaWiring {
         List<DeltaListener> by = new ArrayList<>(schedule.marks(store));
         int number = store;
         boolean isRead = joins.incremental().stream().anyMatch(start -> start.store() == number);
+        Role role = given.catalog().shape(store).role();
+        if (by.isEmpty() && role != Role.STANDING && role != Role.SEND) {
+          stores.allowCompaction(store);
+        }
         addOthers(store, rows, by);
         rows.propagateTo(new DeltaDispatcher(isRead ? code.readersOf(store) : null, store, by));
       } else if (stores.owner(store) instanceof AggregateInput input) {

@@ -66,9 +66,9 @@ final class ForgetMatches {
     tentative.clear();
   }
 
-  /** Releases the capacity that a table whose row numbers are below {@code top} does not need. */
-  void trim(int top) {
-    resize(Pages.trimmedCapacity(capacity, top));
+  /** Releases the capacity beyond that of the owner. */
+  void trim(int capacityMax) {
+    resize(Math.min(capacity, capacityMax));
     tentative.trim();
     confirmed.trim();
   }

@@ -2,9 +2,13 @@ package dev.dedalus.engine.operators;
 
 import dev.dedalus.engine.storage.BlobPool;
 import dev.dedalus.engine.storage.Capacity;
+import dev.dedalus.engine.storage.Table;
 import dev.dedalus.evaluate.WorkMeter;
+import dev.dedalus.process.MemoryBudget;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 
 /** Measures the heap space of a node's rows, and releases the capacity that they no longer need. */
@@ -16,6 +20,9 @@ public final class NodeMemory {
   /** The space for a derived row that names a row to delete, as in {@code until stale(key)}. */
   private static final long DELETION_ROW_BYTES = 44;
 
+  /** The gaps that the small tables of all shards may have together. */
+  private static final long GAP_BYTES_MAX = MemoryBudget.PROCESS.quotaBytes() / 16;
+
   private final BlobPool blobs;
   private final List<MemoryOwner> owners = new ArrayList<>();
 
@@ -26,6 +33,13 @@ public final class NodeMemory {
   private final List<CountedRelation> preloaded = new ArrayList<>();
 
   private List<NodeMemory> sharing = List.of(this);
+  private final List<RowCompactor> compactors = new ArrayList<>();
+
+  /** The tables of the owners in {@link #lasting}. */
+  private final Map<MemoryOwner, Table> tables = new LinkedHashMap<>();
+
+  private boolean compacting;
+  private long gapBytes;
   private long changesSinceTrim;
 
   public NodeMemory(BlobPool blobs) {
@@ -39,9 +53,19 @@ public final class NodeMemory {
     }
   }
 
+  void addCompactor(RowCompactor compactor) {
+    compactors.add(compactor);
+  }
+
+  /** Makes the gaps in an owner's table count while they are many. */
+  void countGaps(MemoryOwner owner, Table table) {
+    tables.put(owner, table);
+  }
+
   /** Declares that recovery loads a relation in place, so that its rows never exist twice. */
   public void markPreloaded(CountedRelation relation) {
     lasting.remove(relation);
+    tables.remove(relation);
     preloaded.add(relation);
   }
 
@@ -147,7 +171,13 @@ public final class NodeMemory {
       rows += bytes;
       largest = Math.max(largest, bytes);
     }
-    return 2 * rows + largest;
+    long gaps = 0;
+    for (Map.Entry<MemoryOwner, Table> owned : tables.entrySet()) {
+      if (owned.getValue().isSparse()) {
+        gaps += owned.getValue().gapBytes(owned.getKey().usedBytes());
+      }
+    }
+    return 2 * rows + largest + gaps;
   }
 
   /**
@@ -158,6 +188,9 @@ public final class NodeMemory {
    */
   public void endStep(long changes) {
     changesSinceTrim += changes;
+    if (compacting || changesSinceTrim >= Capacity.RETAINED) {
+      compact();
+    }
     if (changesSinceTrim >= Capacity.RETAINED) {
       changesSinceTrim = 0;
       // Only a large step can have left a transient relation with excessive capacity.
@@ -167,6 +200,29 @@ public final class NodeMemory {
         trim();
       }
     }
+  }
+
+  /** Closes some gaps of sparse tables, between steps. The following steps close the others. */
+  public void compact() {
+    gapBytes = 0;
+    for (int i = 0; i < compactors.size(); i++) {
+      gapBytes += compactors.get(i).gapBytes();
+    }
+    long ofProcess = 0;
+    for (int i = 0; i < sharing.size(); i++) {
+      ofProcess += sharing.get(i).gapBytes;
+    }
+    compacting = false;
+    for (int i = 0; i < compactors.size() && !compacting; i++) {
+      compacting = compactors.get(i).advance(ofProcess > GAP_BYTES_MAX);
+    }
+  }
+
+  /** Closes all gaps of sparse tables. */
+  public void compactFully() {
+    do {
+      compact();
+    } while (compacting);
   }
 
   /** Releases the excessive capacity of the relations that hold rows between steps. */

@@ -79,6 +79,9 @@ public final class NodeStores {
       heads[store] = head(store);
       if (heads[store] instanceof MemoryOwner owner) {
         memory.add(owner);
+        if (!plan.isTransient(store)) {
+          memory.countGaps(owner, tables[store]);
+        }
       }
     }
     given.registers().forEach(this::register);
@@ -264,6 +267,17 @@ public final class NodeStores {
     }
     int held = register == null ? of : top(of);
     return new HeadSinks.Forget(rows(held));
+  }
+
+  /** Lets the rows of a counted relation move, because no reader remembers their numbers. */
+  void allowCompaction(int store) {
+    List<Index> all = new ArrayList<>(List.of(indexes[store]));
+    for (RegisterRelation register : registers.values()) {
+      if (register.top().equals(rows(store))) {
+        all.add(register.held());
+      }
+    }
+    memory.addCompactor(new RowCompactor(rows(store), all));
   }
 
   private int top(int rows) {

@@ -176,6 +176,11 @@ public final class RegisterRelation implements HeadSinks.NextTickSink, MemoryOwn
     return top;
   }
 
+  /** Returns the index of the current rows by key. */
+  Index held() {
+    return held;
+  }
+
   private boolean isBetter(long[] row, int at, int than) {
     long[] cells = top.table.page(than);
     int from = top.table.offset(than);

@@ -13,4 +13,7 @@ public interface RetentionListener {
 
   /** Like {@link #change}, for a row that keeps its number in a table while it is retained. */
   void change(Table table, int row, boolean retained);
+
+  /** Whether the listener still has the numbers of rows that it will log later. */
+  boolean hasUnloggedRows();
 }

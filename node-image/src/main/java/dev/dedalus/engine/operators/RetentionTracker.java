@@ -29,6 +29,10 @@ public final class RetentionTracker {
     count += comes ? 1 : -1;
   }
 
+  boolean hasUnloggedRows() {
+    return listener != null && listener.hasUnloggedRows();
+  }
+
   /** Returns the number of retained rows. */
   public int count() {
     return count;

@@ -5,6 +5,7 @@ import static dev.dedalus.engine.storage.Pages.MASK;
 import static dev.dedalus.engine.storage.Pages.SHIFT;
 
 import dev.dedalus.engine.storage.Pages;
+import java.util.Arrays;
 
 /**
  * The flags of each row of a {@link CountedRelation}, and the numbers of its incremental
@@ -105,6 +106,13 @@ public final class RowStates {
     return (page[at] | page[at + SUPPORT] | page[at + NEXT_SUPPORT]) == 0;
   }
 
+  /** Moves the state of a row to an unused number. */
+  void move(int from, int to) {
+    int at = FIELDS * (from & MASK);
+    System.arraycopy(page(from), at, page(to), FIELDS * (to & MASK), FIELDS);
+    Arrays.fill(page(from), at, at + FIELDS, 0);
+  }
+
   /** Makes room for a row that the table has added. */
   void makeRoom(int row) {
     if (row >= capacity) {
@@ -112,9 +120,9 @@ public final class RowStates {
     }
   }
 
-  /** Releases excessive capacity. All rows must have numbers less than {@code top}. */
-  void trim(int top) {
-    resize(Pages.trimmedCapacity(capacity, top));
+  /** Releases the capacity beyond that of the owner. */
+  void trim(int capacityMax) {
+    resize(Math.min(capacity, capacityMax));
   }
 
   private void resize(int rows) {

@@ -42,6 +42,7 @@ public final class BlobPool {
   private final HashChains chains = new HashChains();
   private final IntList unreferenced = new IntList();
   private final TrimSchedule trimSchedule = new TrimSchedule();
+  private final PinnedBlobs pins = new PinnedBlobs(this);
   private int top = 1;
   private int free;
 
@@ -90,11 +91,15 @@ public final class BlobPool {
     }
   }
 
+  public PinnedBlobs pins() {
+    return pins;
+  }
+
   /** Frees the unreferenced blobs. Transient rows hold no references, so none may exist now. */
   public void sweep() {
     for (int i = 0; i < unreferenced.size; i++) {
       int handle = unreferenced.items[i];
-      if (get(handle, REFERENCES) == 0 && length(handle) > 0) {
+      if (get(handle, REFERENCES) == 0 && length(handle) > 0 && !pins.tryRetain(handle)) {
         free(handle);
       }
     }
@@ -145,7 +150,7 @@ public final class BlobPool {
       }
     }
     resize(Pages.trimmedCapacity(capacity, top));
-    chains.trim(top);
+    chains.trim(capacity);
     trimSchedule.recordTrim(size());
   }
 

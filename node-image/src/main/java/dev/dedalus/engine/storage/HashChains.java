@@ -227,12 +227,12 @@ final class HashChains {
     return Integer.BYTES * (2L * capacity + buckets);
   }
 
-  /** Releases excessive capacity. All entries must be less than {@code top}. */
-  void trim(int top) {
+  /** Releases the capacity beyond that of the owner. */
+  void trim(int capacityMax) {
     if (Capacity.isExcessive(buckets / 2, size)) {
       rehash(all(), this::hash, 2 * Capacity.of(size));
     }
-    resize(Pages.trimmedCapacity(capacity, top));
+    resize(Math.min(capacity, capacityMax));
   }
 
   private int[] linksOf(int number) {

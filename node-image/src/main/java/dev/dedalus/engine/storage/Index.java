@@ -218,6 +218,14 @@ public final class Index {
     }
   }
 
+  /** Follows a row that {@link Table#compact} has moved, if it is in the index. */
+  public void move(int from, int to) {
+    if (has(from)) {
+      remove(from);
+      add(to);
+    }
+  }
+
   private void unlink(int row) {
     int after = after(row);
     int before = before(row);
@@ -329,7 +337,7 @@ public final class Index {
     for (OrderedIndex order : orders) {
       order.trim();
     }
-    int trimmed = Pages.trimmedCapacity(capacity, table.top);
+    int trimmed = Math.min(capacity, table.capacity());
     if (trimmed == capacity) {
       return;
     }
@@ -338,7 +346,7 @@ public final class Index {
       rebuild();
     }
     resize(trimmed);
-    firsts.trim(table.top);
+    firsts.trim(capacity);
   }
 
   private int[] linksOf(int row) {

@@ -186,7 +186,7 @@ public final class OrderedIndex {
   /** Releases the capacity that the table no longer needs. */
   void trim() {
     if (rows != null) {
-      rows.trim(table.top);
+      rows.trim(table.capacity());
     }
   }
 }

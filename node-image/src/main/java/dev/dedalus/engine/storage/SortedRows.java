@@ -253,9 +253,9 @@ final class SortedRows {
     }
   }
 
-  /** Releases excessive capacity. All rows must have numbers less than {@code top}. */
-  void trim(int top) {
-    resize(Pages.trimmedCapacity(capacity, top));
+  /** Releases the capacity beyond that of the owner. */
+  void trim(int capacityMax) {
+    resize(Math.min(capacity, capacityMax));
   }
 
   /** Returns the heap space of the blocks, and of the rows' pointers to them. */

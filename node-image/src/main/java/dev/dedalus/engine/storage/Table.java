@@ -202,11 +202,62 @@ public final class Table implements StoredRows {
       lowerTop();
     }
     resize(Pages.trimmedCapacity(capacity, top));
-    chains.trim(top);
+    chains.trim(capacity);
     free.trim();
     for (Index index : indexes) {
       index.trim();
     }
+  }
+
+  /** Follows a row to its new number. The cells are at both numbers during the call. */
+  public interface MoveListener {
+    void moved(int from, int to);
+  }
+
+  /** Returns the number of unused row numbers below {@link #top}. */
+  public int gaps() {
+    return free.size;
+  }
+
+  /** Whether deleted rows have left enough gaps to pay for {@link #compact}. */
+  public boolean isSparse() {
+    return isSparse(Capacity.RETAINED);
+  }
+
+  /** Whether more than an eighth of the table, and more than so many rows, are gaps. */
+  public boolean isSparse(int gapsTolerated) {
+    return free.size > Math.max(gapsTolerated, top / 8);
+  }
+
+  /** Returns the number of rows that have space, which bounds all arrays indexed by row. */
+  public int capacity() {
+    return capacity;
+  }
+
+  /** Returns the space of the gaps, given that of the rows. */
+  public long gapBytes(long usedBytes) {
+    return usedBytes / Math.max(1, size()) * free.size;
+  }
+
+  /** Moves up to so many of the last rows into the first gaps, which changes their numbers. */
+  public void compact(int rowsMax, MoveListener listener) {
+    lowerTop();
+    int highest = 0;
+    int lowest = free.size - 1;
+    for (int from = top - 1; from >= size() && free.size - lowest <= rowsMax; from--) {
+      if (free.items[highest] == from) {
+        highest++;
+        continue;
+      }
+      int to = free.items[lowest];
+      free.items[lowest--] = from;
+      System.arraycopy(page(from), offset(from), page(to), offset(to), width);
+      chains.remove(from);
+      chains.add(to, chains.hash(from));
+      listener.moved(from, to);
+    }
+    lowerTop();
+    resize(Math.min(capacity, Pages.capacityFor(top)));
   }
 
   /** Drops the free numbers at the end, and makes the lowest of the others the next to be used. */

@@ -78,6 +78,28 @@ class BlobPoolTest {
     }
   }
 
+  @Test
+  void aPinnedBlobCountsOnceItsLastRowIsGone() {
+    long[] counted = {0};
+    pool.pins().reportTo(bytes -> counted[0] += bytes);
+    int handle = add(100);
+    pool.pins().pin(handle);
+    pool.pins().pin(handle);
+    pool.sweep();
+    assertEquals(0, counted[0]);
+
+    release(handle);
+    pool.pins().unpin(handle);
+    pool.sweep();
+    assertEquals(100, counted[0]);
+    assertArrayEquals(retained.get(handle), pool.bytes(handle));
+
+    pool.pins().unpin(handle);
+    pool.sweep();
+    assertEquals(0, counted[0]);
+    assertEquals(0, pool.size());
+  }
+
   private int add(int size) {
     byte[] bytes = new byte[size];
     random.nextBytes(bytes);
