@@ -53,6 +53,7 @@ class HotPathTest {
     "raft, server, raft::applies",
     "raft, server, raft::query",
     "raft, server, raft::admitted",
+    "raft, server, raft::received",
     "raft, server, raft::next_row"
   })
   void commandsAreExecutedByTransientRules(String program, String component, String relation) {

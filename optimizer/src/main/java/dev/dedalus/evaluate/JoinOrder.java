@@ -16,6 +16,7 @@ import dev.dedalus.evaluate.ir.PlainItem.Test;
 import dev.dedalus.evaluate.ir.PlainRule;
 import dev.dedalus.evaluate.ir.TermCompiler;
 import dev.dedalus.evaluate.ir.Variables;
+import dev.dedalus.function.Pack;
 import dev.dedalus.syntax.Term;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -171,6 +172,7 @@ final class JoinOrder {
       case Absent absent -> bound.containsAll(absent.variables()) ? atOnce : 0;
       case Test test -> isBound(test.left()) && isBound(test.right()) ? atOnce : 0;
       case Let let -> isBound(let.expression()) || isReversible(let) ? atOnce : 0;
+      case Apply apply when apply.function() instanceof Pack && hasPendingFilter() -> 0;
       case Apply apply ->
           apply.arguments().stream().allMatch(this::isBound)
                   && (!apply.negated() || apply.results().stream().allMatch(this::isBound))
@@ -183,6 +185,17 @@ final class JoinOrder {
       case In in -> isBound(in.set()) ? 9 : 0;
       case Match match -> rank(match);
     };
+  }
+
+  /**
+   * Whether a remaining literal only tests bound variables. It precedes {@code pack}, which copies
+   * its argument. Otherwise a rule that selects one chunk of a table would copy all of its rows.
+   */
+  private boolean hasPendingFilter() {
+    return remaining.stream()
+        .anyMatch(item ->
+            rule.body().get(item) instanceof Match match
+                && match.columns().stream().flatMap(Optional::stream).allMatch(bound::contains));
   }
 
   private int rank(Match match) {

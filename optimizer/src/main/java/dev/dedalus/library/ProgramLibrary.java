@@ -56,6 +56,7 @@ public final class ProgramLibrary {
           "lib/raft/failures.ded",
           "lib/raft/joining.ded",
           "lib/raft/machine.ded",
+          "lib/raft/pacing.ded",
           "lib/raft/reads.ded",
           "lib/raft/replication.ded",
           "lib/raft/requests.ded",
@@ -79,16 +80,12 @@ public final class ProgramLibrary {
   /** The revision that added each file that is newer than its folder. */
   private static final Map<String, Integer> FILE_ADDED_IN =
       Map.of(
-          "lib/raft/containment.ded",
-          5,
-          "lib/raft/reads.ded",
-          5,
-          "lib/raft/service.ded",
-          5,
-          "lib/raft/timed.ded",
-          5,
-          "lib/raft/untimed.ded",
-          5);
+          "lib/raft/containment.ded", 5,
+          "lib/raft/pacing.ded", 5,
+          "lib/raft/reads.ded", 5,
+          "lib/raft/service.ded", 5,
+          "lib/raft/timed.ded", 5,
+          "lib/raft/untimed.ded", 5);
 
   private ProgramLibrary() {}
 

@@ -6,6 +6,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.testing.Tested;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -22,6 +23,23 @@ class JoinOrderTest {
             component n[4] { out@r(h) :~ a(x), hash((x, me), h), %s. }
             """
                 .formatted(literals));
+    assertEquals(List.of("self", "hash", "n"), order(placement));
+  }
+
+  @Test
+  void packsOnlyTheSelectedRows() {
+    Placement placement =
+        Tested.placement(
+            """
+            channel row(key: int, value: string);
+            channel chosen(key: int, rank: int);
+            function pack(v: string) -> (b: bytes) pure;
+            component n { packed(b) :- row(k, v), pack(v, b), chosen(k, _). }
+            """);
+    assertEquals(List.of("chosen", "pack"), order(placement));
+  }
+
+  private static List<String> order(Placement placement) {
     StepRules rules = StepRules.of(placement, placement.nodes().getFirst(), StepSettings.STANDARD);
 
     List<String> order = new ArrayList<>();
@@ -37,6 +55,6 @@ class JoinOrderTest {
       }
     }
 
-    assertEquals(List.of("self", "hash", "n"), order);
+    return order;
   }
 }

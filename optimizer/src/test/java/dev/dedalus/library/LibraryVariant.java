@@ -38,7 +38,10 @@ public final class LibraryVariant {
   private static final Map<Variant, Placement> CHECKED = new ConcurrentHashMap<>();
 
   private record Variant(
-      String text, Map<String, Integer> parameters, Map<String, Map<String, String>> changes) {}
+      String text,
+      Map<String, Integer> parameters,
+      Map<String, Map<String, String>> changes,
+      LibraryRevision revision) {}
 
   private LibraryVariant() {}
 
@@ -101,15 +104,26 @@ public final class LibraryVariant {
   /** Any program, with changes to the files of the library, by their names. */
   static Placement check(
       String text, Map<String, Integer> parameters, Map<String, Map<String, String>> changes) {
+    return check(text, parameters, changes, LibraryRevision.LATEST);
+  }
+
+  /** The same on the files of any revision. */
+  static Placement check(
+      String text,
+      Map<String, Integer> parameters,
+      Map<String, Map<String, String>> changes,
+      LibraryRevision revision) {
     IncludedTexts files =
         (from, path) ->
             changes.containsKey(path)
                 ? new IncludedTexts.Present(
                     new IncludedText(
-                        path, replace(ProgramLibrary.file(path).orElseThrow(), changes.get(path))))
-                : new LibraryFiles().find(from, path);
+                        path,
+                        replace(
+                            ProgramLibrary.file(path, revision).orElseThrow(), changes.get(path))))
+                : new LibraryFiles(revision).find(from, path);
     return CHECKED.computeIfAbsent(
-        new Variant(text, parameters, changes), _ -> check(text, parameters, files));
+        new Variant(text, parameters, changes, revision), _ -> check(text, parameters, files));
   }
 
   /** Any program, on the unchanged files of a revision. */

@@ -254,7 +254,7 @@ class RaftTest {
   @Tag("slow-simulation")
   void aTransferRestartsWhenTheLeaderHasRecordedTooManyDeletions() {
     RaftCluster group =
-        small(Map.of("const erased_bytes = 67108864;", "const erased_bytes = 600;"), 1);
+        small(Map.of("const erased_bytes = 4194304;", "const erased_bytes = 600;"), 1);
     int leader = group.leader();
     int wiped = (leader + 1) % 3;
     for (int i = 0; i < 12; i++) {
@@ -270,11 +270,11 @@ class RaftTest {
     for (int i = 0; i < 3; i++) {
       group.call("delete", "k" + i);
     }
-    assertEquals(3, group.retained(server(leader), "raft::erased").size());
-    group.rounds(1);
+    group.rounds(5);
     assertEquals(0, group.retained(server(leader), "raft::erased").size());
     group.network().freeze(server(wiped), false);
     group.assertAgreement();
+    assertFalse(group.sent("raft::start_over").isEmpty());
     assertEquals(9, group.retained(server(wiped), "data").size());
   }
 
@@ -330,7 +330,7 @@ class RaftTest {
     RaftCluster group =
         small(
             Map.of(
-                "const backlog_bytes = 33554432;", "const backlog_bytes = 1000;",
+                "const backlog_bytes = 8388608;", "const backlog_bytes = 1000;",
                 "const held_commands = 4096;", "const held_commands = 3;"),
             1);
     int leader = group.leader();

@@ -14,7 +14,7 @@ public final class RaftVariant {
   /** Retains two entries for an absent server, and sends a few rows or entries in each message. */
   public static final Map<String, String> SMALL_LIMITS =
       Map.of(
-          "v - retained_bytes / k", "v - 600 / k",
+          "retained_bytes / k", "600 / k",
           "const batch_entries = 4096;", "const batch_entries = 2;",
           "const window_bytes = 4194304;", "const window_bytes = 1000;",
           "const compacted_entries = 131072;", "const compacted_entries = 5;",
@@ -34,18 +34,31 @@ public final class RaftVariant {
   @SafeVarargs
   public static Placement placement(
       String text, Map<String, Integer> parameters, Map<String, String>... changes) {
+    return placement(LibraryRevision.LATEST, text, parameters, changes);
+  }
+
+  /** The same on the files of any revision. */
+  @SafeVarargs
+  static Placement placement(
+      LibraryRevision revision,
+      String text,
+      Map<String, Integer> parameters,
+      Map<String, String>... changes) {
     Map<String, Map<String, String>> byFile = new TreeMap<>();
     for (Map<String, String> some : changes) {
       some.forEach((before, after) ->
-          byFile.computeIfAbsent(fileWith(before), _ -> new TreeMap<>()).put(before, after));
+          byFile
+              .computeIfAbsent(fileWith(before, revision), _ -> new TreeMap<>())
+              .put(before, after));
     }
-    return LibraryVariant.check(text, parameters, byFile);
+    return LibraryVariant.check(text, parameters, byFile, revision);
   }
 
-  private static String fileWith(String piece) {
+  private static String fileWith(String piece, LibraryRevision revision) {
     return ProgramLibrary.files().stream()
         .filter(file ->
-            file.startsWith("lib/raft/") && ProgramLibrary.file(file).orElseThrow().contains(piece))
+            file.startsWith("lib/raft/")
+                && ProgramLibrary.file(file, revision).orElse("").contains(piece))
         .reduce((one, other) -> {
           throw new AssertionError(one + " and " + other + " both have " + piece);
         })

@@ -177,6 +177,29 @@ class ReplicatedFaultsTest {
     assertEquals("counted(1, 1)", group.call("census"));
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theReportOfAClockThatHasBeenCorrectedExpiresNothing(boolean arrivesLate) {
+    RaftCluster group = rows(1);
+    group.call("fill", 1, "x", HOUR_MILLIS);
+    NodeValue leader = server(group.leader());
+    NodeValue wrong = followers(group).getFirst();
+    group.clocks().offset(wrong, YEAR_MILLIS);
+    group.network().freeze(wrong, true);
+    group.rounds(1);
+    group.network().freeze(leader, arrivesLate);
+    group.network().freeze(wrong, false);
+    group.deliver();
+    group.network().freeze(wrong, true);
+    group.clocks().offset(wrong, 0);
+    group.clocks().advance(5001);
+    group.clocks().offset(leader, YEAR_MILLIS);
+    group.network().freeze(leader, false);
+    group.deliver();
+    assertEquals("counted(1, 1)", group.call("census"));
+    assertEquals("clock(1, " + group.clocks().wallMillis() + ")", group.call("time"));
+  }
+
   @Test
   void aLeaderWhoseClockIsAnHourBehindServesNothingExpired() {
     RaftCluster group = rows(1);

@@ -111,7 +111,7 @@ public final class GeneratedRules {
   /** Adds a rule that never fires, if none derives the head's relation, which the library reads. */
   void declare(BodyItem.Literal head, BodyItem... items) {
     if (!derives(head.relation())) {
-      derive(head, raft("sweep"), not(raft("sweep")), List.of(items));
+      derive(head, raft("watch"), not(raft("watch")), List.of(items));
     }
   }
 
