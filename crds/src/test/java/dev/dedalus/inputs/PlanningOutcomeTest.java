@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.ShardBounds;
+import dev.dedalus.syntax.Finding;
 import dev.dedalus.syntax.SourceText;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,24 @@ class PlanningOutcomeTest {
             .routers());
     ReadResult reading = read(QUORUM + "goals: {maxPods: 7}");
     assertEquals(1, PlanningOutcome.base(reading, inputs(reading)).plan().orElseThrow().routers());
+  }
+
+  @Test
+  @Tag("tier-2")
+  void aJoinThatDerivesNothingEndsTheSimulationAndIsQuoted() {
+    ReadResult reading =
+        read(
+            """
+            goals: {maxPods: 4}, program: {inline: "program rooms; \
+            request open(id: int) -> done; request fit(id: int, guests: int) -> done; reply done(id: int); \
+            component hotel replicated { table room(beds: int); room(4 * n) :+ open(_, _), n in 1..4000. \
+            fits() :- fit(_, _, g), room(a), room(b), room(d), (a + b + d * g) % 4 == 3. \
+            done@c(id) :~ fit(c, id, _), !fits(). done@c(id) :~ open(c, id). }"}\
+            """);
+    Finding finding = PlanningOutcome.search(reading, inputs(reading)).findings().getFirst();
+    assertEquals("DED-0704", finding.code());
+    assertTrue(
+        finding.message().matches(".*work limit exceeded.*fits.*% 4 == 3.*"), finding::message);
   }
 
   @Test

@@ -2,15 +2,22 @@ package dev.dedalus.engine;
 
 import static dev.dedalus.engine.TwinNode.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.evaluate.Abandonment;
 import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.StepLimits;
+import dev.dedalus.evaluate.StepSettings;
+import dev.dedalus.function.FunctionRegistry;
+import java.io.IOException;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -107,6 +114,54 @@ class ContainmentTest {
     assertEquals(
         StepException.Limit.RANGE,
         node.failure(List.of(request("ask", 2, 0, 2_000_000, ""))).limit());
+  }
+
+  @Test
+  void aFunctionThatThrowsFailsOnlyItsRequest(@TempDir Path directory) throws IOException {
+    try (URLClassLoader loader = FailingPack.install(directory)) {
+      TwinNode node =
+          new TwinNode(
+              """
+              program throwing;
+              function pack(v: int) -> (b: bytes) pure;
+              request ask(id: int, n: int) -> answer;
+              reply answer(id: int, text: string);
+              component server {
+                self::budget(100, false) :- ask(_, _, _), !self::abandoned(_, _, _).
+                packed(pack(n)) :- ask(_, _, n), self::budget(_, _), n > 0.
+                answer@c(id, "none") :~ ask(c, id, _), self::budget(_, _), !packed(_).
+                answer@c(id, d) :~ ask(c, id, _), self::abandoned("error", "r2", d).
+              }
+              """,
+              StepSettings.STANDARD.withFunctions(FunctionRegistry.in(loader)));
+      assertEquals(List.of("answer(1, \"a function failed\")"), node.ask("ask", 1, 1));
+      Abandonment logged = node.compiled().budget().abandoned().getFirst();
+      assertEquals("ask", logged.request());
+      assertTrue(logged.detail().contains("called. Rule: `packed(pack(n))"), logged::detail);
+      assertEquals(List.of("answer(2, \"none\")"), node.ask("ask", 2, 0));
+    }
+  }
+
+  /** Each percent is one more unit of work, so the engine stops once in every loop iteration. */
+  @Test
+  void noOperatorKeepsATraceWhereverItIsInterrupted() {
+    TwinNode node =
+        node(
+            StepLimits.STANDARD.withRequestBudget(new RequestBudget(100, 1 << 20, 0)),
+            """
+            top(x, index()) :- run(n, _), item(x), x > n.
+            near(x) :- top(x, i), i < 4.
+            near(x + 2) :- near(x), item(x + 2), x % 7 != 0, !top(x + 2, 9).
+            groups(x % 3, sum(x), max(x), collect(x)) :- near(x).
+            ranks(g, x, index(; g)) :- groups(g, _, _, s), x in s.
+            sums(sum(x * r + t + m)) :- ranks(g, x, r), groups(g, t, m, _).
+            answer@c(id, n) :~ ask(c, id, _, _, _), sums(n).
+            """);
+    int percent = 1;
+    for (; !summaries(node, percent, 280, "").isEmpty(); percent++) {
+      assertEquals(2, node.ask("ask", 2, 0, 270 + percent % 20, "").size());
+    }
+    assertTrue(percent > 300, "interruptions: " + percent);
   }
 
   /** Runs a request on the compiled engine, which alone counts bytes. */

@@ -34,9 +34,13 @@ final class TwinNode {
   private NodeState state;
 
   TwinNode(String program, StepLimits limits) {
+    this(program, StepSettings.STANDARD.withLimits(limits));
+  }
+
+  TwinNode(String program, StepSettings settings) {
     this.placement = placement(program);
     this.node = placement.nodes().getFirst();
-    this.settings = StepSettings.STANDARD.withLimits(limits);
+    this.settings = settings;
     this.function = StepFunction.of(placement, node, settings);
     this.log = new DurableStateReplay(placement, node);
     this.compiled = CompiledNode.of(placement, node, settings);

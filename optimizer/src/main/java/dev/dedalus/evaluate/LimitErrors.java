@@ -98,7 +98,7 @@ public final class LimitErrors {
         "work limit exceeded: one step did more than "
             + number(limit)
             + " units of work."
-            + " Join large relations by equal columns, or raise the budget of a request"
+            + " Join large relations by equal columns"
             + quote(rule),
         numbered(rule).map(one -> GeneratedNames.shown(one.shown().head().relation())).stream()
             .toList());

@@ -35,7 +35,7 @@ final class FaultInjector {
       setClock(random.nextInt(run.setup.nodes.size()));
     }
     if (mix.faults().contains(FaultKind.BUDGET)) {
-      IntStream.range(0, run.setup.nodes.size()).forEach(this::setBudget);
+      setBudgets();
     }
     scheduleNext();
   }
@@ -131,6 +131,28 @@ final class FaultInjector {
   private void setClock(int node) {
     long millis = CLOCK_ERRORS_MILLIS.get(random.nextInt(CLOCK_ERRORS_MILLIS.size()));
     run.apply(new Action.SetClock(node, random.nextBoolean() ? millis : -millis));
+  }
+
+  /**
+   * May crash a leader that has just answered or abandoned a request, for long enough that a server
+   * with another budget inherits the request.
+   */
+  void afterDecision(int node) {
+    Action.NodeEvent crash = new Action.NodeEvent(NodeChange.CRASH, node);
+    if (mix.faults().contains(FaultKind.BUDGET)
+        && active.isEmpty()
+        && random.nextInt(3) == 0
+        && run.allows(crash)) {
+      run.apply(crash);
+      dropSomeFrom(node);
+      setBudgets();
+      long endMillis = now() + run.setup.timeScaleMillis * random.nextLong(4, 24);
+      active.add(new Active(new Action.NodeEvent(NodeChange.START, node), endMillis));
+    }
+  }
+
+  private void setBudgets() {
+    IntStream.range(0, run.setup.nodes.size()).forEach(this::setBudget);
   }
 
   private void setBudget(int node) {

@@ -274,6 +274,9 @@ final class RandomScheduler {
     int forgetting = random.nextBoolean() ? ManualScheduling.FORGET_ALL : 1 + random.nextInt(3);
     run.apply(new Action.Step(index, messages, timers, forgetting));
     long signature = run.cluster.lastSignature();
+    if (run.cluster.lastStepDecided()) {
+      injector.afterDecision(run.setup.nodes.indexOf(process.node));
+    }
     if (signature != 0) {
       eventsSinceChange = 0;
       react(process.node, 1 / Math.sqrt(signatures.merge(signature, 1, Integer::sum)));

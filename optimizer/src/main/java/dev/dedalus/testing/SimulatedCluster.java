@@ -14,6 +14,7 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.value.Fact;
+import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,6 +42,7 @@ final class SimulatedCluster {
   private boolean hasFailedStep;
   private boolean hasExceededBudget;
   private long lastSignature;
+  private boolean lastStepDecided;
 
   /** Starts all nodes. Their first steps have run afterwards. */
   SimulatedCluster(
@@ -139,6 +141,11 @@ final class SimulatedCluster {
     return lastSignature;
   }
 
+  /** Whether the last step has answered or abandoned a request. */
+  boolean lastStepDecided() {
+    return lastStepDecided;
+  }
+
   /** Returns a hash of the retained rows of all processes. */
   long rowsHash() {
     long hash = 0;
@@ -180,6 +187,10 @@ final class SimulatedCluster {
       boolean changed = process.stepped(first, result, nowMillis);
       touched.add(process.node);
       coverage.steps++;
+      lastStepDecided =
+          !result.counts().abandoned().isEmpty()
+              || result.sends().stream()
+                  .anyMatch(send -> send.location() instanceof Value.ClientValue);
       hasExceededBudget |=
           result.counts().abandoned().stream()
               .anyMatch(one -> one.cause() == Abandonment.Cause.BUDGET);

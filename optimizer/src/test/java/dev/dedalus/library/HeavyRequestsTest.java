@@ -7,12 +7,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.evaluate.RequestBudget;
+import dev.dedalus.evaluate.StepRules;
+import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.faults.RetryingClient;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,6 +69,22 @@ class HeavyRequestsTest {
     group.nodes("server").forEach(node -> group.network().setBudget(node, RequestBudget.STANDARD));
     assertEquals(failed, heavy.call(1, "fill", 1_000, "y", HOUR_MILLIS));
     assertEquals("counted(1, 2)", group.call("census"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"store", "queue"})
+  void theBudgetCoversEveryRuleOfARequestUpToItsWrittenRows(String service) {
+    Placement placement = LibraryVariant.asWritten(service);
+    Set<String> expected =
+        placement.program().component("server").relations().keySet().stream()
+            .filter(name -> name.matches("raft::(command|read|write|delete|reply|answer|kept)::.*"))
+            .collect(Collectors.toCollection(TreeSet::new));
+    assertTrue(expected.size() > 20);
+    expected.removeAll(
+        StepRules.of(placement, placement.nodes().getFirst(), StepSettings.STANDARD)
+            .containment()
+            .relations());
+    assertEquals(Set.of(), expected);
   }
 
   @Test

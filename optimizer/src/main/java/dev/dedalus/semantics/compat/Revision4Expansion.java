@@ -4,7 +4,6 @@ import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.replicated.ExpandedProgram;
 import dev.dedalus.semantics.replicated.Expansion;
 import dev.dedalus.semantics.replicated.GeneratedRules;
-import dev.dedalus.semantics.replicated.GuardedCalls;
 import dev.dedalus.semantics.replicated.LoweredService;
 import dev.dedalus.semantics.replicated.Names;
 import dev.dedalus.semantics.replicated.RuleCopies;

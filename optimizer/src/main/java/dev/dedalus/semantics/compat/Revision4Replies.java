@@ -7,7 +7,6 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ReplicatedService.Effect;
 import dev.dedalus.semantics.ReplicatedService.ServiceRequest;
-import dev.dedalus.semantics.replicated.GuardedCalls;
 import dev.dedalus.semantics.replicated.Names;
 import dev.dedalus.syntax.Declaration;
 import java.util.List;

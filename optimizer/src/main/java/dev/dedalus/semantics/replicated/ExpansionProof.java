@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * The {@link ShardingProof} for an expansion, which is all that a plan contains. It covers the
- * {@link RuleCopies} and the rules of {@link GuardedCalls}, and relies on the rest of the protocol
+ * {@link RuleCopies} and the guarded calls of revision 4, and relies on the rest of the protocol
  * (docs/internals/rewrites.md#the-proof-in-a-plan). It assumes nothing else about the text, which
  * may have been edited.
  *

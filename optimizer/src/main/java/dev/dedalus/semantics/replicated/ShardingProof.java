@@ -63,8 +63,8 @@ public final class ShardingProof {
   }
 
   /**
-   * Returns the errors in the expansion of a service that has passed {@link #check}. The {@link
-   * GuardedCalls} of a read repeat only a part of a body, which may not determine the key.
+   * Returns the errors in the expansion of a service that has passed {@link #check}. In revision 4,
+   * the guarded calls of a read repeat only a part of a body, which may not determine the key.
    */
   public static List<Diagnostic> checkExpansion(CheckedProgram expansion) {
     if (!expansion.sharding().isDeclared()) {

@@ -1,10 +1,13 @@
-package dev.dedalus.semantics.replicated;
+package dev.dedalus.semantics.compat;
 
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Function;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;
+import dev.dedalus.semantics.replicated.GeneratedRules;
+import dev.dedalus.semantics.replicated.Names;
+import dev.dedalus.semantics.replicated.RuleCopies;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
@@ -30,10 +33,10 @@ import java.util.stream.IntStream;
  *
  * {@code before} has all items that do not depend on the call or on a later one.
  */
-public final class GuardedCalls {
+final class GuardedCalls {
 
   /** The rank of a read whose function has thrown an exception. */
-  public static final int THROWN_RANK = -1;
+  static final int THROWN_RANK = -1;
 
   private final CheckedProgram program;
   private final GeneratedRules out;
@@ -48,7 +51,7 @@ public final class GuardedCalls {
   }
 
   /** Returns the rules that take the place of a read's rule. */
-  public static List<Rule> of(Rule rule, CheckedProgram program, GeneratedRules out) {
+  static List<Rule> of(Rule rule, CheckedProgram program, GeneratedRules out) {
     return new GuardedCalls(program, out).guard(rule);
   }
 
