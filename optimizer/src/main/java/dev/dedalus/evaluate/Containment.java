@@ -32,7 +32,8 @@ import java.util.function.Predicate;
  * relation. It must also not depend on a relation that runs afterwards.
  *
  * @param relations the contained relations, including {@code self::budget}; empty if there are none
- * @param requests the name of the request in each contained relation that is named after one
+ * @param requests the name of a request, by the relation through which it reaches the contained
+ *     rules
  * @param readsFull whether the rules read {@code self::full}
  */
 public record Containment(
@@ -49,7 +50,7 @@ public record Containment(
         placement.program().requests().stream()
             .map(request -> request.relation())
             .filter(name -> head(rule).endsWith("::" + name) || rule.reads(name))
-            .forEach(name -> requests.put(head(rule), name));
+            .forEach(name -> requests.put(rule.reads(name) ? name : head(rule), name));
       }
     }
     return new Containment(relations, requests, placement.readsSignal(part, Relation.FULL));
