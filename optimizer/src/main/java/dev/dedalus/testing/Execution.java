@@ -1,5 +1,6 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.evaluate.Abandonment;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.sim.InFlight;
 import dev.dedalus.evaluate.sim.ManualScheduling;
@@ -218,7 +219,9 @@ final class Execution {
         throw failure;
       }
       cluster.restartAfterFailure(process);
-      // They skip a command only when all of them are up.
+    }
+    if (cluster.hasFailedStep() || cluster.hasAbandoned(Abandonment.Cause.ERROR)) {
+      // They skip a command that cannot finish only when its leaders are up.
       faults.releaseStayingDown();
     }
   }

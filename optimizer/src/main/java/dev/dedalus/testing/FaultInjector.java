@@ -15,7 +15,7 @@ final class FaultInjector {
       List.of(0L, 3L, 200L, 5_000L, 3_600_000L, 31_536_000_000L);
 
   /** From a budget that fails every request to one that fails hardly any. */
-  private static final List<Integer> BUDGETS = List.of(16, 64, 128, 1_000_000, 10_000_000);
+  private static final List<Integer> BUDGETS = List.of(16, 32, 64, 1_000, 1_000_000, 10_000_000);
 
   private final Execution run;
   private final FaultMix mix;
@@ -141,8 +141,11 @@ final class FaultInjector {
     Action.NodeEvent crash = new Action.NodeEvent(NodeChange.CRASH, node);
     if (mix.faults().contains(FaultKind.BUDGET)
         && active.isEmpty()
-        && random.nextInt(3) == 0
+        && random.nextBoolean()
         && run.allows(crash)) {
+      if (random.nextInt(3) == 0) {
+        leaveDown(node);
+      }
       run.apply(crash);
       dropSomeFrom(node);
       setBudgets();

@@ -52,6 +52,9 @@ record FaultMix(
     boolean injects = scope != Scope.NONE;
     boolean delays = injects || !setup.isTimed();
     long scale = setup.timeScaleMillis;
+    if (injects && setup.hasBudgets() && random.nextInt(6) == 0) {
+      return aroundSkips(scale, random);
+    }
     return new FaultMix(
         injects ? kinds(setup, scope, random) : List.of(),
         injects ? oneOf(random, 0, 0, 0, 0.02, 0.1, 0.3) : 0,
@@ -67,6 +70,27 @@ record FaultMix(
         scale * (long) oneOf(random, 1, 4, 16, 64),
         Math.max(1, (long) (scale * oneOf(random, 0.1, 0.5, 2, 8))),
         Math.max(1, (long) (scale * oneOf(random, 0.1, 1, 4, 16))));
+  }
+
+  /** Returns a mix without other faults, so that many requests reach a leader. */
+  private static FaultMix aroundSkips(long scale, SplittableRandom random) {
+    double delayRate = oneOf(random, 0, 0.05);
+    long thinkMillis = Math.max(1, scale / 2);
+    return new FaultMix(
+        List.of(FaultKind.BUDGET),
+        0,
+        delayRate,
+        0,
+        0,
+        0.03,
+        0.1,
+        0,
+        Integer.MAX_VALUE,
+        true,
+        1,
+        16 * scale,
+        8 * scale,
+        thinkMillis);
   }
 
   private static List<FaultKind> kinds(TestSetup setup, Scope scope, SplittableRandom random) {
@@ -95,7 +119,7 @@ record FaultMix(
     if (setup.processes.stream().anyMatch(setup.placement::announcesStop) && random.nextBoolean()) {
       kinds.add(FaultKind.STOP);
     }
-    if (setup.hasBudgets() && random.nextInt(3) == 0) {
+    if (setup.hasBudgets() && random.nextInt(4) == 0) {
       kinds.add(FaultKind.BUDGET);
     }
     return kinds;

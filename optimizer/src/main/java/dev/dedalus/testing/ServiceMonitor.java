@@ -1,5 +1,6 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.evaluate.Abandonment;
 import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.testing.service.ServerTest;
 import dev.dedalus.testing.service.ServiceHistory;
@@ -116,7 +117,7 @@ final class ServiceMonitor {
    */
   private boolean isExcused(History.Operation operation) {
     Value failed = Value.of(RejectReply.Kind.FAILED.text());
-    return (cluster.hasExceededBudget()
+    return (cluster.hasAbandoned(Abandonment.Cause.BUDGET)
             || (cluster.hasFailedStep() && checker.isRead(operation.request())))
         && operation.reply().stream()
             .filter(reply -> reply.relation().equals(RejectReply.NAME))

@@ -17,6 +17,7 @@ import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -40,7 +41,7 @@ final class SimulatedCluster {
   private long nowMillis;
   private int position;
   private boolean hasFailedStep;
-  private boolean hasExceededBudget;
+  private final Set<Abandonment.Cause> abandoned = EnumSet.noneOf(Abandonment.Cause.class);
   private long lastSignature;
   private boolean lastStepDecided;
 
@@ -99,8 +100,8 @@ final class SimulatedCluster {
     return hasFailedStep;
   }
 
-  boolean hasExceededBudget() {
-    return hasExceededBudget;
+  boolean hasAbandoned(Abandonment.Cause cause) {
+    return abandoned.contains(cause);
   }
 
   NodeClocks clocks() {
@@ -191,9 +192,7 @@ final class SimulatedCluster {
           !result.counts().abandoned().isEmpty()
               || result.sends().stream()
                   .anyMatch(send -> send.location() instanceof Value.ClientValue);
-      hasExceededBudget |=
-          result.counts().abandoned().stream()
-              .anyMatch(one -> one.cause() == Abandonment.Cause.BUDGET);
+      result.counts().abandoned().forEach(one -> abandoned.add(one.cause()));
       long signature = node.part().hashCode();
       for (String rule : result.counts().derived().keySet()) {
         coverage.firedRules.add(rule);
