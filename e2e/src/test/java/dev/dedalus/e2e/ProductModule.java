@@ -49,6 +49,8 @@ enum ProductModule {
       "engine.codegen",
       "engine.io",
       "engine",
+      "router.memory",
+      "router.pacing",
       "cutover timer node.flow transfer router.request router.access",
       "router.http router.binary router.succession",
       "node router",

@@ -276,6 +276,30 @@ public enum Metric {
           + " `delivered` or `dropped`"),
   ROUTER_REQUEST_SECONDS(
       ROUTER, HISTOGRAM, "dedalus.router.request.seconds", "Request latency at the home router"),
+  ROUTER_REQUESTS_WAITING(
+      ROUTER,
+      GAUGE,
+      "dedalus.router.requests.waiting",
+      "Requests that wait in the router behind large, unanswered or failing requests"),
+  ROUTER_FAILURE_DELAYS(
+      ROUTER,
+      COUNTER,
+      "dedalus.router.failure.delays",
+      "Requests and error responses delayed because of repeated failures"),
+  ROUTER_MEMORY_USED(
+      ROUTER,
+      GAUGE,
+      "dedalus.router.memory.used.bytes",
+      "pool",
+      "Memory in use in the pool `small`, `large`, `bodies`, `fragments` or `unread`"),
+  ROUTER_MEMORY_LIMIT(
+      ROUTER, GAUGE, "dedalus.router.memory.limit.bytes", "pool", "The size of a memory pool"),
+  ROUTER_EVICTIONS(
+      ROUTER,
+      COUNTER,
+      "dedalus.router.evictions",
+      "pool",
+      "Bodies and frames rejected, or connections closed, to free memory in a pool"),
   ROUTER_SESSIONS(ROUTER, GAUGE, "dedalus.router.sessions", "Sessions in use"),
   ROUTER_SHARD_REQUESTS(
       SHARDED_ROUTER,

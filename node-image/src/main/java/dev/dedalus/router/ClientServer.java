@@ -1,22 +1,25 @@
 package dev.dedalus.router;
 
 import dev.dedalus.client.FlushPass;
-import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.router.access.ConnectionAccess;
 import dev.dedalus.router.binary.BinaryApi;
 import dev.dedalus.router.binary.BinaryConnection;
+import dev.dedalus.router.binary.ClientFrames;
 import dev.dedalus.router.http.BodyAggregator;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.http.HttpApi;
 import dev.dedalus.router.http.HttpAuthentication;
 import dev.dedalus.router.http.HttpConnection;
 import dev.dedalus.router.http.OutputShutdown;
+import dev.dedalus.router.http.PipelinedInput;
+import dev.dedalus.router.memory.ClientOutput;
+import dev.dedalus.router.memory.HeapInput;
+import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.ConnectionLimits;
 import dev.dedalus.router.request.Retirable;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPipeline;
@@ -32,7 +35,6 @@ import io.netty.handler.codec.ByteToMessageDecoder;
 import io.netty.handler.codec.http.HttpContentDecompressor;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
-import io.netty.handler.flow.FlowControlHandler;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
@@ -79,6 +81,8 @@ final class ClientServer implements AutoCloseable {
   private final FlushPass pass;
   private final ClientCounters counters;
   private final ConnectionLimits limits;
+  private final long connectionsMax;
+  private final MemoryPools memory;
   private final ClientPortSecurity security;
   private final UnauthenticatedConnections unauthenticated;
 
@@ -114,6 +118,8 @@ final class ClientServer implements AutoCloseable {
     this.pass = pass;
     this.counters = binary.counters();
     this.limits = http.limits().connections();
+    this.connectionsMax = Math.min(limits.total(), http.limits().memory().connections());
+    this.memory = binary.memory();
     this.security = security;
     this.unauthenticated = new UnauthenticatedConnections(limits, counters);
     this.handshakes =
@@ -182,16 +188,7 @@ final class ClientServer implements AutoCloseable {
   void finish() {
     ChannelGroupFuture closed = connections.newCloseFuture();
     for (Channel connection : connections) {
-      // Write below the HTTP encoder, but through TLS. A closed connection has no handlers.
-      ChannelHandlerContext bytes = connection.pipeline().context(TlsOutcome.class);
-      if (bytes == null) {
-        bytes = connection.pipeline().firstContext();
-      }
-      if (bytes != null) {
-        bytes
-            .writeAndFlush(Unpooled.EMPTY_BUFFER)
-            .addListener(_ -> OutputShutdown.of((SocketChannel) connection));
-      }
+      ClientOutput.whenSent(connection, () -> OutputShutdown.of((SocketChannel) connection));
     }
     closed.awaitUninterruptibly(FINISH_MILLIS_MAX);
   }
@@ -209,10 +206,10 @@ final class ClientServer implements AutoCloseable {
   }
 
   private void accept(SocketChannel channel) {
-    if (connections.size() >= limits.total()) {
+    if (connections.size() >= connectionsMax) {
       unauthenticated.closeOldest();
     }
-    if (connections.size() >= limits.total()) {
+    if (connections.size() >= connectionsMax) {
       counters.refusedConnections.increment();
       var _ = channel.close();
       return;
@@ -220,12 +217,13 @@ final class ClientServer implements AutoCloseable {
     channel
         .config()
         .setTcpNoDelay(true)
+        .setSendBufferSize(ClientOutput.SOCKET_BYTES)
         .setAllowHalfClosure(true)
         .setWriteBufferWaterMark(
             new WriteBufferWaterMark(
                 BinaryConnection.UNSENT_BYTES_MAX / 2, BinaryConnection.UNSENT_BYTES_MAX));
     connections.add(channel);
-    channel.pipeline().addLast(new SocketCounter(counters));
+    channel.pipeline().addLast(new SocketCounter(counters), new HeapInput());
     Runnable authenticated = () -> unauthenticated.remove(channel);
     Optional<ConnectionAccess> access =
         security
@@ -241,13 +239,15 @@ final class ClientServer implements AutoCloseable {
     }
     channel
         .pipeline()
+        .addLast(new ClientOutput(channel, memory.unread()))
         .addLast(new IdleStateHandler(0, 0, limits.idleMillis(), TimeUnit.MILLISECONDS))
         .addLast(new Sniffer(access));
   }
 
   private void addTls(ChannelPipeline pipeline, Consumer<List<X509Certificate>> established) {
     HandshakePause pause = new HandshakePause(pipeline.channel(), handshakes);
-    SslHandler tls = new SslHandler(security.engine(), pause);
+    SslHandler tls =
+        new ClientTls(pipeline.channel(), security.engine(), pause, memory.fragments());
     // The deadline for unauthenticated connections covers the handshake.
     tls.setHandshakeTimeoutMillis(0);
     pipeline.addLast(
@@ -309,27 +309,34 @@ final class ClientServer implements AutoCloseable {
       }
     }
 
-    /**
-     * Installs the HTTP handlers. Requests pass one at a time, so that later ones can be deferred.
-     */
     private void http(ChannelPipeline pipeline) {
       pipeline.channel().config().setWriteBufferWaterMark(HTTP_UNREAD);
       HttpDecoderConfig sizes =
           new HttpDecoderConfig()
               .setMaxInitialLineLength(REQUEST_LINE_BYTES_MAX)
               .setMaxHeaderSize(HEADER_BYTES_MAX);
-      pipeline.addLast(new HttpServerCodec(sizes, PIPELINED_MAX), new FlowControlHandler());
+      PipelinedInput input = new PipelinedInput(pipeline.channel(), memory.fragments());
+      pipeline.addLast(input, new HttpServerCodec(sizes, PIPELINED_MAX));
       Optional<HttpAuthentication> authentication = access.map(HttpAuthentication::new);
       authentication.ifPresent(pipeline::addLast);
       pipeline
           .addLast(new HttpContentDecompressor(true, UNPACKED * http.limits().payloadBytes()))
-          .addLast(new BodyAggregator(http.limits().payloadBytes()));
+          .addLast(new BodyAggregator(http.limits().payloadBytes(), input, memory.bodies()));
       cors.handler().ifPresent(pipeline::addLast);
-      pipeline.addLast(new HttpConnection(http, cors, authentication, pass, counters));
+      pipeline.addLast(
+          new HttpConnection(
+              pipeline.channel(),
+              input,
+              memory.unread(),
+              http,
+              cors,
+              authentication,
+              pass,
+              counters));
     }
 
     private void binary(ChannelPipeline pipeline) {
-      FrameDecoder decoder = new FrameDecoder();
+      ClientFrames decoder = new ClientFrames(pipeline.channel(), memory.bodies());
       pipeline.addLast(decoder, new BinaryConnection(binary, pass, decoder, access));
     }
   }

@@ -7,6 +7,7 @@ import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.health.SingleWriterCounter;
 import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.router.access.Rejection;
+import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.RequestCounters;
 import dev.dedalus.router.request.RequestTracker;
@@ -46,6 +47,9 @@ final class RouterMetrics {
     Metric.ROUTER_REPLIES_FURTHER.count(registry, counters.repliesFurther, "end", "delivered");
     Metric.ROUTER_REPLIES_FURTHER.count(registry, counters.repliesDropped, "end", "dropped");
     Metric.ROUTER_REQUESTS_UNANSWERED.gauge(registry, counters.unanswered::get);
+    Metric.ROUTER_REQUESTS_WAITING.gauge(registry, counters.waiting::get);
+    Metric.ROUTER_FAILURE_DELAYS.count(registry, counters.delayed);
+    registerMemory(registry, tracker.memory());
     Metric.ROUTER_SESSIONS.gauge(registry, counters.sessions::get);
     Metric.CLIENT_REQUESTS.count(registry, clients.httpRequests, "kind", "http");
     Metric.CLIENT_REQUESTS.count(registry, clients.binaryRequests, "kind", "binary");
@@ -93,6 +97,16 @@ final class RouterMetrics {
                 registry, control.rejections(cause), "cause", cause.label());
           }
         });
+  }
+
+  private static void registerMemory(PrometheusMeterRegistry registry, MemoryPools memory) {
+    for (MemoryPools.Usage usage : memory.usage()) {
+      Metric.ROUTER_MEMORY_USED.gauge(registry, usage.bytes()::get, "pool", usage.pool());
+      Metric.ROUTER_MEMORY_LIMIT.gauge(registry, usage::bytesMax, "pool", usage.pool());
+    }
+    Metric.ROUTER_EVICTIONS.count(registry, memory.bodies().evictions(), "pool", "bodies");
+    Metric.ROUTER_EVICTIONS.count(registry, memory.fragments().evictions(), "pool", "fragments");
+    Metric.ROUTER_EVICTIONS.count(registry, memory.unread().evictions(), "pool", "unread");
   }
 
   private static void registerShards(PrometheusMeterRegistry registry, RequestCounters counters) {

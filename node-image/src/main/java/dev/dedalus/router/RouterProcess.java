@@ -115,7 +115,8 @@ final class RouterProcess
     List<ReplyType> replies = ReplyType.of(settings.placement().program(), catalogue);
     this.decoder = new InboundDecoder(relations, replies, this);
 
-    RouterLimits limits = settings.limits();
+    RouterLimits limits =
+        settings.limits().withRouters(Math.max(settings.routers(), settings.router() + 1));
     long startNanos = System.nanoTime();
     this.tracker = new RequestTracker(entries, settings.placement(), peers, credit, limits, 0);
     SessionNumbers numbers = new SessionNumbers(settings.router(), settings.routers(), random);
@@ -129,7 +130,8 @@ final class RouterProcess
     registerMetrics(registry, counters);
     RequestSink sink = new RoutingRequestSink(tracker, numbers, forwarder);
     Opened greeting = new Opened(ClientValue.NOBODY, limits.payloadBytes(), catalogue);
-    this.predecessors = () -> new PredecessorConnection(greeting, entries, sink, pass);
+    this.predecessors =
+        () -> new PredecessorConnection(greeting, entries, sink, pass, tracker.memory().unread());
     network.listen();
     String title = settings.placement().program().source().name();
     this.clients =

@@ -15,8 +15,11 @@ import io.netty.buffer.ByteBuf;
  * bytes), its id (8 bytes), the length of its fields (4 bytes), and the fields.
  */
 public final class RequestBatch {
-  private static final int PREFIX_BYTES = 12;
-  private static final int ENTRY_BYTES = 14;
+  /** The bytes of the body before its first request. */
+  public static final int PREFIX_BYTES = 12;
+
+  /** The bytes of a request before its fields. */
+  public static final int ENTRY_BYTES = 14;
 
   private final ByteBuf out;
   private final int start;

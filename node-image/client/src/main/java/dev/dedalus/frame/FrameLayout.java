@@ -68,7 +68,7 @@ public final class FrameLayout {
   }
 
   /** The same check with a lower limit on the body. */
-  static boolean isWhole(ByteBuf in, int bodyBytesMax) throws MalformedFrameException {
+  public static boolean isWhole(ByteBuf in, int bodyBytesMax) throws MalformedFrameException {
     int start = in.readerIndex();
     check(in.getIntLE(start) == MAGIC, "the magic number is missing");
     int version = in.getUnsignedByte(start + 4);
@@ -83,6 +83,16 @@ public final class FrameLayout {
           "a frame body of " + length + " bytes exceeds the limit of " + bodyBytesMax + " bytes");
     }
     return in.readableBytes() >= HEADER_BYTES + length;
+  }
+
+  /** Returns whether the header at the reader index has this type. */
+  public static boolean hasType(ByteBuf in, FrameType type) {
+    return in.getUnsignedByte(in.readerIndex() + 5) == type.number();
+  }
+
+  /** Returns the size of the frame whose header is at the reader index. */
+  public static long frameBytes(ByteBuf in) {
+    return HEADER_BYTES + in.getUnsignedIntLE(in.readerIndex() + BODY_LENGTH_AT);
   }
 
   /** Takes the whole frame at the reader index; its body is a retained slice. */

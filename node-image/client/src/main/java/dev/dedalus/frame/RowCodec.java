@@ -11,6 +11,7 @@ import java.util.Map;
 /** The encoding of a relation's rows: the columns one after the other, nothing between them. */
 public final class RowCodec {
   private final ValueCodec[] columns;
+  private final NodeCodec nodes;
 
   /**
    * The encoding of rows of these types, for those who do not have the program.
@@ -23,6 +24,7 @@ public final class RowCodec {
 
   /** The encoding of rows of these types. */
   public RowCodec(List<Type> types, NodeCodec nodes) {
+    this.nodes = nodes;
     columns = types.stream().map(type -> ValueCodec.of(type, nodes)).toArray(ValueCodec[]::new);
   }
 
@@ -122,6 +124,11 @@ public final class RowCodec {
     } catch (MalformedFrameException wrong) {
       throw new IllegalStateException("a row was used before it was validated", wrong);
     }
+  }
+
+  /** Returns the encoding of values of the type {@code node}. */
+  public NodeCodec nodes() {
+    return nodes;
   }
 
   /** How many columns a row has. */

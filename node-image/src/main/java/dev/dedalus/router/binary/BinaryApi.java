@@ -6,6 +6,7 @@ import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Refused;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.RangeViolation;
@@ -73,6 +74,10 @@ public final class BinaryApi {
 
   public ClientCounters counters() {
     return counters;
+  }
+
+  public MemoryPools memory() {
+    return tracker.memory();
   }
 
   int payloadBytesMax() {

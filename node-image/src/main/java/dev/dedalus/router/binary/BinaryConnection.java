@@ -10,12 +10,12 @@ import dev.dedalus.client.ReplyBatch;
 import dev.dedalus.client.RequestBatch;
 import dev.dedalus.client.Retire;
 import dev.dedalus.frame.Frame;
-import dev.dedalus.frame.FrameDecoder;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.router.access.Caller;
 import dev.dedalus.router.access.ConnectionAccess;
 import dev.dedalus.router.access.Rejection;
+import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.Retirable;
 import dev.dedalus.router.request.Session;
@@ -50,11 +50,12 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
 
   private final BinaryApi requests;
   private final FlushPass pass;
-  private final FrameDecoder decoder;
+  private final ClientFrames decoder;
 
   /** Null on a router without rules. */
   private final @Nullable BinaryAuthentication authentication;
 
+  private @Nullable Origin origin;
   private boolean ended;
   private boolean retiring;
   private boolean wantsNotice;
@@ -72,7 +73,7 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
    * @param access the connection's credentials, if the router has rules
    */
   public BinaryConnection(
-      BinaryApi requests, FlushPass pass, FrameDecoder decoder, Optional<ConnectionAccess> access) {
+      BinaryApi requests, FlushPass pass, ClientFrames decoder, Optional<ConnectionAccess> access) {
     this.decoder = decoder;
     this.authentication = access.map(BinaryAuthentication::new).orElse(null);
     decoder.limit(Authenticate.TOKEN_BYTES_MAX);
@@ -83,6 +84,12 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
   @Override
   public void handlerAdded(ChannelHandlerContext ctx) {
     context = ctx;
+    origin = new Origin(ctx.channel().remoteAddress());
+  }
+
+  @Override
+  public @Nullable Origin origin() {
+    return origin;
   }
 
   @Override
@@ -144,7 +151,7 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     decoder.limit(FrameLayout.BODY_BYTES_MAX);
     // A session may stay idle for any time.
     ctx.pipeline().remove(IdleStateHandler.class);
-    ByteBuf out = ctx.alloc().ioBuffer();
+    ByteBuf out = ctx.alloc().buffer();
     new Opened(
             admission.number(), requests.payloadBytesMax(), requests.catalogue(), forbidden, true)
         .write(out);
@@ -269,7 +276,7 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
    */
   private ByteBuf staged(ChannelHandlerContext ctx) {
     if (staged == null) {
-      staged = ctx.alloc().ioBuffer(FIRST_BYTES);
+      staged = ctx.alloc().heapBuffer(FIRST_BYTES);
       pass.add(this);
     }
     return staged;
@@ -296,7 +303,7 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     }
     write(ctx);
     ctx.flush();
-    if (!ctx.channel().isWritable()) {
+    if (ctx.channel().isActive() && !ctx.channel().isWritable()) {
       requests.counters().slow.increment();
       var _ = ctx.close();
     }
@@ -311,12 +318,16 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
   }
 
   /**
-   * Closes a connection that is idle without a session, or that is half-closed, because the binary
-   * protocol needs both directions.
+   * Rejects a discarded request. Closes a connection that is idle without a session, or that is
+   * half-closed, because the binary protocol needs both directions.
    */
   @Override
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
-    if (event instanceof ChannelInputShutdownEvent
+    if (event instanceof ClientFrames.Discarded(long id) && session != null && !ended) {
+      requests.counters().binaryRequests.increment();
+      ended(id, Answer.Refused.NO_MEMORY);
+    } else if (event instanceof ClientFrames.Discarded
+        || event instanceof ChannelInputShutdownEvent
         || event instanceof SslCloseCompletionEvent
         || event instanceof IdleStateEvent) {
       var _ = ctx.close();
@@ -355,7 +366,7 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
   private void end(ChannelHandlerContext ctx, Refused refused) {
     ended = true;
     write(ctx);
-    ByteBuf out = ctx.alloc().ioBuffer();
+    ByteBuf out = ctx.alloc().buffer();
     refused.write(out);
     ctx.writeAndFlush(out).addListener(ChannelFutureListener.CLOSE);
   }

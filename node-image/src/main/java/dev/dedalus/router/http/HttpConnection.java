@@ -2,9 +2,14 @@ package dev.dedalus.router.http;
 
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.client.FlushPass;
+import dev.dedalus.router.memory.BufferPool;
+import dev.dedalus.router.memory.ClientOutput;
+import dev.dedalus.router.pacing.Origin;
+import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.Retirable;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -34,12 +39,22 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   /** How long the last response of a retiring connection waits for a pipelined request. */
   private static final int SILENCE_MILLIS = 50;
 
+  /** The objects of a response, without its body. */
+  private static final int RESPONSE_BYTES = 512;
+
   private final HttpApi requests;
   private final CorsPolicy cors;
   private final Optional<HttpAuthentication> authentication;
   private final FlushPass pass;
   private final ClientCounters counters;
   private final ArrayDeque<HttpExchange> exchanges = new ArrayDeque<>();
+  private final PipelinedInput input;
+  private final Origin origin;
+
+  /** The responses that wait for the response to an earlier request. */
+  private final BufferPool.Holder blocked;
+
+  private long blockedBytes;
   private @Nullable ChannelHandlerContext context;
   private boolean closing;
   private boolean retiring;
@@ -56,6 +71,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   private int turns;
 
   public HttpConnection(
+      Channel channel,
+      PipelinedInput input,
+      BufferPool unread,
       HttpApi requests,
       CorsPolicy cors,
       Optional<HttpAuthentication> authentication,
@@ -66,6 +84,16 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
     this.cors = cors;
     this.pass = pass;
     this.counters = counters;
+    this.input = input;
+    this.origin = new Origin(channel.remoteAddress());
+    this.blocked = unread.blockedHolder(() -> ClientOutput.reset(channel));
+    channel
+        .closeFuture()
+        .addListener(_ -> {
+          exchanges.forEach(HttpExchange::abandon);
+          exchanges.clear();
+          blocked.hold(0);
+        });
   }
 
   @Override
@@ -79,6 +107,10 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
       return;
     }
     counters.httpRequests.increment();
+    if (request.decoderResult().equals(BodyAggregator.DISCARDED)) {
+      begin(KeepAlive.of(request)).refuse(Problem.of(Answer.Refused.NO_MEMORY));
+      return;
+    }
     if (request.decoderResult().isFailure()) {
       malformed(request.decoderResult().cause().getMessage());
       return;
@@ -99,6 +131,11 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
       drain();
     }
     pace(ctx);
+  }
+
+  @Override
+  public void channelReadComplete(ChannelHandlerContext ctx) {
+    endIfAnswered(ctx);
   }
 
   /**
@@ -195,14 +232,23 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   }
 
   private HttpExchange begin(KeepAlive keepAlive) {
-    HttpExchange exchange = new HttpExchange(keepAlive, this::drain);
+    HttpExchange exchange = new HttpExchange(keepAlive, origin, this::completed);
     exchanges.add(exchange);
     return exchange;
   }
 
+  private void completed(FullHttpResponse response) {
+    blockedBytes += cost(response);
+    drain();
+  }
+
+  private static int cost(FullHttpResponse response) {
+    return RESPONSE_BYTES + response.content().readableBytes();
+  }
+
   private void drain() {
     ChannelHandlerContext ctx = context;
-    if (ctx == null) {
+    if (ctx == null || !ctx.channel().isOpen()) {
       return;
     }
     while (!exchanges.isEmpty()) {
@@ -217,6 +263,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
         break;
       }
       exchanges.removeFirst();
+      blockedBytes -= cost(response.get());
+      blocked.hold(0);
       closing |= retires;
       boolean last = retires || first.keepAlive() == KeepAlive.ENDS;
       (last ? KeepAlive.ENDS : first.keepAlive()).tell(response.get());
@@ -227,6 +275,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
         written.addListener(ChannelFutureListener.CLOSE);
       }
     }
+    blocked.hold(ctx.channel().isOpen() ? blockedBytes : 0);
     pass.add(this);
     pace(ctx);
     endIfAnswered(ctx);
@@ -253,6 +302,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   /** Closes a half-closed connection once all its requests have been answered. */
   private void endIfAnswered(ChannelHandlerContext ctx) {
     if (exchanges.isEmpty()
+        && !input.isPending()
         && ctx.channel().isWritable()
         && (closeNotified || ((SocketChannel) ctx.channel()).isInputShutdown())) {
       ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);

@@ -1,14 +1,9 @@
 package dev.dedalus.router.http;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.dedalus.client.Field;
 import dev.dedalus.client.RefusalReason;
-import dev.dedalus.client.ReplyForm;
-import dev.dedalus.encoding.JsonValues;
+import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.Waiter;
-import dev.dedalus.value.Row;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
@@ -16,8 +11,8 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** One HTTP request and its response, which is queued until earlier responses have been sent. */
 final class HttpExchange implements Waiter {
@@ -25,7 +20,9 @@ final class HttpExchange implements Waiter {
   static final int KEY_LENGTH_MAX = 256;
 
   private final KeepAlive keepAlive;
-  private final Runnable completed;
+  private final Origin origin;
+  private final Consumer<FullHttpResponse> completed;
+  private boolean abandoned;
   private Optional<FullHttpResponse> response = Optional.empty();
   private boolean needsOtherRouter;
 
@@ -35,9 +32,21 @@ final class HttpExchange implements Waiter {
    * @param keepAlive whether the connection stays open after the response
    * @param completed is called when the response is ready
    */
-  HttpExchange(KeepAlive keepAlive, Runnable completed) {
+  HttpExchange(KeepAlive keepAlive, Origin origin, Consumer<FullHttpResponse> completed) {
+    this.origin = origin;
     this.keepAlive = keepAlive;
     this.completed = completed;
+  }
+
+  @Override
+  public Origin origin() {
+    return origin;
+  }
+
+  /** Drops the response, because the connection has closed. */
+  void abandon() {
+    abandoned = true;
+    response = Optional.empty();
   }
 
   KeepAlive keepAlive() {
@@ -56,9 +65,11 @@ final class HttpExchange implements Waiter {
 
   @Override
   public void ended(long id, Answer answer) {
+    if (abandoned) {
+      return;
+    }
     switch (answer) {
-      case Answer.Replied replied ->
-          complete(HttpResponseStatus.OK, "application/json", reply(replied));
+      case Answer.Replied replied -> reply(replied);
       case Answer.Refused refused -> {
         needsOtherRouter = refused.reason() == RefusalReason.STOPPING;
         refuse(Problem.of(refused));
@@ -72,7 +83,7 @@ final class HttpExchange implements Waiter {
         document(
             HttpResponseStatus.valueOf(problem.status()),
             "application/problem+json",
-            problem.json());
+            problem.json().getBytes(StandardCharsets.UTF_8));
     problem.headers().forEach((name, value) -> document.headers().set(name, value));
     complete(document);
   }
@@ -94,39 +105,32 @@ final class HttpExchange implements Waiter {
 
   /** Responds with a document. */
   void complete(HttpResponseStatus status, String mediaType, String text) {
-    complete(document(status, mediaType, text));
+    complete(document(status, mediaType, text.getBytes(StandardCharsets.UTF_8)));
   }
 
   private void complete(FullHttpResponse whole) {
     response = Optional.of(whole);
-    completed.run();
+    completed.accept(whole);
   }
 
   private static FullHttpResponse document(
-      HttpResponseStatus status, String mediaType, String text) {
+      HttpResponseStatus status, String mediaType, byte[] text) {
     FullHttpResponse document =
-        new DefaultFullHttpResponse(
-            HttpVersion.HTTP_1_1,
-            status,
-            Unpooled.wrappedBuffer(text.getBytes(StandardCharsets.UTF_8)));
+        new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(text));
     document.headers().set(HttpHeaderNames.CONTENT_TYPE, mediaType);
     document.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, document.content().readableBytes());
     return document;
   }
 
-  private String reply(Answer.Replied replied) {
-    ReplyForm form = replied.reply().form();
-    Row row = replied.reply().codec().row(replied.row());
-    ObjectNode document = JsonNodeFactory.instance.objectNode().put("reply", form.name());
-    ObjectNode fields = document.putObject("fields");
-    List<Field> columns = form.columns();
-    List<String> rowColumns = replied.reply().rowColumns().stream().map(Field::name).toList();
-    for (int i = 0; i < columns.size(); i++) {
-      boolean isRows = i == columns.size() - 1 && !rowColumns.isEmpty();
-      fields.set(
-          columns.get(i).name(),
-          isRows ? JsonValues.writeRows(row.get(i), rowColumns) : JsonValues.write(row.get(i)));
+  private void reply(Answer.Replied replied) {
+    Optional<byte[]> json = ReplyJson.of(replied);
+    if (json.isPresent()) {
+      complete(document(HttpResponseStatus.OK, "application/json", json.get()));
+    } else {
+      String detail =
+          "the reply %s exceeds %d MiB as JSON; the request may have taken effect; ask for less data"
+              .formatted(replied.reply().name(), ReplyJson.BYTES_MAX >> 20);
+      refuse(Problem.of(new Answer.Refused(RefusalReason.REPLY_TOO_LARGE, detail)));
     }
-    return document.toString();
   }
 }

@@ -15,6 +15,12 @@ public sealed interface Answer {
 
   /** A rejection, an error or a timeout. */
   record Refused(RefusalReason reason, String detail) implements Answer {
+    /** The rejection of a request that does not fit the router's memory. */
+    public static final Refused NO_MEMORY =
+        new Refused(
+            RefusalReason.BUSY,
+            "the router's memory for requests is full; the request was not sent, retry it later");
+
     /** Decodes a refusal from another router. */
     public static Refused of(int number, String message) {
       RefusalReason reason = RefusalReason.of(number, message).orElse(RefusalReason.UNREACHABLE);

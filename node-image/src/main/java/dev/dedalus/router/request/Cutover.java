@@ -79,6 +79,7 @@ public final class Cutover {
   /** Queues new requests, and suspends retries. */
   public void hold() {
     active = true;
+    queue.addAll(tracker.takeWaiting());
   }
 
   /** Ends a hold, and sends the queued requests to the own nodes. Does nothing once forwarding. */
@@ -96,7 +97,7 @@ public final class Cutover {
   /** Sends all requests to the successors from now on. A further call replaces the links. */
   public void forward(SuccessorLinks links) {
     boolean first = !isForwarding();
-    active = true;
+    hold();
     successors = links;
     if (first) {
       takeFromNodes();

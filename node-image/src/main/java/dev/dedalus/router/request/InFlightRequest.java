@@ -1,5 +1,6 @@
 package dev.dedalus.router.request;
 
+import dev.dedalus.router.pacing.PacedRequest;
 import dev.dedalus.semantics.StoredAnswers;
 import dev.dedalus.transport.RowBytes;
 import java.nio.ByteBuffer;
@@ -12,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * A request that has been sent but neither answered nor abandoned, together with all its waiters.
  * The object is reused for another request afterwards.
  */
-final class InFlightRequest {
+final class InFlightRequest extends PacedRequest {
   private static final int DOUBLINGS_MAX = 6;
 
   /** The largest row buffer that is retained for reuse. */
@@ -55,6 +56,23 @@ final class InFlightRequest {
 
   /** The size of the reply, or -1 if none has arrived. */
   int replyBytes;
+
+  /** The size of the client's fields, and the number of retries that have joined the request. */
+  int fieldBytes;
+
+  int joined;
+
+  /** Whether the request waits in {@link RequestPacing}, so that no node has received it. */
+  boolean paced;
+
+  /** When the request left {@link RequestPacing}, on the clock of {@link NodeLinks#passNanos}. */
+  long releasedMillis;
+
+  /** Whether a node has answered, with a reply or an error. */
+  boolean answered;
+
+  /** The outcome with which the request ends in place of its next retry, or null. */
+  Answer.@Nullable Refused outcome;
 
   /** Whether {@link NodeDelivery} has the request, which may still wait for credit there. */
   boolean atNodes;
@@ -122,6 +140,10 @@ final class InFlightRequest {
   /** Encodes the client's submission as the row that nodes receive. */
   void fill(Submission submission, long ofSubmission) {
     fingerprint = ofSubmission;
+    fieldBytes = submission.fields().left();
+    paced = false;
+    answered = false;
+    outcome = null;
     row.clear();
     // Only the router may make a request retry-only.
     low = entry.answerSize() == AnswerSize.NONE ? submission.low() : Math.max(0, submission.low());
@@ -133,6 +155,13 @@ final class InFlightRequest {
     wasSent = false;
     ticket = 0;
     successor = NONE;
+  }
+
+  /** Gives a request that has not been sent another id and {@code low}. */
+  void renumber(long newId, long newLow) {
+    id = newId;
+    low = newLow;
+    entry.rows().renumber(row, id, low);
   }
 
   /** Returns the {@code low} that the client sent. */
@@ -177,8 +206,8 @@ final class InFlightRequest {
     return entry;
   }
 
-  /** Returns the index of the shard of the request's key. */
-  int shard() {
+  @Override
+  public int shard() {
     return shard;
   }
 

@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * number, so the objects of completed requests are pooled.
  */
 final class InFlightRequests {
+  /** The limit of the pool, whose requests retain their buffers. */
+  private static final int SPARE_MAX = 4_096;
+
   private final Table places = new Table(3);
   private final Deque<InFlightRequest> spare = new ArrayDeque<>();
   private @Nullable InFlightRequest[] requests = new InFlightRequest[16];
@@ -92,7 +95,9 @@ final class InFlightRequests {
   /** Returns a request that is no longer used to the pool. */
   void giveBack(InFlightRequest request) {
     request.release();
-    spare.addLast(request);
+    if (spare.size() < SPARE_MAX) {
+      spare.addLast(request);
+    }
   }
 
   /** Returns the requests that may have a retry or a timeout due by a tick, in arbitrary order. */

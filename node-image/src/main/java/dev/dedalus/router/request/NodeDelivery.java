@@ -59,14 +59,15 @@ final class NodeDelivery {
     shards.release(this::start, reject);
   }
 
-  /** Retries a request at another instance, if the policy allows it now. */
-  void considerRetry(InFlightRequest request) {
+  /** Retries a request at another instance, and returns true, if the policy allows it now. */
+  boolean considerRetry(InFlightRequest request) {
     if (policy(request).take(request, clock.nowMillis())) {
       resend(request);
       scheduleRetry(request, request.nextRepeatMillis());
-    } else {
-      postponeRetry(request);
+      return true;
     }
+    postponeRetry(request);
+    return false;
   }
 
   void postponeRetry(InFlightRequest request) {

@@ -1,6 +1,7 @@
 package dev.dedalus.router.request;
 
 import dev.dedalus.client.RefusalReason;
+import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.router.request.Answer.Refused;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.HashSet;
@@ -19,6 +20,7 @@ final class ReplyMatcher {
   private final SessionTable sessions;
   private final InFlightRequests open;
   private final NodeDelivery delivery;
+  private final RequestPacing pacing;
   private final NodeLinks nodes;
   private final RequestCounters counters;
   private final ReplyOrigins origins;
@@ -32,7 +34,9 @@ final class ReplyMatcher {
       SessionTable sessions,
       InFlightRequests open,
       NodeDelivery delivery,
+      RequestPacing pacing,
       NodeLinks nodes) {
+    this.pacing = pacing;
     this.tracker = tracker;
     this.sessions = sessions;
     this.open = open;
@@ -65,6 +69,7 @@ final class ReplyMatcher {
       request.replyBytes = answer.row().left();
       counters.waits.add(nodes.passNanos() - request.arrivedNanos());
       delivery.replied(request, from);
+      pacing.answered(request, request.replyBytes);
       tracker.end(request, answer);
     } else if (listener != null && (session.allReplies() || !reply.hasId())) {
       counters.repliesFurther.increment();
@@ -103,6 +108,9 @@ final class ReplyMatcher {
 
   void rejected(int shard, ClientValue client, long id, Refused refusal) {
     InFlightRequest request = open.find(client, id);
+    if (request == null && refusal.reason() == RefusalReason.FAILED) {
+      pacing.failedLate(shard, client, id);
+    }
     if (!origins.accept(request, client, id, shard)) {
       return;
     }
@@ -117,7 +125,15 @@ final class ReplyMatcher {
       tracker.forget(request);
     }
     delivery.answered(request);
-    tracker.fail(request, refusal);
+    counters.errors(refusal.reason()).increment();
+    if (refusal.reason() != RefusalReason.FAILED) {
+      pacing.answered(
+          request,
+          refusal.reason() == RefusalReason.REPLY_TOO_LARGE ? FrameLayout.BODY_BYTES_MAX : 0);
+    } else if (pacing.failed(request, refusal)) {
+      return;
+    }
+    tracker.end(request, refusal);
   }
 
   void replyTooLarge(int shard, ClientValue client, long id, String reply) {

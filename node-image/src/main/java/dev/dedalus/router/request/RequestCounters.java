@@ -41,6 +41,12 @@ public final class RequestCounters {
   /** Requests rejected because too many were unanswered. */
   public final SingleWriterCounter refused = new SingleWriterCounter();
 
+  /** Requests and errors that were delayed because of repeated failures. */
+  public final SingleWriterCounter delayed = new SingleWriterCounter();
+
+  /** Requests that wait to be sent to the nodes, as of the last tick. */
+  public final SingleWriterCounter waiting = new SingleWriterCounter();
+
   /** Waits that timed out. */
   public final SingleWriterCounter timedOut = new SingleWriterCounter();
 

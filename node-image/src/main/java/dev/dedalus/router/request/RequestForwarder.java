@@ -139,9 +139,13 @@ public final class RequestForwarder {
               + home
               + " are in flight; the request was not sent, retry it later";
       request.waiter().ended(request.id(), new Refused(RefusalReason.BUSY, detail));
+    } else if (!tracker.memory().fits(shard, request.fields().left())) {
+      tracker.counters().refused.increment();
+      request.waiter().ended(request.id(), Refused.NO_MEMORY);
     } else {
       Pending one = new Pending(home, client, entry, shard, request);
       pendingByShard[shard]++;
+      tracker.memory().acquire(shard, one.fields().length);
       pending.put(one.ticket, one);
       move(one, place);
     }
@@ -303,6 +307,7 @@ public final class RequestForwarder {
   private void remove(Pending one) {
     pending.remove(one.ticket);
     pendingByShard[one.shard]--;
+    tracker.memory().release(one.shard, one.fields().length);
   }
 
   private Answer read(int outcome, Value content) throws MalformedFrameException {

@@ -1,6 +1,7 @@
 package dev.dedalus.router.request;
 
 import dev.dedalus.client.Catalogue;
+import dev.dedalus.frame.Bytes;
 import dev.dedalus.frame.RowCodec;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.semantics.Relation;
@@ -92,6 +93,21 @@ public final class RequestRows {
       }
     }
     return lowOffset;
+  }
+
+  /** Replaces the id and the {@code low} in a row that {@link #write} has built. */
+  void renumber(RowBytes row, long id, long low) {
+    WireInput in = new WireInput(row.array(), 2 * Long.BYTES, row.size());
+    int field = 0;
+    for (int run : runs) {
+      if (run < 0) {
+        Bytes.LITTLE_LONG.set(row.array(), in.position(), run == ID ? id : low);
+        in.skip(Long.BYTES);
+      } else {
+        fields.skip(in, field, field + run);
+        field += run;
+      }
+    }
   }
 
   /** Returns a copy of the client's fields in a row that {@link #write} has built. */

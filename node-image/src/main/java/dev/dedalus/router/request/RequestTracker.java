@@ -5,6 +5,7 @@ import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.quota.CreditLedger;
+import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.request.Answer.Refused;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.List;
@@ -35,6 +36,8 @@ public final class RequestTracker {
 
   private final NodeLinks nodes;
   private final NodeDelivery delivery;
+  private final RequestPacing pacing;
+  private final MemoryPools memory;
   private final Cutover cutover;
   private final RouterLimits limits;
   private final TimerWheel wheel;
@@ -70,8 +73,20 @@ public final class RequestTracker {
     this.counters = new RequestCounters(placement.shards());
 
     this.delivery = new NodeDelivery(entries, placement, nodes, shards, open, wheel, counters);
+    this.memory = new MemoryPools(limits.memory(), placement.shards());
+    this.pacing =
+        new RequestPacing(
+            entries,
+            placement,
+            limits.routers(),
+            open,
+            delivery,
+            nodes,
+            wheel,
+            counters,
+            memory.unread());
     this.cutover = new Cutover(this, open, delivery, wheel, limits.window());
-    this.replies = new ReplyMatcher(this, entries, sessions, open, delivery, nodes);
+    this.replies = new ReplyMatcher(this, entries, sessions, open, delivery, pacing, nodes);
   }
 
   /** Returns or creates a session; empty at the session limit. */
@@ -99,7 +114,7 @@ public final class RequestTracker {
     long id = ids.next();
     int shard = shardKeys.of(entry, session.client(), fields);
     long low = ids.low(shard);
-    if (admit(session, entry, shard, low, waiter)) {
+    if (admit(session, entry, shard, low, fields, waiter)) {
       Submission submission = new Submission(id, low, fields, timeoutMillis, waiter);
       InFlightRequest request =
           begin(session, entry, shard, submission, RequestFingerprints.UNKNOWN);
@@ -137,7 +152,7 @@ public final class RequestTracker {
       join(same, request);
     } else {
       int shard = shard(client, entry, request);
-      if (admit(session, entry, shard, request.id(), request.waiter())) {
+      if (admit(session, entry, shard, request.id(), request.fields(), request.waiter())) {
         int first = CanonicalBytes.partition(session.slot(), entry.instances());
         send(begin(session, entry, shard, request, fingerprint), request, first);
       }
@@ -160,7 +175,8 @@ public final class RequestTracker {
   }
 
   /** Takes a place in the shard's window for a new request, or rejects it and returns false. */
-  private boolean admit(Session session, RequestType entry, int shard, long id, Waiter waiter) {
+  private boolean admit(
+      Session session, RequestType entry, int shard, long id, WireInput fields, Waiter waiter) {
     ShardStates.State state = shards.get(shard);
     Refused closed = stopping ? STOPPING : cutover.refusal(entry);
     if (closed != null) {
@@ -168,6 +184,9 @@ public final class RequestTracker {
     } else if (!cutover.isActive() && state.quota().rejects(entry)) {
       counters.errors(RefusalReason.QUOTA).increment();
       refuse(session, id, waiter, state.quota().refusal());
+    } else if (!memory.fits(shard, fields.left())) {
+      counters.refused.increment();
+      refuse(session, id, waiter, Refused.NO_MEMORY);
     } else if (entry.form().answered() && !state.admission().tryAcquire(entry.part())) {
       counters.refused.increment();
       refuse(session, id, waiter, state.admission().refusal(entry.part()));
@@ -191,6 +210,15 @@ public final class RequestTracker {
     return cutover;
   }
 
+  public MemoryPools memory() {
+    return memory;
+  }
+
+  /** Removes and returns the requests that wait to be sent to the nodes. */
+  List<InFlightRequest> takeWaiting() {
+    return pacing.takeWaiting();
+  }
+
   /** Fails all in-flight requests with a timeout. */
   public void giveUp() {
     open.due(InFlightRequest.NEVER).forEach(request -> timeOut(request, "the router shut down"));
@@ -202,11 +230,23 @@ public final class RequestTracker {
   }
 
   private Refused timeOutOf(InFlightRequest request, String when) {
+    if (request.paced && request.waiters() == 0) {
+      return overdue(request);
+    }
+    if (request.outcome != null) {
+      return request.outcome;
+    }
     counters.timedOut.increment();
     String name = request.entry().form().name();
     return new Refused(
         RefusalReason.TIME_OUT,
         "no reply to " + name + " " + when + "; the request may still take effect");
+  }
+
+  private Refused overdue(InFlightRequest request) {
+    counters.refused.increment();
+    forget(request);
+    return RequestPacing.OVERDUE;
   }
 
   /** Rejects all in-flight requests as not sent. The caller ensures that no node receives them. */
@@ -250,6 +290,8 @@ public final class RequestTracker {
     wheel.advance(now);
     long tick = now / TimerWheel.TICK_MILLIS;
     open.due(tick).forEach(request -> expire(request, tick));
+    memory.advance(now);
+    pacing.advance();
     creditChanged();
     cutover.flush();
     shards.publish(counters);
@@ -287,7 +329,13 @@ public final class RequestTracker {
     InFlightRequest request = open.begin(session, submission.id(), entry, wheel.nowMillis());
     request.shard(shard);
     request.arrived(nodes.passNanos());
+    long digest =
+        fingerprint != RequestFingerprints.UNKNOWN
+            ? fingerprint
+            : fingerprints.of(session.client(), entry, submission);
     request.fill(submission, fingerprint);
+    request.describe(entry.number(), request.row().size(), digest, submission.waiter().origin());
+    memory.acquire(shard, request.fieldBytes);
     if (fingerprint != RequestFingerprints.UNKNOWN) {
       fingerprints.put(session.client(), submission.id(), fingerprint);
     }
@@ -311,14 +359,17 @@ public final class RequestTracker {
   }
 
   void sendToNodes(InFlightRequest request) {
-    delivery.send(request);
-    if (!request.entry().form().answered()) {
+    if (request.entry().form().answered()) {
+      pacing.submit(request);
+    } else {
+      delivery.send(request);
       discard(request);
     }
   }
 
   /** Releases a request without replies. */
   void discard(InFlightRequest request) {
+    memory.release(request.shard(), request.fieldBytes);
     replies.ended(request);
     request.session().closed(request);
     sessions.closeIfUnused(request.session());
@@ -333,7 +384,7 @@ public final class RequestTracker {
   }
 
   private void join(InFlightRequest request, Submission again) {
-    if (request.waiters() >= limits.waitersPerRequest()) {
+    if (request.waiters() >= limits.waitersPerRequest() || !memory.fits(request.shard(), 0)) {
       counters.refused.increment();
       again
           .waiter()
@@ -341,11 +392,15 @@ public final class RequestTracker {
       return;
     }
     counters.repeated.increment();
+    if (request.waiters() > request.joined) {
+      request.joined++;
+      memory.acquire(request.shard(), 0);
+    }
     await(request, again);
     if (cutover.isActive()) {
       cutover.repeat(request);
     } else {
-      delivery.repeat(request);
+      pacing.repeat(request);
     }
   }
 
@@ -377,10 +432,15 @@ public final class RequestTracker {
   /** Processes a request's due retry and timeouts. */
   private void expire(InFlightRequest request, long tick) {
     if (request.takeRetry(tick)) {
+      Refused outcome = request.outcome;
+      if (outcome != null) {
+        end(request, request.paced ? overdue(request) : outcome);
+        return;
+      }
       if (cutover.isActive()) {
         cutover.retry(request);
       } else {
-        delivery.considerRetry(request);
+        pacing.retry(request);
       }
     }
     for (InFlightRequest.Waiting over : request.takeOverdue(tick)) {
@@ -409,11 +469,19 @@ public final class RequestTracker {
   }
 
   private void close(InFlightRequest request) {
+    pacing.remove(request);
     open.remove(request);
     replies.ended(request);
     delivery.remove(request);
     cutover.remove(request);
     state(request).admission().release(request.entry().part());
+    memory.release(request.shard(), request.fieldBytes);
+    for (; request.joined > 0; request.joined--) {
+      memory.release(request.shard(), 0);
+    }
     sessions.closeIfUnused(request.session());
+    if (request.answered) {
+      pacing.release(request.shard());
+    }
   }
 }

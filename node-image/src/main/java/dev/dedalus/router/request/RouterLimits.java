@@ -1,5 +1,7 @@
 package dev.dedalus.router.request;
 
+import dev.dedalus.router.memory.RouterMemory;
+
 /**
  * The limits of a router.
  *
@@ -14,6 +16,7 @@ package dev.dedalus.router.request;
  *     is disconnected
  * @param timeoutMillisDefault the default request timeout
  * @param timeoutMillisMax the longest timeout that a client may request
+ * @param routers the number of routers that share the capacity of the nodes
  */
 public record RouterLimits(
     int window,
@@ -23,14 +26,16 @@ public record RouterLimits(
     ConnectionLimits connections,
     long unreadMillis,
     long timeoutMillisDefault,
-    long timeoutMillisMax) {
+    long timeoutMillisMax,
+    RouterMemory memory,
+    int routers) {
 
   /** All shards together may have this many windows of unanswered requests at a part. */
   private static final int WINDOWS_MAX = 16;
 
   /**
    * Returns the maximum of unanswered requests per entry part and shard. Up to 16 shards have a
-   * whole window each. More shards divide 16 windows evenly, which bounds the router's memory.
+   * whole window each. More shards divide 16 windows evenly.
    */
   int windowPerShard(int shards) {
     return Math.clamp((long) WINDOWS_MAX * window / shards, 1, window);
@@ -39,7 +44,16 @@ public record RouterLimits(
   /** Returns the default limits. */
   public static RouterLimits standard() {
     return new RouterLimits(
-        4096, 1 << 20, 100_000, 64, ConnectionLimits.STANDARD, 30_000, 10_000, 300_000);
+        4096,
+        1 << 20,
+        100_000,
+        64,
+        ConnectionLimits.STANDARD,
+        30_000,
+        10_000,
+        300_000,
+        RouterMemory.ofProcess(),
+        1);
   }
 
   /** Returns a copy with a different {@code window}. */
@@ -63,11 +77,27 @@ public record RouterLimits(
     return copy.build();
   }
 
+  /** Returns a copy with a different memory budget. */
+  public RouterLimits withMemory(RouterMemory budget) {
+    Copy copy = new Copy();
+    copy.memory = budget;
+    return copy.build();
+  }
+
+  /** Returns a copy with a different number of routers. */
+  public RouterLimits withRouters(int count) {
+    Copy copy = new Copy();
+    copy.routers = count;
+    return copy.build();
+  }
+
   /** The components that a copy can change. The others come from this record. */
   private final class Copy {
     int window = window();
     ConnectionLimits connections = connections();
     long unreadMillis = unreadMillis();
+    RouterMemory memory = memory();
+    int routers = routers();
 
     RouterLimits build() {
       return new RouterLimits(
@@ -78,7 +108,9 @@ public record RouterLimits(
           connections,
           unreadMillis,
           timeoutMillisDefault,
-          timeoutMillisMax);
+          timeoutMillisMax,
+          memory,
+          routers);
     }
   }
 }

@@ -71,6 +71,11 @@ public final class Session {
   /** Records that a request was answered or abandoned. */
   void closed(InFlightRequest request) {
     open--;
+    releaseId(request);
+  }
+
+  /** Lets the {@code low} of generated ids pass a request. */
+  void releaseId(InFlightRequest request) {
     if (generatedIds != null) {
       generatedIds.ended(request);
     }

@@ -15,7 +15,7 @@ final class ShardKeys {
 
   private final int shards;
 
-  /** The keys by request number; empty if there is one shard. */
+  /** The keys by request number; empty if a request has none. */
   private final KeySlot[] keys;
 
   private final RowBytes row = new RowBytes(ROW_BYTES_KEPT);
@@ -23,7 +23,9 @@ final class ShardKeys {
   ShardKeys(Placement placement, List<RequestType> entries) {
     this.shards = placement.shards();
     this.keys =
-        shards == 1
+        entries.stream()
+                .anyMatch(entry ->
+                    placement.program().sharding().requestKey(entry.request().relation()).isEmpty())
             ? new KeySlot[0]
             : entries.stream().map(entry -> key(placement, entry)).toArray(KeySlot[]::new);
   }
@@ -32,6 +34,11 @@ final class ShardKeys {
     int column =
         placement.program().sharding().requestKey(entry.request().relation()).orElseThrow();
     return new KeySlot(entry.rows(), Key.ofColumns(List.of(column)));
+  }
+
+  /** Returns a hash of a request's key, or of all its fields if the program has no keys. */
+  long hash(InFlightRequest request) {
+    return keys.length == 0 ? request.digest() : keys[request.entry().number()].of(request.row());
   }
 
   /** Returns the index of a request's shard, without consuming the fields. */

@@ -7,6 +7,8 @@ import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.router.memory.BufferPool;
+import dev.dedalus.router.memory.ClientOutput;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.Answer.Refused;
 import dev.dedalus.router.request.RangeViolation;
@@ -41,6 +43,7 @@ public final class PredecessorConnection extends SimpleChannelInboundHandler<Fra
   private final List<RequestType> entries;
   private final RequestSink sink;
   private final FlushPass pass;
+  private final BufferPool unread;
   private final FlushPass.Flushable flush = this::flush;
   private @Nullable Channel channel;
 
@@ -50,7 +53,12 @@ public final class PredecessorConnection extends SimpleChannelInboundHandler<Fra
    * @param greeting has this router's catalogue
    */
   public PredecessorConnection(
-      Opened greeting, List<RequestType> entries, RequestSink sink, FlushPass pass) {
+      Opened greeting,
+      List<RequestType> entries,
+      RequestSink sink,
+      FlushPass pass,
+      BufferPool unread) {
+    this.unread = unread;
     this.greeting = greeting;
     this.entries = entries;
     this.sink = sink;
@@ -61,6 +69,7 @@ public final class PredecessorConnection extends SimpleChannelInboundHandler<Fra
   public void handlerAdded(ChannelHandlerContext context) {
     Channel opened = context.channel();
     channel = opened;
+    context.pipeline().addBefore(context.name(), null, new ClientOutput(opened, unread));
     opened
         .config()
         .setWriteBufferWaterMark(new WriteBufferWaterMark(UNSENT_BYTES_MAX / 2, UNSENT_BYTES_MAX));
@@ -135,7 +144,7 @@ public final class PredecessorConnection extends SimpleChannelInboundHandler<Fra
   private void write(Consumer<ByteBuf> frame) {
     Channel open = channel;
     if (open != null && open.isActive()) {
-      ByteBuf out = open.alloc().ioBuffer();
+      ByteBuf out = open.alloc().buffer();
       frame.accept(out);
       var _ = open.write(out, open.voidPromise());
       pass.add(flush);

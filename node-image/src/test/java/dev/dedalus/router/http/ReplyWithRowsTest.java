@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.dedalus.client.Field;
+import dev.dedalus.client.ReplyForm;
+import dev.dedalus.encoding.JsonValues;
+import dev.dedalus.frame.RowCodec;
+import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ProgramCatalogue;
 import dev.dedalus.router.request.ReplyType;
@@ -13,6 +18,7 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
 import dev.dedalus.value.Row;
+import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -39,13 +45,54 @@ class ReplyWithRowsTest {
   void theResponseNamesTheColumnsOfEachRow() {
     ReplyType page = replies.getFirst();
     Row row = Row.of(Value.of(1), new Value.SetValue(List.of(Value.of("b"), Value.of("a"))));
-    HttpExchange exchange = new HttpExchange(KeepAlive.ENDS, () -> {});
+    HttpExchange exchange = new HttpExchange(KeepAlive.ENDS, new Origin(null), _ -> {});
 
     exchange.ended(1, new Answer.Replied(page, page.codec().bytes(row)));
 
     assertEquals(
         "{\"reply\":\"page\",\"fields\":{\"id\":1,\"rows\":[{\"key\":\"a\"},{\"key\":\"b\"}]}}",
         exchange.response().orElseThrow().content().toString(StandardCharsets.UTF_8));
+  }
+
+  @Test
+  void everyTypeIsWrittenAsInOtherJson() {
+    Type type =
+        new Type.SetOf(
+            new Type.Tuple(
+                List.of(
+                    Type.Basic.INT,
+                    Type.Basic.BOOL,
+                    Type.Basic.STRING,
+                    Type.Basic.BYTES,
+                    Type.Basic.NODE,
+                    Type.Basic.CLIENT)));
+    String text = "\"\\/\n\037\177é€😀".repeat(2_000);
+    Value value =
+        new Value.SetValue(
+            List.of(
+                new Value.TupleValue(
+                    List.of(
+                        Value.of(Long.MIN_VALUE),
+                        Value.of(true),
+                        Value.of(text),
+                        Value.bytes(text),
+                        new Value.NodeValue("a", 0),
+                        new Value.ClientValue(-1, 2))),
+                new Value.TupleValue(
+                    List.of(
+                        Value.of(0),
+                        Value.of(false),
+                        Value.of(""),
+                        Value.bytes("x"),
+                        Value.NodeValue.NOBODY,
+                        Value.ClientValue.NOBODY))));
+    RowCodec codec = new RowCodec(List.of(type), Map.of("a", 1));
+    ReplyType reply =
+        new ReplyType(0, new ReplyForm("r", List.of(new Field("v", type))), -1, List.of(), codec);
+    byte[] json = ReplyJson.of(new Answer.Replied(reply, codec.bytes(Row.of(value)))).orElseThrow();
+    assertEquals(
+        "{\"reply\":\"r\",\"fields\":{\"v\":" + JsonValues.write(value) + "}}",
+        new String(json, StandardCharsets.UTF_8));
   }
 
   @Test

@@ -1,6 +1,7 @@
 package dev.dedalus.router.request;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.placement.ShardRange;
@@ -215,19 +216,22 @@ class QuotaAdmissionTest {
   void unreachableNodesLimitOnlyTheRequestsInFlight() {
     outcomes.putAll(Map.of("a", Outcome.UNREACHABLE, "b", Outcome.UNREACHABLE));
     advance(50);
-    write(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
-    assertEquals(11, sent.size());
+    write(1, 2, 3, 4);
+    assertEquals(4, sent.size());
+    assertTrue(credit.shard(0).covers(7 * ONE));
+    assertFalse(credit.shard(0).covers(8 * ONE));
     reply(1);
     advance(50);
-    assertEquals(12, sent.size());
+    assertTrue(credit.shard(0).covers(8 * ONE));
   }
 
   @Test
   void nodesOfAnEarlierReleaseHaveNoQuota() {
     outcomes.putAll(Map.of("a", Outcome.UNSUPPORTED, "b", Outcome.UNSUPPORTED));
     advance(50);
-    write(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12);
-    assertEquals(12, sent.size());
+    write(1, 2, 3, 4);
+    assertEquals(4, sent.size());
+    assertTrue(credit.shard(0).covers(1_000 * ONE));
   }
 
   @Test

@@ -131,10 +131,15 @@ final class ShardedTracker implements NodeLinks {
 
   void advance(long millis) {
     for (long end = nowMillis + millis; nowMillis < end; ) {
-      nowMillis += TimerWheel.TICK_MILLIS;
-      credit.advance(nowMillis);
-      tracker.advance(nowMillis);
+      step(TimerWheel.TICK_MILLIS);
     }
+  }
+
+  /** Advances the clock at once. */
+  void step(long millis) {
+    nowMillis += millis;
+    credit.advance(nowMillis);
+    tracker.advance(nowMillis);
   }
 
   /** Returns and clears the messages, each as the id and the node. */
@@ -146,7 +151,7 @@ final class ShardedTracker implements NodeLinks {
 
   @Override
   public long passNanos() {
-    return 0;
+    return nowMillis * 1_000_000;
   }
 
   @Override

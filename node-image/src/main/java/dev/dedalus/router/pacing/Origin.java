@@ -1,0 +1,19 @@
+package dev.dedalus.router.pacing;
+
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The client connection from which requests come. */
+public final class Origin {
+  /** A hash of the client's IP address. */
+  final int address;
+
+  /** The number of its requests that wait in a {@link Lane}. */
+  int waiting;
+
+  public Origin(@Nullable SocketAddress remote) {
+    address = remote instanceof InetSocketAddress known ? Objects.hashCode(known.getAddress()) : 0;
+  }
+}

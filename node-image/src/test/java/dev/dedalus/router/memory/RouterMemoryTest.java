@@ -1,0 +1,64 @@
+package dev.dedalus.router.memory;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.frame.FrameLayout;
+import dev.dedalus.process.MemoryBudget;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RouterMemoryTest {
+  private static final long MIB = 1 << 20;
+
+  private static RouterMemory ofPod(long mebibytes) {
+    return new RouterMemory(MemoryBudget.ofPod(mebibytes * MIB).heapBytes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {256, 512, 1024, 16_384})
+  void theLimitsAddUpToLessThanTheHeap(long podMebibytes) {
+    RouterMemory memory = ofPod(podMebibytes);
+    long pools =
+        new MemoryPools(memory, 1).usage().stream().mapToLong(MemoryPools.Usage::bytesMax).sum();
+    long lastRequest = FrameLayout.BODY_BYTES_MAX;
+    long sum =
+        RouterMemory.FIXED_BYTES
+            + RouterMemory.CONVERSION_BYTES
+            + memory.connections() * RouterMemory.CONNECTION_BYTES
+            + pools
+            + lastRequest;
+    assertTrue(sum < memory.heapBytes() * 0.93, sum + " of " + memory);
+    assertTrue(sum > memory.heapBytes() * 0.85, sum + " of " + memory);
+  }
+
+  @Test
+  void aDefaultPodHasTheDocumentedLimits() {
+    MemoryBudget pod = MemoryBudget.ofPod(512 * MIB);
+    long jvm = 96 * MIB;
+    assertEquals(14, (pod.memoryBytes() - pod.reservedHeapBytes() - pod.outboxBytes() - jvm) / MIB);
+    assertTrue(ofPod(512).connections() >= 10_000);
+    assertEquals(
+        List.of(28L, 52L, 31L, 14L, 52L),
+        new MemoryPools(ofPod(512), 1).usage().stream().map(use -> use.bytesMax() / MIB).toList());
+  }
+
+  @Test
+  void aFullPoolEvictsSlowHoldersFirstAndSparesSmallOnes() {
+    BufferPool pool = new BufferPool(100, BufferPool.Victim.NEWEST);
+    List<String> evicted = new ArrayList<>();
+    pool.blockedHolder(() -> evicted.add("blocked")).hold(10);
+    BufferPool.Holder steady = pool.holder(() -> evicted.add("steady"));
+    steady.hold(40);
+    pool.holder(() -> evicted.add("slow")).hold(10);
+    pool.advance(BufferPool.SLOW_MILLIS);
+    steady.progressed();
+    pool.holder(() -> evicted.add("large")).hold(50);
+    pool.holder(() -> evicted.add("small")).hold(1);
+    assertEquals(List.of("slow", "large"), evicted);
+    assertEquals(51, pool.used());
+  }
+}
