@@ -93,7 +93,7 @@ class HeavyRequestIT {
     JsonNode problem = response.require("500").json();
     assertEquals("urn:dedalus:problem:failed", problem.path("type").asText());
     assertTrue(
-        problem.path("detail").asText().matches("(?s).*(:|line )\\d+.*"),
+        problem.path("detail").asText().matches("(?s).*rule \\d+.*"),
         "no rule's position in " + problem);
   }
 }
