@@ -27,7 +27,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,7 +109,6 @@ class RelayIT {
   }
 
   @Test
-  @Tag("slow-overload")
   void aLinkWhoseConnectionsAreRejectedIsRelayedToo() throws Exception {
     TestPeer router = start(ROUTER);
     TestPeer leader = start(LEADER);

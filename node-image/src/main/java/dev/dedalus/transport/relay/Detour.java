@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Detour {
   /** Of the attempts that fail at once, as they do if the peer is down, few try a relay. */
-  private static final int FAILURES_PER_SEARCH = 10;
+  private static final int FAILURES_PER_SEARCH = 8;
 
   /** The interval of the probes of the direct path, as a multiple of the patience. */
   private static final int PATIENCES_PER_PROBE = 5;
