@@ -170,6 +170,9 @@ class LongRowsTest {
       inbox.begin();
       inbox.read(0, 0, rows.bytes(row(sent + 1, taken)), true);
       inbox.drop();
+      assertTrue(inbox.bytes() >= (long) inbox.size() * taken);
+      assertEquals(1, inbox.sizeWithin(1));
+      assertEquals(inbox.size(), inbox.sizeWithin(inbox.bytes() - 1));
       inbox.take(2, new long[1]);
       assertEquals(2, table.size());
       for (int i = 0; i < 2; i++, taken++) {
@@ -182,5 +185,6 @@ class LongRowsTest {
       codec.blobs().sweep();
     }
     assertEquals(0, codec.blobs().size());
+    assertEquals(0, inbox.bytes());
   }
 }
