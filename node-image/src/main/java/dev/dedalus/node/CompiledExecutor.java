@@ -8,8 +8,10 @@ import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepCounts;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.health.StepHeartbeat;
 import dev.dedalus.node.RuleExecutor.Stepped;
 import dev.dedalus.quota.AnswerUsage;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
 import dev.dedalus.wal.DurableRowSink;
@@ -44,6 +46,11 @@ final class CompiledExecutor implements RuleExecutor {
     this.rows = steps.connect(wire);
     this.timers = steps.time();
     this.requests = requests.clone();
+    if (wire.placement().readsSignal(wire.placement().part(wire.self().part()), Relation.WORKING)) {
+      steps
+          .budget()
+          .onProgress(new StepHeartbeat(wire.network()::reportWorking, System::nanoTime)::progress);
+    }
     this.readsClock = wire.placement().readsClock(wire.placement().part(wire.self().part()));
   }
 

@@ -328,6 +328,13 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     planPass();
   }
 
+  @Override
+  public void peerWorking(String peer) {
+    if (running && !repair.isPending()) {
+      settings.workingSignals(peer, this::arrived);
+    }
+  }
+
   private void planPass() {
     if (running && !passPlanned) {
       passPlanned = true;

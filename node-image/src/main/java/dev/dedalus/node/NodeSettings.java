@@ -4,12 +4,16 @@ import dev.dedalus.placement.CarryingParts;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.ShardRange;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.NetworkSettings;
 import dev.dedalus.transport.tls.PeerTls;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -78,5 +82,17 @@ public record NodeSettings(
   /** Returns the names of the relations that reach the node through its gate. */
   Set<String> throughGate() {
     return placement.gateAt(node.part()).map(gate -> gate.arrivingAt(node.part())).orElse(Set.of());
+  }
+
+  /** Passes {@code self::working} to each hosted shard that a peer of the same part also hosts. */
+  void workingSignals(String peer, ObjIntConsumer<Fact> toShard) {
+    for (PhysicalNode other : placement.nodes()) {
+      if (other.part().equals(node.part())
+          && other.partition() == node.partition()
+          && other.name().equals(peer)) {
+        Fact signal = new Fact(Relation.WORKING, Row.of(other.logical()));
+        shards().shards().forEach(shard -> toShard.accept(signal, shard.index()));
+      }
+    }
   }
 }

@@ -81,6 +81,7 @@ final class IncomingConnection extends PeerConnection {
       case STORAGE -> greeted.stated(channel, GroupStorage.read(frame));
       case LIVES -> greeted.stated(channel, GroupEpochs.read(frame));
       case QUOTA_QUERY -> network.quotaQueried(greeted, channel, QuotaQuery.read(frame));
+      case WORKING -> network.receiver().peerWorking(greeted.name());
       case QUOTA_GRANT,
           HELLO,
           WELCOME,

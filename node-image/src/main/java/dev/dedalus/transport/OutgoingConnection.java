@@ -81,6 +81,7 @@ final class OutgoingConnection extends PeerConnection {
           FORWARD,
           FORWARD_RESULT,
           RELAY,
+          WORKING,
           REPAIR,
           REPAIR_DATA ->
           throw new MalformedFrameException("a " + frame.type() + " frame from a receiver");

@@ -1,6 +1,7 @@
 package dev.dedalus.transport;
 
 import dev.dedalus.frame.FrameLayout;
+import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.transport.relay.Detour;
 import io.netty.buffer.ByteBuf;
@@ -31,6 +32,9 @@ final class OutgoingLink implements Detour.Link {
 
   /** A router that is unreachable for this many acknowledgement timeouts loses its messages. */
   private static final int ROUTER_SILENCES_MAX = 10;
+
+  /** More than an empty frame takes in the buffer of a connection, also with TLS. */
+  private static final int WORKING_ROOM_BYTES = 4_096;
 
   private final Peer peer;
   private final PeerNetwork network;
@@ -277,6 +281,20 @@ final class OutgoingLink implements Detour.Link {
     }
   }
 
+  /**
+   * Sends WORKING to a node. The frame must not change the connection's writability, because that
+   * event would write messages whose step is not durable yet.
+   */
+  void reportWorking() {
+    Channel open = connection;
+    if (open != null
+        && open.bytesBeforeUnwritable() > WORKING_ROOM_BYTES
+        && !peer.isRouter()
+        && peer.epoch().hasLevel2()) {
+      state(out -> FrameLayout.end(out, FrameLayout.begin(out, FrameType.WORKING)));
+    }
+  }
+
   /** Sends a query, or starts to connect if there is no connection. */
   QuotaQuery.Outcome query(QuotaQuery query) {
     Channel open = connection;
@@ -305,7 +323,7 @@ final class OutgoingLink implements Detour.Link {
   void granted(Channel by, QuotaGrant grant) {
     if (by.equals(connection) && state == State.OPEN) {
       queriesUnanswered = 0;
-      network.quotaGranted(peer, grant);
+      network.receiver().quotaGranted(peer.name(), grant);
     }
   }
 

@@ -146,6 +146,11 @@ public final class PeerNetwork implements Transport, AutoCloseable {
     peers.values().forEach(peer -> peer.link().report());
   }
 
+  @Override
+  public void reportWorking() {
+    peers.values().forEach(peer -> peer.link().reportWorking());
+  }
+
   /** Tells the other parts of the group that {@link LocalStorage#statement} has changed. */
   public void storageChanged() {
     group.stateToAll();
@@ -251,10 +256,6 @@ public final class PeerNetwork implements Transport, AutoCloseable {
         .quotaQueried(router.name(), query)
         .filter(_ -> connection.isWritable())
         .ifPresent(grant -> grant.readableBy(router.epoch()).send(connection));
-  }
-
-  void quotaGranted(Peer node, QuotaGrant grant) {
-    receiver.quotaGranted(node.name(), grant);
   }
 
   @Override

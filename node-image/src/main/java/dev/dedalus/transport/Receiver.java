@@ -73,4 +73,7 @@ public interface Receiver {
   default void repairRequested(RepairRequest request, RepairOutput out) {
     out.refuse("it is not a node");
   }
+
+  /** Called when a peer reports that it is in a long step. */
+  default void peerWorking(String peer) {}
 }

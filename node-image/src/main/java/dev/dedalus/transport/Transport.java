@@ -67,6 +67,12 @@ public interface Transport {
   /** May write the messages before the {@link #mark}. All later messages stay withheld. */
   default void flushMarked() {}
 
+  /**
+   * Tells the connected nodes, from within a step, that this node is alive. It writes no staged
+   * message.
+   */
+  default void reportWorking() {}
+
   /** Writes the staged messages, in one write per peer. */
   void flush();
 

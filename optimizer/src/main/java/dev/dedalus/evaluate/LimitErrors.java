@@ -131,6 +131,11 @@ public final class LimitErrors {
     return numbered(rule).map(one -> one.id() + " " + quote(one.shown()));
   }
 
+  /** Returns the number of the first rule that derives a relation, or -1. */
+  public int firstRuleOf(String relation) {
+    return rules.stream().map(rule -> rule.rule().head().relation()).toList().indexOf(relation);
+  }
+
   String id(int rule) {
     return numbered(rule).map(CheckedRule::id).orElse("");
   }

@@ -223,9 +223,7 @@ public record Placement(
    * Whether a part's rules read the clock or a signal, which belong to the steps of one process.
    */
   public boolean observesSteps(Part part) {
-    return readsClock(part)
-        || readsSignal(part, Relation.FULL)
-        || readsSignal(part, Relation.ABANDONED);
+    return readsClock(part) || Relation.SIGNALS.stream().anyMatch(name -> readsSignal(part, name));
   }
 
   /** Whether a part's rules read the built-in relation {@code self::clock}. */

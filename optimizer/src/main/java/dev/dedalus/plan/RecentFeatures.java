@@ -103,7 +103,8 @@ public final class RecentFeatures {
             Relation.FAILED,
             Relation.STOPPING,
             Relation.FULL,
-            Relation.ABANDONED)) {
+            Relation.ABANDONED,
+            Relation.WORKING)) {
       Relation relation = component.relations().get(name);
       boolean isBuiltIn =
           relation != null

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * Protects the components that read {@code self::clock} from all rewrites except those for shards.
  * The clock accompanies every arrival, so it joins all of them, and two processes would read two
- * clocks. The same holds for the signals {@code self::full} and {@code self::abandoned}.
+ * clocks. The same holds for {@link Relation#SIGNALS}.
  */
 final class ClockReaders {
   private ClockReaders() {}
@@ -38,7 +38,7 @@ final class ClockReaders {
 
   private static Violation violation(Part part) {
     String read =
-        Stream.of(Relation.CLOCK, Relation.FULL, Relation.ABANDONED)
+        Stream.concat(Stream.of(Relation.CLOCK), Relation.SIGNALS.stream())
             .filter(part::reads)
             .findFirst()
             .orElseThrow();

@@ -36,6 +36,12 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
   /** The signal that the engine has abandoned the rules that depend on {@link #BUDGET}. */
   public static final String ABANDONED = "self::abandoned";
 
+  /** The signal that another instance of the component is in a long step. */
+  public static final String WORKING = "self::working";
+
+  /** The built-in relations of the kind {@link Kind#SIGNAL}. */
+  public static final List<String> SIGNALS = List.of(FULL, ABANDONED, WORKING);
+
   /** The relation {@code (percent, may_wait)} that rules derive to give a request a budget. */
   public static final String BUDGET = "self::budget";
 
@@ -90,7 +96,7 @@ public record Relation(String name, Kind kind, List<Column> columns, Optional<Ta
     TIMER,
     /** {@code self::clock(wall, elapsed)}: accompanies the other arrivals of a step. */
     CLOCK,
-    /** {@code self::full} or {@code self::abandoned}, which the engine can add to any tick. */
+    /** One of the {@link #SIGNALS}, which the runtime can add to any tick. */
     SIGNAL,
     /** Derived by rules, tables included. */
     LOCAL,

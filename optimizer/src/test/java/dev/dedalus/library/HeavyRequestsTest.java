@@ -11,6 +11,9 @@ import dev.dedalus.evaluate.StepRules;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.faults.RetryingClient;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.Relation;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.List;
 import java.util.Map;
@@ -167,6 +170,37 @@ class HeavyRequestsTest {
           replies::toString);
     }
     assertEquals(Set.of(), group.retained(server(leader), "raft::read_limit"));
+  }
+
+  @Test
+  void aResentReadFailsWithoutAnotherAttempt() {
+    RaftCluster group = Services.start(ROWS, 1);
+    group.call("fill", 1, "x", HOUR_MILLIS);
+    int leader = group.leader();
+    tighten(group, List.of(server(leader)));
+    RetryingClient reader = group.submitOnce(leader, "value", 5_000);
+    group.deliver();
+    group.network().setBudget(server(leader), RequestBudget.STANDARD);
+    assertTrue(reader.call(1, "value", 5_000).contains("exceeded its budget"));
+    assertEquals("found(1, \"x\")", reader.call(1, "value", 4_999));
+    group.rounds(1);
+    assertEquals("found(1, \"x\")", reader.call(1, "value", 5_000));
+  }
+
+  @Test
+  void followersWaitForALeaderOnlyWhileItReportsALongStep() {
+    RaftCluster group = Services.start(ROWS, 1);
+    NodeValue leader = server(group.leader());
+    List<NodeValue> followers = followers(group);
+    long term = group.number(leader, "raft::term");
+    group.network().freeze(leader, true);
+    for (int round = 0; round < 20; round++) {
+      followers.forEach(node -> group.fire(node, new Fact(Relation.WORKING, Row.of(leader))));
+      group.rounds(1);
+    }
+    assertEquals(term, group.number(followers.getFirst(), "raft::term"));
+    group.rounds(20);
+    assertTrue(group.number(followers.getFirst(), "raft::term") > term);
   }
 
   /** Only the compiled engine measures its room, so this variant reports every overrun as that. */

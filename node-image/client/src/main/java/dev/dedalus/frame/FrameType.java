@@ -51,9 +51,11 @@ public enum FrameType {
   /** From a client, asks for a notice. From a router, tells the client to connect again. */
   RETIRE(22),
   /** Opens one hop of a tunnel between processes, or confirms it. */
-  RELAY(32);
+  RELAY(32),
+  /** The sending node is in a long step, and is making progress. */
+  WORKING(33);
 
-  private static final FrameType[] BY_NUMBER = new FrameType[RELAY.number + 1];
+  private static final FrameType[] BY_NUMBER = new FrameType[WORKING.number + 1];
 
   static {
     for (FrameType type : values()) {

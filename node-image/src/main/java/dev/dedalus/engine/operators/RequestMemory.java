@@ -5,10 +5,11 @@ import dev.dedalus.engine.storage.BlobPool;
 import dev.dedalus.engine.storage.Table;
 import dev.dedalus.evaluate.LimitErrors;
 import dev.dedalus.evaluate.RequestBudget;
-import dev.dedalus.evaluate.ir.PlainRule;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +29,7 @@ final class RequestMemory {
   private final List<MemoryOwner> relations = new ArrayList<>();
   private final Table[] written;
   private final int[][] writtenHandles;
+  private final int[] writingRules;
   private final NodeMemory node;
   private final BlobPool blobs;
   private final StepBudget budget;
@@ -54,6 +56,7 @@ final class RequestMemory {
         Arrays.stream(outputs)
             .mapToObj(store -> stores.columns(store).handles())
             .toArray(int[][]::new);
+    this.writingRules = Arrays.stream(outputs).map(contained::ruleOf).toArray();
     this.node = stores.memory();
     this.blobs = blobs;
     this.budget = budget;
@@ -93,11 +96,17 @@ final class RequestMemory {
    * @param mayWait whether to refuse its new values, such as a stored answer, if the node is full
    */
   void checkResult(boolean mayWait) {
-    long writtenBytes = writtenBytes();
+    long writtenBytes = 0;
+    for (int i = 0; i < written.length; i++) {
+      writtenBytes += writtenBytes(i);
+    }
     if (writtenBytes > SMALL_BYTES) {
       long bytesMax = RequestBudget.share(budget.requestBytes(), Math.min(percent, PERCENT_MAX));
       if (writtenBytes > bytesMax && writtenBytes > bytesMax + node.valueBytes()) {
-        budget.work.enter(PlainRule.UNCOUNTED);
+        IntStream.range(0, written.length)
+            .boxed()
+            .max(Comparator.comparingLong(this::writtenBytes))
+            .ifPresent(largest -> budget.work.enter(writingRules[largest]));
         throw errors.requestBytes(bytesMax + node.valueBytes());
       }
       if (mayWait && writtenBytes > MEASURING_BYTES && budget.isDiskOverfull()) {
@@ -121,13 +130,11 @@ final class RequestMemory {
     }
   }
 
-  private long writtenBytes() {
+  private long writtenBytes(int i) {
     long bytes = 0;
-    for (int i = 0; i < written.length; i++) {
-      for (int row = 0; row < written[i].top; row++) {
-        for (int leaf : writtenHandles[i]) {
-          bytes += blobs.length((int) written[i].cell(row, leaf));
-        }
+    for (int row = 0; row < written[i].top; row++) {
+      for (int leaf : writtenHandles[i]) {
+        bytes += blobs.length((int) written[i].cell(row, leaf));
       }
     }
     return bytes;

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +55,8 @@ public final class StepBudget implements WorkMeter.Gauge {
   private long rangeValues;
   private long blobBytesBefore;
   private long writtenBytes;
+  private long checks;
+  private LongConsumer progress = _ -> {};
   private @Nullable RequestMemory request;
   private final List<Abandonment> abandoned = new ArrayList<>();
   private BooleanSupplier diskOverfull = () -> false;
@@ -73,6 +76,7 @@ public final class StepBudget implements WorkMeter.Gauge {
     blobBytesBefore = memory.blobBytes();
     writtenBytes = 0;
     abandoned.clear();
+    checks = 0;
     work.startStep(ofStep);
     nextTick();
   }
@@ -216,6 +220,9 @@ public final class StepBudget implements WorkMeter.Gauge {
 
   @Override
   public void check() {
+    if (allowance.arrivals() > 0) {
+      progress.accept(checks++);
+    }
     checkBytes(0);
   }
 
@@ -279,6 +286,11 @@ public final class StepBudget implements WorkMeter.Gauge {
   /** Sets the condition under which requests with large writes must wait. */
   public void watchDisk(BooleanSupplier isOverfull) {
     diskOverfull = isOverfull;
+  }
+
+  /** Sets the listener for each interval of work in a step with arrivals, counted from 0. */
+  public void onProgress(LongConsumer listener) {
+    progress = listener;
   }
 
   boolean isDiskOverfull() {

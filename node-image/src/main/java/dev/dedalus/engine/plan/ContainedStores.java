@@ -77,4 +77,9 @@ public final class ContainedStores {
         .distinct()
         .toArray();
   }
+
+  /** Returns the number of a rule that derives a store. */
+  public int ruleOf(int store) {
+    return given.errors().firstRuleOf(given.catalog().shape(store).relation());
+  }
 }

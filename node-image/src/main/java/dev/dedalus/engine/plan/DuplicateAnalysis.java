@@ -104,7 +104,7 @@ public final class DuplicateAnalysis {
         && plan.isTransient(store)
         && !plan.isNextTickTransient(store)
         && !plan.isDerived(store)
-        && !Set.of(Relation.FULL, Relation.ABANDONED).contains(catalog.shape(store).relation());
+        && !Relation.SIGNALS.contains(catalog.shape(store).relation());
   }
 
   /** Whether the head contains everything that an item binds. */

@@ -29,6 +29,11 @@ final class ComponentNames {
           ofIntegers(Relation.STOPPING, Relation.Kind.TIMER),
           ofIntegers(Relation.FULL, Relation.Kind.SIGNAL),
           Signature.builtIn(
+              Relation.WORKING,
+              Relation.Kind.SIGNAL,
+              Span.NONE,
+              Signature.column("address", Type.Basic.NODE)),
+          Signature.builtIn(
               Relation.ABANDONED,
               Relation.Kind.SIGNAL,
               Span.NONE,

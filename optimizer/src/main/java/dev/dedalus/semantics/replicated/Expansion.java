@@ -8,11 +8,9 @@ import static dev.dedalus.semantics.replicated.Trees.variable;
 
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.syntax.ParsedProgram;
-import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Generates the ordinary program that replicates a service with {@code lib/raft}, from library
@@ -68,17 +66,15 @@ public final class Expansion {
     GeneratedRules out = GeneratedRules.of(service);
     out.typeAlias(Names.PREFIX + "shard_key", service.keyType());
     RuleCopies commands = new RuleCopies(service, false);
-    List<Rule> copies =
-        Stream.of(commands.views(), commands.rules(), new RuleCopies(service, true).rules())
-            .flatMap(List::stream)
-            .toList();
-    copies.forEach(out::copy);
-    RuleOrigins.generate(service, copies, out);
+    commands.views().forEach(out::copy);
+    commands.rules().forEach(out::copy);
+    new RuleCopies(service, true).rules().forEach(out::copy);
     Term server = variable("r");
     out.derive(raft("server", server), atom(service.component().name(), server));
     RequestRules.generate(service, out);
     ReplyRules.generate(service, out);
     TableRules.generate(service, out);
+    RuleOrigins.generate(service, out);
     declareInputs(service, out);
     includeLibrary(service, out);
     return ExpandedProgram.of(service, survives, out, DURABLE);

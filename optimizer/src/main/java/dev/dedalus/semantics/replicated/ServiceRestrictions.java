@@ -157,9 +157,7 @@ public final class ServiceRestrictions {
           span,
           "names that begin with `" + Names.PREFIX + "` belong to the generated protocol",
           "choose another prefix");
-    } else if (Relation.isReadByRuntime(name)
-        || name.equals(Relation.FULL)
-        || name.equals(Relation.ABANDONED)) {
+    } else if (Relation.isReadByRuntime(name) || Relation.SIGNALS.contains(name)) {
       refuse(span, "`" + name + "` belongs to the generated protocol", "choose another name");
     }
   }
