@@ -68,6 +68,16 @@ public final class LibraryVariant {
     return small(ProgramLibrary.text(library).orElseThrow(), Map.of("f", f, "retention", 1));
   }
 
+  /** The same in any revision, with these parameters. */
+  static Placement small(
+      String library, Map<String, Integer> parameters, LibraryRevision revision) {
+    return check(
+        ProgramLibrary.text(library, revision).orElseThrow(),
+        parameters,
+        Map.of(MACHINE, SMALL_LIMITS),
+        revision);
+  }
+
   /** Any program, with these parameters. */
   public static Placement small(String text, Map<String, Integer> parameters) {
     return check(text, parameters, MACHINE, SMALL_LIMITS);
