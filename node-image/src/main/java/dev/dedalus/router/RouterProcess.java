@@ -115,8 +115,7 @@ final class RouterProcess
     List<ReplyType> replies = ReplyType.of(settings.placement().program(), catalogue);
     this.decoder = new InboundDecoder(relations, replies, this);
 
-    RouterLimits limits =
-        settings.limits().withRouters(Math.max(settings.routers(), settings.router() + 1));
+    RouterLimits limits = settings.effectiveLimits();
     long startNanos = System.nanoTime();
     this.tracker = new RequestTracker(entries, settings.placement(), peers, credit, limits, 0);
     SessionNumbers numbers = new SessionNumbers(settings.router(), settings.routers(), random);

@@ -3,6 +3,7 @@ package dev.dedalus.router;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.router.http.CorsPolicy;
+import dev.dedalus.router.memory.RouterMemory;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.transport.tls.PeerNames;
 
@@ -55,6 +56,13 @@ record RouterSettings(
         origins,
         ClientPortSecurity.none(),
         false);
+  }
+
+  /** Returns the limits, adapted to the number of routers and to TLS. */
+  RouterLimits effectiveLimits() {
+    return limits
+        .withRouters(Math.max(routers, router + 1))
+        .withMemory(new RouterMemory(limits.memory().heapBytes(), security.hasTls()));
   }
 
   /** Returns the process name, such as {@code router-0}. */

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A router with about 200 kB for bodies and 350 kB for unread replies, or ten times as much. */
 @Timeout(30)
@@ -121,6 +123,18 @@ class ClientMemoryIT {
       socket.send(post("silence") + post("largest"));
       assertThrows(SocketException.class, socket::readAll);
       assertEquals(1, router.tracker.memory().unread().evictions().get());
+    }
+  }
+
+  @Test
+  void largeAndDeferredRequestsPassOverTls(@TempDir Path directory) throws IOException {
+    SecuredPort files = new SecuredPort(directory);
+    try (EchoRouter router = new EchoRouter(RouterLimits.standard(), files.load(true, false));
+        RawSocket socket = new RawSocket(files.socket(router.port()))) {
+      String responses =
+          socket.send(post("x".repeat(900_000)) + post("hi").repeat(200)).endOutput().readAll();
+      assertTrue(responses.contains(":\"" + "eHh4".repeat(300_000) + "\"}}"));
+      assertEquals(201, responses.split("HTTP/1.1 200 OK", -1).length - 1);
     }
   }
 

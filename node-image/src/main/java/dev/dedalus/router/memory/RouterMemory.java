@@ -1,7 +1,11 @@
 package dev.dedalus.router.memory;
 
-/** The division of a router's heap among everything that grows with the load, in bytes. */
-public record RouterMemory(long heapBytes) {
+/**
+ * The division of a router's heap among everything that grows with the load, in bytes.
+ *
+ * @param tls whether clients use TLS, which doubles the size of a connection
+ */
+public record RouterMemory(long heapBytes, boolean tls) {
   /** The program, remembered keys and ids, cached tokens, spare requests and frame readers. */
   static final long FIXED_BYTES = 24L << 20;
 
@@ -10,6 +14,11 @@ public record RouterMemory(long heapBytes) {
 
   /** A connection with its session and without buffered data. */
   static final int CONNECTION_BYTES = 6 << 10;
+
+  /** Creates the budget of a router without TLS. */
+  public RouterMemory(long heapBytes) {
+    this(heapBytes, false);
+  }
 
   /** Returns the budget for the heap of this JVM. */
   public static RouterMemory ofProcess() {
@@ -21,24 +30,29 @@ public record RouterMemory(long heapBytes) {
     return share(25) / CONNECTION_BYTES;
   }
 
+  /** With TLS, the connections take a second quarter, which is a third of every pool. */
+  private long pool(int percent) {
+    return tls ? share(percent) / 3 * 2 : share(percent);
+  }
+
   long smallRequestBytes() {
-    return share(12);
+    return pool(12);
   }
 
   long largeRequestBytes() {
-    return share(22);
+    return pool(22);
   }
 
   long bodyBytes() {
-    return share(13);
+    return pool(13);
   }
 
   long fragmentBytes() {
-    return share(6);
+    return pool(6);
   }
 
   long unreadBytes() {
-    return share(22);
+    return pool(22);
   }
 
   /**

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RouterMemoryTest {
   private static final long MIB = 1 << 20;
@@ -19,16 +19,16 @@ class RouterMemoryTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {256, 512, 1024, 16_384})
-  void theLimitsAddUpToLessThanTheHeap(long podMebibytes) {
-    RouterMemory memory = ofPod(podMebibytes);
+  @CsvSource({"256, false", "512, false", "512, true", "1024, true", "16384, false"})
+  void theLimitsAddUpToLessThanTheHeap(long podMebibytes, boolean tls) {
+    RouterMemory memory = new RouterMemory(ofPod(podMebibytes).heapBytes(), tls);
     long pools =
         new MemoryPools(memory, 1).usage().stream().mapToLong(MemoryPools.Usage::bytesMax).sum();
     long lastRequest = FrameLayout.BODY_BYTES_MAX;
     long sum =
         RouterMemory.FIXED_BYTES
             + RouterMemory.CONVERSION_BYTES
-            + memory.connections() * RouterMemory.CONNECTION_BYTES
+            + memory.connections() * RouterMemory.CONNECTION_BYTES * (tls ? 2 : 1)
             + pools
             + lastRequest;
     assertTrue(sum < memory.heapBytes() * 0.93, sum + " of " + memory);
