@@ -325,14 +325,7 @@ final class ClientServer implements AutoCloseable {
       cors.handler().ifPresent(pipeline::addLast);
       pipeline.addLast(
           new HttpConnection(
-              pipeline.channel(),
-              input,
-              memory.unread(),
-              http,
-              cors,
-              authentication,
-              pass,
-              counters));
+              pipeline.channel(), input, memory, http, cors, authentication, pass, counters));
     }
 
     private void binary(ChannelPipeline pipeline) {

@@ -39,7 +39,8 @@ final class RouterMetrics {
     Metric.ROUTER_REQUESTS_REPEATED.count(registry, counters.resent, "cause", "silence");
     Metric.ROUTER_REQUESTS_REPLIED.count(registry, counters.replied);
     Metric.ROUTER_REQUEST_SECONDS.times(registry, counters.waits);
-    Metric.ROUTER_REQUESTS_REFUSED.count(registry, counters.refused);
+    Metric.ROUTER_REQUESTS_REFUSED.count(
+        registry, () -> counters.refused.get() + clients.unparsed.get());
     for (RefusalReason reason : ERRORS) {
       Metric.ROUTER_REQUEST_ERRORS.count(registry, counters.errors(reason), "kind", reason.code());
     }

@@ -137,10 +137,22 @@ public final class JsonValues {
       throw expected(what);
     }
     String text = json.textValue();
-    if (text.codePoints().anyMatch(JsonValues::isHalf)) {
+    if (hasHalf(text)) {
       throw expected(what + ", without half a surrogate pair (\\ud800 to \\udfff alone)");
     }
     return text;
+  }
+
+  private static boolean hasHalf(String text) {
+    int at = 0;
+    while (at < text.length()) {
+      int codePoint = text.codePointAt(at);
+      if (isHalf(codePoint)) {
+        return true;
+      }
+      at += Character.charCount(codePoint);
+    }
+    return false;
   }
 
   /** Such a character alone is none: in UTF-8 it would become a question mark. */

@@ -325,6 +325,7 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
   public void userEventTriggered(ChannelHandlerContext ctx, Object event) throws Exception {
     if (event instanceof ClientFrames.Discarded(long id) && session != null && !ended) {
       requests.counters().binaryRequests.increment();
+      requests.counters().unparsed.increment();
       ended(id, Answer.Refused.NO_MEMORY);
     } else if (event instanceof ClientFrames.Discarded
         || event instanceof ChannelInputShutdownEvent

@@ -4,6 +4,7 @@ import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.router.memory.BufferPool;
 import dev.dedalus.router.memory.ClientOutput;
+import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ClientCounters;
@@ -49,6 +50,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   private final ClientCounters counters;
   private final ArrayDeque<HttpExchange> exchanges = new ArrayDeque<>();
   private final PipelinedInput input;
+  private final MemoryPools memory;
   private final Origin origin;
 
   /** The responses that wait for the response to an earlier request. */
@@ -73,7 +75,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   public HttpConnection(
       Channel channel,
       PipelinedInput input,
-      BufferPool unread,
+      MemoryPools memory,
       HttpApi requests,
       CorsPolicy cors,
       Optional<HttpAuthentication> authentication,
@@ -86,7 +88,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
     this.counters = counters;
     this.input = input;
     this.origin = new Origin(channel.remoteAddress());
-    this.blocked = unread.blockedHolder(() -> ClientOutput.reset(channel));
+    this.memory = memory;
+    this.blocked = memory.unread().blockedHolder(() -> ClientOutput.reset(channel));
     channel
         .closeFuture()
         .addListener(_ -> {
@@ -107,7 +110,10 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
       return;
     }
     counters.httpRequests.increment();
-    if (request.decoderResult().equals(BodyAggregator.DISCARDED)) {
+    if (request.decoderResult().equals(BodyAggregator.DISCARDED)
+        || (request.decoderResult().isSuccess()
+            && !memory.tryParse(request.content().readableBytes()))) {
+      counters.unparsed.increment();
       begin(KeepAlive.of(request)).refuse(Problem.of(Answer.Refused.NO_MEMORY));
       return;
     }

@@ -13,12 +13,19 @@ public final class MemoryPools {
 
   private static final int SMALL_BYTES_MAX = 4096 - PREFIX_BYTES;
 
+  /** A body up to this size is cheap to parse, and may turn out to be a small request. */
+  private static final int CHEAP_BODY_BYTES = 32 * 1024;
+
   private final SharedBytes small;
   private final SharedBytes large;
   private final BufferPool bodies;
   private final BufferPool fragments;
   private final BufferPool unread;
   private final List<Usage> usage;
+  private final long largeBytesMax;
+
+  /** The large bodies that were parsed since the last tick. */
+  private long parsedBytes;
 
   /** The state of a pool, whose use any thread may read as of the last tick. */
   public record Usage(String pool, long bytesMax, SingleWriterCounter bytes) {
@@ -29,6 +36,7 @@ public final class MemoryPools {
 
   public MemoryPools(RouterMemory memory, int shards) {
     small = new SharedBytes(memory.smallRequestBytes(), shards);
+    largeBytesMax = memory.largeRequestBytes();
     large = new SharedBytes(memory.largeRequestBytes(), shards);
     // The oldest bodies are closest to completion. Evicting them could let none complete.
     bodies = new BufferPool(memory.bodyBytes(), BufferPool.Victim.NEWEST);
@@ -46,6 +54,21 @@ public final class MemoryPools {
   /** Returns whether there is space for a request whose encoded fields have this size. */
   public boolean fits(int shard, int fieldBytes) {
     return requests(fieldBytes).hasSpace(shard);
+  }
+
+  /**
+   * Counts a body and returns true if it is worth parsing. Parsing a burst of bodies only to reject
+   * them would keep the router's thread from small requests and from its peers for seconds.
+   */
+  public boolean tryParse(int bodyBytes) {
+    if (bodyBytes <= CHEAP_BODY_BYTES) {
+      return true;
+    }
+    if (Math.max(large.used(), parsedBytes) >= largeBytesMax) {
+      return false;
+    }
+    parsedBytes += bodyBytes;
+    return true;
   }
 
   /** Charges a request. */
@@ -88,6 +111,7 @@ public final class MemoryPools {
 
   /** Advances the clock, and publishes the usage. */
   public void advance(long nowMillis) {
+    parsedBytes = 0;
     bodies.advance(nowMillis);
     fragments.advance(nowMillis);
     unread.advance(nowMillis);

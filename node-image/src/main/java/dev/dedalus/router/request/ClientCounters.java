@@ -19,6 +19,9 @@ public final class ClientCounters {
   /** Requests that exceeded the payload limit. */
   public final SingleWriterCounter tooLarge = new SingleWriterCounter();
 
+  /** Requests rejected for lack of memory before they were parsed. */
+  public final SingleWriterCounter unparsed = new SingleWriterCounter();
+
   /** Connections closed because their client did not read. */
   public final SingleWriterCounter slow = new SingleWriterCounter();
 

@@ -1,6 +1,7 @@
 package dev.dedalus.router.memory;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.frame.FrameLayout;
@@ -44,6 +45,23 @@ class RouterMemoryTest {
     assertEquals(
         List.of(28L, 52L, 31L, 14L, 52L),
         new MemoryPools(ofPod(512), 1).usage().stream().map(use -> use.bytesMax() / MIB).toList());
+  }
+
+  @Test
+  void largeBodiesAreNotParsedBeyondTheirPool() {
+    MemoryPools pools = new MemoryPools(ofPod(512), 1);
+    int parsed = 0;
+    for (int i = 0; i < 500; i++) {
+      parsed += pools.tryParse(1 << 20) ? 1 : 0;
+    }
+    assertEquals(53, parsed);
+    pools.advance(50);
+    assertTrue(pools.tryParse(1 << 20));
+    while (pools.fits(0, 1 << 20)) {
+      pools.acquire(0, 1 << 20);
+    }
+    assertFalse(pools.tryParse(1 << 20));
+    assertTrue(pools.tryParse(1_000));
   }
 
   @Test
