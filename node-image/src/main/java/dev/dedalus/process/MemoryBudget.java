@@ -65,6 +65,11 @@ public record MemoryBudget(long memoryBytes, long heapBytes) {
 
   /** Returns the heap space for all rows and values, including a protocol's log and answers. */
   public long rowBytes() {
+    return rowBytes(heapBytes);
+  }
+
+  /** Returns {@link #rowBytes()} for a heap. */
+  public static long rowBytes(long heapBytes) {
     return heapBytes / 5 * 4;
   }
 
@@ -80,6 +85,11 @@ public record MemoryBudget(long memoryBytes, long heapBytes) {
 
   /** Returns the size of the new values after which a step applies no further request. */
   long stepValueBytes() {
+    return stepValueBytes(heapBytes);
+  }
+
+  /** Returns {@link #stepValueBytes()} for a heap. */
+  public static long stepValueBytes(long heapBytes) {
     return heapBytes / 64;
   }
 

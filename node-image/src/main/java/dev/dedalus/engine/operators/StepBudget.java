@@ -8,6 +8,7 @@ import dev.dedalus.evaluate.StepAllowance;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.WorkMeter;
 import dev.dedalus.evaluate.ir.Catalog;
+import dev.dedalus.process.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,9 +28,6 @@ import org.jspecify.annotations.Nullable;
 public final class StepBudget implements WorkMeter.Gauge {
   /** Deriving a row takes about as long as this many visits. */
   private static final long DERIVATION_WORK = 4;
-
-  /** A step's share is this part of the heap space for rows, which is 1/64 of the heap. */
-  private static final long SHARES = 42;
 
   /** Smaller allocations are only counted afterwards. */
   private static final long RESERVED_BYTES_MIN = 256 << 10;
@@ -181,12 +179,17 @@ public final class StepBudget implements WorkMeter.Gauge {
    * executed.
    */
   boolean hasRoomForRequest(long bytes) {
-    return (memory.processBytes() + bytes) / 6 * 5 <= allowance.heapBytes();
+    return memory.processBytes() + bytes <= MemoryBudget.rowBytes(wholeHeapBytes());
   }
 
   /** Returns the new bytes after which a step is {@link #isFull full}. */
   long shareBytes() {
-    return allowance.heapBytes() / SHARES;
+    return MemoryBudget.stepValueBytes(wholeHeapBytes());
+  }
+
+  /** The allowance is two thirds of the heap. */
+  private long wholeHeapBytes() {
+    return allowance.heapBytes() / 2 * 3;
   }
 
   /** Whether {@code self::full} holds in the next tick. */

@@ -260,6 +260,11 @@ public final class PacedTransport implements Transport {
   }
 
   @Override
+  public void reportWorking() {
+    network.reportWorking();
+  }
+
+  @Override
   public void taken() {
     network.taken();
   }
