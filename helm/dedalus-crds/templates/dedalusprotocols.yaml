@@ -617,7 +617,7 @@ spec:
                   description: The write-ahead log (WAL) and the volumes that hold the durable state.
                   properties:
                     acceptDataLoss:
-                      description: "The IDs of disk losses that you accept, as the status reports them. The node then starts empty, which can lose acknowledged writes. An ID stands for one loss only, so it can stay in the manifest."
+                      description: "The IDs of losses that you accept, as the status reports them. A node that has lost its disk then starts empty, or the servers skip a command that blocks them. Both can lose acknowledged writes. An ID stands for one loss only, so it can stay in the manifest."
                       items:
                         maxLength: 64
                         pattern: "^(?:[a-z0-9]{1,64})$"
@@ -942,6 +942,20 @@ spec:
                   x-kubernetes-validations:
                     - message: "give exactly one of library, inline, configMapRef"
                       rule: "[has(self.library), has(self.inline), has(self.configMapRef)].filter(x, x).size() == 1"
+                requestBudget:
+                  description: Raises the budget beyond which a request to a replicated service fails. The operator applies a change as a rolling update of the nodes.
+                  properties:
+                    mebibytes:
+                      description: "The size of the values that a request may create, in MiB. If omitted, it is 64. The values must also fit in the memory of the pods."
+                      maximum: 1048576.0
+                      minimum: 64.0
+                      type: integer
+                    workMillions:
+                      description: "The work that a request may do, in millions of units. If omitted, it is 10. The work limit of a step rises in proportion."
+                      maximum: 1000000.0
+                      minimum: 10.0
+                      type: integer
+                  type: object
                 restore:
                   description: "Initializes a new protocol from a backup. A Job fetches the backup from object storage, or you send it with `kubectl dedalus restore`. The operator refuses to start on retained volumes that hold other data. A restore requires `spec.durability.mode: Log`."
                   properties:

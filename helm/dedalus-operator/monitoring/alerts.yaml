@@ -62,6 +62,15 @@ groups:
       summary: "{{ $labels.namespace }}/{{ $labels.pod }} has lost its durable state and waits for a decision."
       runbook_url: "docs/operate/troubleshooting.md#pods-are-running-but-not-ready"
 
+  - alert: DedalusNodeStalled
+    # The liveness probe restarts some stuck nodes, which resets the gauge.
+    expr: max by (namespace, protocol, pod) (max_over_time(dedalus_node_stalled[2m])) == 1
+    for: 3m
+    labels: {severity: critical}
+    annotations:
+      summary: "{{ $labels.namespace }}/{{ $labels.pod }} is blocked by a log entry, or stuck in a step."
+      runbook_url: "docs/operate/troubleshooting.md#a-service-is-blocked"
+
   - alert: DedalusQuotaNearlyExceeded
     expr: |
       max by (namespace, protocol, pod, resource) (dedalus_quota_used_bytes / (dedalus_quota_limit_bytes > 0)) > 0.8

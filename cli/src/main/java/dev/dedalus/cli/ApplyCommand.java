@@ -13,6 +13,7 @@ import dev.dedalus.cli.table.PlanTable;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
@@ -92,6 +93,9 @@ final class ApplyCommand implements Callable<Integer> {
     if (!reach.moves() || reach.plan().isEmpty()) {
       throw CommandException.input(
           name + " cannot migrate, because it has no data directory; run it with --data FOLDER");
+    }
+    if (!prepared.get().budget().equals(RequestBudget.STANDARD)) {
+      terminal.errors().println("note: a change of spec.requestBudget needs a new 'dedalus run'");
     }
     try {
       Plan now = PlanFile.read(reach.plan().get());

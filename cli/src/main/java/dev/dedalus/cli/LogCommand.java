@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.health.StorageStatus.Loss;
 import dev.dedalus.admin.s3.S3Url;
+import dev.dedalus.cli.local.StartRecords;
 import dev.dedalus.cli.running.BackupSource;
 import dev.dedalus.cli.running.BackupTarget;
 import dev.dedalus.cli.running.DataDirectory;
@@ -26,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -80,6 +82,14 @@ final class LogCommand implements Callable<Integer> {
   private String location = "";
 
   @Option(
+      names = "--command",
+      paramLabel = "ID",
+      description =
+          "With accept-loss and a data directory, skip the command that blocks the service."
+              + " 'dedalus status' prints the ID.")
+  private Optional<String> command = Optional.empty();
+
+  @Option(
       names = "--output",
       paramLabel = "FORMAT",
       description = "Output format: text (default) or json.")
@@ -91,6 +101,9 @@ final class LogCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
+    if (command.isPresent()) {
+      return skipCommand(command.get());
+    }
     if (action == Action.ACCEPT_LOSS) {
       return acceptLoss(Path.of(location));
     }
@@ -107,6 +120,29 @@ final class LogCommand implements Callable<Integer> {
     } catch (IOException e) {
       throw CommandException.input(Causes.describe(e));
     }
+  }
+
+  private int skipCommand(String lossId) throws CommandException {
+    if (action != Action.ACCEPT_LOSS || !Loss.isId(lossId)) {
+      throw CommandException.usage(
+          "--command needs accept-loss, and the ID that the status of a blocked service gives");
+    }
+    StartRecords records = new StartRecords(new DataDirectory(Path.of(location)).nodes());
+    if (!records.exist()) {
+      throw CommandException.input(location + " is not a data directory of 'dedalus run --data'");
+    }
+    try {
+      records.accept(lossId);
+    } catch (IOException e) {
+      throw CommandException.failed(
+          "cannot accept the loss in " + location + ": " + Causes.describe(e));
+    }
+    terminal.print(
+        switch (output) {
+          case text -> "accepted loss " + lossId + "; the servers skip the command with this ID\n";
+          case json -> JsonNodeFactory.instance.objectNode().put("lossId", lossId) + "\n";
+        });
+    return ExitStatus.DONE;
   }
 
   private int acceptLoss(Path folder) throws CommandException {

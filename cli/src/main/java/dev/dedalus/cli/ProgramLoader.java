@@ -10,8 +10,10 @@ import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.crds.BudgetSettings;
 import dev.dedalus.crds.DedalusProtocol;
 import dev.dedalus.crds.manifest.Manifest;
+import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
@@ -46,6 +48,10 @@ final class ProgramLoader {
       boolean isEnough,
       Optional<List<Advice>> advice,
       Optional<DedalusProtocol> manifest) {
+    RequestBudget budget() {
+      return manifest.map(one -> BudgetSettings.of(one.spec())).orElse(RequestBudget.STANDARD);
+    }
+
     /** The origins whose web pages may send requests. */
     List<String> origins() {
       return manifest.map(one -> one.spec().access().allowedOrigins()).orElse(List.of());

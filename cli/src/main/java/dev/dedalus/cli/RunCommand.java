@@ -226,7 +226,8 @@ final class RunCommand implements Callable<Integer> {
     try (RunningProtocols.Claim claim = running.claim(name);
         PageOption.ServedPage served = page.open(name, prepared.plan(), running);
         MigratableProtocol protocol =
-            new MigratableProtocol(prepared.plan(), first, access, folder, terminal, signal)) {
+            new MigratableProtocol(
+                prepared.plan(), first, access, prepared.budget(), folder, terminal, signal)) {
       claim.publish(protocol.reach());
       int status =
           load.isPresent()

@@ -49,8 +49,9 @@ public record Durability(
         @Default("Retain")
         WhenDeleted whenDeleted,
     @JsonPropertyDescription(
-            "The IDs of disk losses that you accept, as the status reports them. The node"
-                + " then starts empty, which can lose acknowledged writes. An ID stands for one"
+            "The IDs of losses that you accept, as the status reports them. A node that has lost"
+                + " its disk then starts empty, or the servers skip a command that blocks them."
+                + " Both can lose acknowledged writes. An ID stands for one"
                 + " loss only, so it can stay in the manifest.")
         @Size(max = 64)
         List<@Size(max = 64) @Pattern("[a-z0-9]{1,64}") String> acceptDataLoss) {

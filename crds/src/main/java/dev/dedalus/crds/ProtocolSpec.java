@@ -72,7 +72,7 @@ public record ProtocolSpec(
         @Nullable ScheduledBackup backup,
     @JsonPropertyDescription("How clients reach the protocol: the Service, the routers and CORS.")
         Access access,
-    // The next five have no default in the schema. The API server would add a default to every
+    // The next six have no default in the schema. The API server would add a default to every
     // resource, and an operator that predates the field would then reject the spec.
     @JsonPropertyDescription(
             "Mutual TLS between the pods. If omitted, it is enabled, with a CA that the operator"
@@ -95,6 +95,10 @@ public record ProtocolSpec(
             "The level and the format of the logs of nodes and routers. The operator applies a"
                 + " change as a rolling update.")
         @Nullable Logging logging,
+    @JsonPropertyDescription(
+            "Raises the budget beyond which a request to a replicated service fails. The operator"
+                + " applies a change as a rolling update of the nodes.")
+        @Nullable BudgetSettings requestBudget,
     @JsonPropertyDescription(
             "The settings of all pods, including routers. `spec.access.routers` and"
                 + " `spec.components` take precedence over them. The operator applies a change as"

@@ -51,7 +51,7 @@ enum ProductModule {
       "engine",
       "router.memory",
       "router.pacing",
-      "cutover timer node.flow transfer router.request router.access",
+      "cutover progress timer node.flow transfer router.request router.access",
       "router.http router.binary router.succession",
       "node router",
       "replicas training"),

@@ -12,12 +12,15 @@ import dev.dedalus.engine.storage.Table;
 import dev.dedalus.evaluate.StepRules;
 import dev.dedalus.evaluate.ir.Catalog;
 import dev.dedalus.evaluate.ir.Catalog.Role;
+import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.value.Row;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the contents of a node's stores between steps, for metrics, tools and tests. */
 public record StoreInspector(StepRules given, Catalog catalog, NodeStores stores, LeafCodec codec) {
@@ -106,8 +109,18 @@ public record StoreInspector(StepRules given, Catalog catalog, NodeStores stores
         || !rows(relation).isEmpty();
   }
 
+  /** Decodes only selected rows of a relation whose first column is an integer. */
+  public List<Row> rowsOf(String relation, LongPredicate firstColumn) {
+    String top = GeneratedNames.top(relation);
+    return rows(catalog.known(top) == null ? relation : top, firstColumn);
+  }
+
   /** The rows of a relation. */
   List<Row> rows(String relation) {
+    return rows(relation, null);
+  }
+
+  private List<Row> rows(String relation, @Nullable LongPredicate first) {
     Integer store = catalog.known(relation);
     if (store == null) {
       return given.constants().getOrDefault(relation, List.of());
@@ -116,6 +129,9 @@ public record StoreInspector(StepRules given, Catalog catalog, NodeStores stores
     RowLayout columns = stores.columns(store);
     Table table = stores.table(store);
     for (int row : table.rows()) {
+      if (first != null && !first.test(table.page(row)[table.offset(row)])) {
+        continue;
+      }
       if (!(stores.owner(store) instanceof CountedRelation counted)
           || counted.states.has(row, RowStates.PRESENT)) {
         rows.add(codec.row(columns, 0, columns.types().size(), table.page(row), table.offset(row)));
@@ -127,6 +143,9 @@ public record StoreInspector(StepRules given, Catalog catalog, NodeStores stores
           store,
           smallSet -> {
             for (int row = 0; row < smallSet.top; row++) {
+              if (first != null && !first.test(smallSet.page(row)[smallSet.offset(row)])) {
+                continue;
+              }
               rows.add(
                   codec.row(
                       columns,

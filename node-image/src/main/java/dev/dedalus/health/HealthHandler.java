@@ -1,5 +1,6 @@
 package dev.dedalus.health;
 
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.health.TlsStatus;
 import io.netty.buffer.ByteBufUtil;
@@ -29,6 +30,7 @@ final class HealthHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
   private final Supplier<Optional<String>> waitsFor;
   private final Supplier<Optional<StorageStatus>> storage;
   private final Supplier<TlsStatus> tls;
+  private final Supplier<ProgressStatus> progress;
   private final Supplier<String> metrics;
 
   HealthHandler(
@@ -36,8 +38,10 @@ final class HealthHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
       Supplier<Optional<String>> waitsFor,
       Supplier<Optional<StorageStatus>> storage,
       Supplier<TlsStatus> tls,
+      Supplier<ProgressStatus> progress,
       Supplier<String> metrics) {
     this.tls = tls;
+    this.progress = progress;
     this.storage = storage;
     this.alive = alive;
     this.waitsFor = waitsFor;
@@ -85,6 +89,8 @@ final class HealthHandler extends SimpleChannelInboundHandler<FullHttpRequest> {
               .orElseGet(() ->
                   text(context, HttpResponseStatus.NOT_FOUND, TEXT, "this process has no WAL\n"));
       case TlsStatus.PATH -> text(context, HttpResponseStatus.OK, JSON, tls.get().toJson() + "\n");
+      case ProgressStatus.PATH ->
+          text(context, HttpResponseStatus.OK, JSON, progress.get().toJson() + "\n");
       case "/metrics" -> text(context, HttpResponseStatus.OK, PROMETHEUS, metrics.get());
       default ->
           text(context, HttpResponseStatus.NOT_FOUND, TEXT, "/healthz, /readyz or /metrics\n");

@@ -1,5 +1,6 @@
 package dev.dedalus.health;
 
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.process.ListenAddress;
@@ -27,9 +28,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * {@code GET /healthz}, {@code /readyz}, {@code /storage}, {@code /tls} and {@code /metrics} on a
- * port of their own, which never uses TLS. Requests of more than 8 KiB are refused; a connection
- * that sends nothing for 30 s is closed.
+ * {@code GET /healthz}, {@code /readyz}, {@code /storage}, {@code /tls}, {@code /progress} and
+ * {@code /metrics} on a port of their own, which never uses TLS. Requests of more than 8 KiB are
+ * refused; a connection that sends nothing for 30 s is closed.
  */
 public final class HealthServer implements AutoCloseable {
   private static final int REQUEST_BYTES_MAX = 8 * 1024;
@@ -51,6 +52,7 @@ public final class HealthServer implements AutoCloseable {
    *     empty: it answers 200
    * @param storage the state of the node's disk; if it is empty, {@code /storage} answers 404
    * @param tls what {@code /tls} answers
+   * @param progress what {@code /progress} answers
    * @param metrics what {@code /metrics} answers
    * @throws IOException if the port is in use
    */
@@ -61,6 +63,7 @@ public final class HealthServer implements AutoCloseable {
       Supplier<Optional<String>> waitsFor,
       Supplier<Optional<StorageStatus>> storage,
       Supplier<TlsStatus> tls,
+      Supplier<ProgressStatus> progress,
       Supplier<String> metrics)
       throws IOException {
     ServerBootstrap bootstrap =
@@ -76,7 +79,8 @@ public final class HealthServer implements AutoCloseable {
                         .addLast(new ReadTimeoutHandler(IDLE_SECONDS_MAX, TimeUnit.SECONDS))
                         .addLast(new HttpServerCodec())
                         .addLast(new HttpObjectAggregator(REQUEST_BYTES_MAX))
-                        .addLast(new HealthHandler(alive, waitsFor, storage, tls, metrics));
+                        .addLast(
+                            new HealthHandler(alive, waitsFor, storage, tls, progress, metrics));
                   }
                 });
     var bound = bootstrap.bind(ListenAddress.INTERNAL.withPort(port)).awaitUninterruptibly();

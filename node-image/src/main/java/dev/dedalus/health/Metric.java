@@ -200,6 +200,11 @@ public enum Metric {
       GAUGE,
       "dedalus.node.ready",
       "1 while the node is ready, and 0 while a restarted node is catching up"),
+  NODE_STALLED(
+      NODE,
+      GAUGE,
+      "dedalus.node.stalled",
+      "1 while a step does not end, or a log entry can be neither applied nor skipped"),
   STORAGE_LOST(
       NODE,
       GAUGE,

@@ -14,12 +14,14 @@ import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
 import dev.dedalus.wal.DurableRowSink;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongPredicate;
 
 /**
  * Executes compiled rules, reading messages from the network's buffers and writing to them
@@ -120,6 +122,11 @@ final class CompiledExecutor implements RuleExecutor {
   @Override
   public OptionalLong peakStateBytes() {
     return OptionalLong.of(steps.peakStateBytes());
+  }
+
+  @Override
+  public List<Row> rowsOf(String name, LongPredicate firstColumn) {
+    return steps.contents().rowsOf(name, firstColumn);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.health.HealthServer;
 import dev.dedalus.health.Log;
@@ -42,7 +43,17 @@ final class HealthPort implements AutoCloseable {
       BooleanSupplier alive,
       Supplier<Optional<String>> waitsFor,
       Supplier<Optional<StorageStatus>> storage,
-      Supplier<String> metrics) {}
+      Supplier<ProgressStatus> progress,
+      Supplier<String> metrics) {
+    /** The answers of a phase in which no step runs. */
+    Answers(
+        BooleanSupplier alive,
+        Supplier<Optional<String>> waitsFor,
+        Supplier<Optional<StorageStatus>> storage,
+        Supplier<String> metrics) {
+      this(alive, waitsFor, storage, () -> ProgressStatus.RUNNING, metrics);
+    }
+  }
 
   /** Prepares a port, or any free port for 0, without listening yet. */
   HealthPort(int port, Optional<PeerTls> tls) {
@@ -66,6 +77,7 @@ final class HealthPort implements AutoCloseable {
               () -> answers.waitsFor().get(),
               () -> answers.storage().get(),
               () -> PeerTls.nodeStatus(tls),
+              () -> answers.progress().get(),
               () -> answers.metrics().get());
     }
     return server.port();
@@ -76,10 +88,14 @@ final class HealthPort implements AutoCloseable {
     answers = STARTING;
   }
 
-  /** Runs a watchdog on the port's thread until the result is cancelled, and logs its finding. */
-  Future<?> watch(ThreadWatchdog watchdog, Thread watched, Log log) {
+  /**
+   * Runs a watchdog and a further check on the port's thread until the result is cancelled, and
+   * logs its finding.
+   */
+  Future<?> watch(ThreadWatchdog watchdog, Thread watched, Runnable checkStep, Log log) {
     return group.scheduleWithFixedDelay(
         () -> {
+          checkStep.run();
           if (watchdog.check()) {
             log.warn(stuck(watched));
           }

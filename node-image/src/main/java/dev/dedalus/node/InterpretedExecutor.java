@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 
 /** Executes rules with the reference interpreter. */
 final class InterpretedExecutor implements RuleExecutor {
@@ -62,6 +63,14 @@ final class InterpretedExecutor implements RuleExecutor {
   @Override
   public RowTimers timers() {
     return timers;
+  }
+
+  @Override
+  public List<Row> rowsOf(String name, LongPredicate firstColumn) {
+    return state.rows(name).stream()
+        .filter(
+            row -> row.get(0) instanceof Value.IntValue first && firstColumn.test(first.value()))
+        .toList();
   }
 
   @Override

@@ -12,6 +12,7 @@ import dev.dedalus.health.ThreadWatchdog;
 import dev.dedalus.node.flow.ArrivalThrottle;
 import dev.dedalus.node.flow.PacedTransport;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.progress.ProgressMonitor;
 import dev.dedalus.storage.NodeStorage;
 import dev.dedalus.storage.StorageGuard;
 import dev.dedalus.storage.StorageRole;
@@ -82,7 +83,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
   private final ShardBackoffs shardBackoffs = new ShardBackoffs();
 
   /** Null while a new incarnation loads its state, so that the heap never holds the state twice. */
-  private @Nullable StepLoop stepLoop;
+  private volatile @Nullable StepLoop stepLoop;
 
   /** Present while the incarnation that follows a failed step begins. */
   private Optional<Shard> failedShard = Optional.empty();
@@ -92,6 +93,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
   private final StorageGuard guard;
   private final RecoveryProgress recovery;
   private final NodeRepair repair;
+  private final ProgressMonitor progress;
   private boolean running;
   private boolean passPlanned;
   private boolean publishPlanned;
@@ -127,6 +129,8 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     arriving = new InboundRowSink(relations, throughGate, this::planPass);
     readiness = new NodeReadiness(settings.placement(), settings.node(), Clock.SYSTEM);
     repair = new NodeRepair(settings, kept, guard, network, loop, this::stepLoop, log);
+    progress = new ProgressMonitor(settings.placement(), settings.node(), System.getenv(), log);
+    Metric.NODE_STALLED.gauge(registry, () -> progress.status().problem().isPresent() ? 1 : 0);
     Metric.NODE_READY.gauge(registry, () -> waitsFor().isEmpty() ? 1 : 0);
     readiness.register(registry);
     recovery = new RecoveryProgress(settings, guard, network, readiness, barrier);
@@ -153,8 +157,11 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
                     watchdog::isAlive,
                     () -> fence().waitsFor().or(barrier::waitsFor).or(this::waitsFor),
                     () -> guard.status().map(status -> status.withQuotaExceeded(quota.exceeded())),
+                    progress::status,
                     registry::scrape));
-    watching = host.health().watch(watchdog, thread, log);
+    Runnable checkStep =
+        () -> Optional.ofNullable(stepLoop).ifPresent(on -> on.checkStep(progress));
+    watching = host.health().watch(watchdog, thread, checkStep, log);
     network.listen();
     network.setLoading(false);
   }
@@ -190,7 +197,8 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
   }
 
   private Optional<String> waitsFor() {
-    return recovery.waitsFor(readiness.waitsFor().or(repair::waitsFor));
+    return recovery.waitsFor(
+        progress.status().problem().or(readiness::waitsFor).or(repair::waitsFor));
   }
 
   private StepLoop stepLoop() {
@@ -378,6 +386,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
       recover(reason);
       return;
     }
+    stepLoop().checkLogs(progress);
     recovery.update();
     throttle.update();
     planTimer();
@@ -390,6 +399,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
    */
   private void recover(RuntimeException reason) {
     Shard shard = new Shard(stepLoop().failedShard(), settings.shards().count());
+    progress.failed(shard.index(), Causes.describe(reason));
     counters.stepFailures.increment();
     counters.of(shard).stepFailures.increment();
     String step = shard.count() == 1 ? "a step" : "a step of shard " + shard.index();
@@ -444,6 +454,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
               () -> {
                 publishPlanned = false;
                 stepLoop().publish();
+
                 network.reportPosition();
                 quota.measure(stepLoop());
                 barrier.rest();

@@ -13,6 +13,7 @@ import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.timer.Clock;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
 import dev.dedalus.wal.DurableRowSink;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.BitSet;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -231,6 +233,11 @@ final class NodeReadiness {
     @Override
     public OptionalLong peakStateBytes() {
       return executor.peakStateBytes();
+    }
+
+    @Override
+    public List<Row> rowsOf(String name, LongPredicate firstColumn) {
+      return executor.rowsOf(name, firstColumn);
     }
 
     @Override

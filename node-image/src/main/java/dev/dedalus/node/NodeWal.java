@@ -381,6 +381,11 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
       return CompletableFuture.failedFuture(
           new IOException("it is recovering from a lost disk; try again when it is ready"));
     }
+    return pauseEvenIfRecovering(rows);
+  }
+
+  @Override
+  public CompletableFuture<Copy> pauseEvenIfRecovering(Extent rows) {
     CompletableFuture<Copy> copy = new CompletableFuture<>();
     loop.execute(() -> {
       standing = true;

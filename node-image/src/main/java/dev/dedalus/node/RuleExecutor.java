@@ -8,11 +8,13 @@ import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
 import dev.dedalus.wal.DurableRowSink;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongPredicate;
 
 /** Executes the rules of a node, one step after another. */
 interface RuleExecutor {
@@ -77,6 +79,11 @@ interface RuleExecutor {
   /** Returns the most heap space that the state needs, or empty if the executor cannot count it. */
   default OptionalLong peakStateBytes() {
     return OptionalLong.empty();
+  }
+
+  /** Returns selected rows of a relation whose first column is an integer. */
+  default List<Row> rowsOf(String name, LongPredicate firstColumn) {
+    return List.of();
   }
 
   /** Returns the size of a table of stored answers. */

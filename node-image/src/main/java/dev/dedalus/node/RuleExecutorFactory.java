@@ -1,6 +1,7 @@
 package dev.dedalus.node;
 
 import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.admin.health.BudgetVariables;
 import dev.dedalus.engine.CompiledNode;
 import dev.dedalus.engine.PartCompiler;
 import dev.dedalus.engine.io.LoggedRelation;
@@ -9,6 +10,7 @@ import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.engine.plan.NotCompiledException;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.StepFunction;
+import dev.dedalus.evaluate.StepLimits;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
@@ -169,6 +171,7 @@ final class RuleExecutorFactory {
         FunctionRegistry.INSTALLED.reportingTo(failure ->
             failures.log("function", "the step continues, although " + failure.getMessage()));
     return StepSettings.STANDARD
+        .withLimits(StepLimits.STANDARD.withRequestBudget(BudgetVariables.read(System.getenv())))
         .withFunctions(functions)
         .withIncarnation(life.startMillis())
         .withRecovering(recovering)

@@ -5,6 +5,7 @@ import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.node.RuleExecutor.Stepped;
 import dev.dedalus.node.flow.ValueBytes;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.progress.ShardState;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.timer.Clock;
 import dev.dedalus.timer.Timers;
@@ -16,12 +17,13 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongPredicate;
 
 /**
  * Runs the steps of one shard during one incarnation. It owns the shard's rule executor, its timers
  * and its queue of arrivals. An unsharded node has one stepper. Used by one thread.
  */
-final class ShardStepper {
+final class ShardStepper implements ShardState {
   private final RuleExecutor executor;
   private final Clock clock;
   private final Timers timers;
@@ -34,6 +36,8 @@ final class ShardStepper {
   private final StepSize size;
   private long waitingBytes;
   private boolean started;
+  private volatile boolean isStepping;
+  private Optional<String> abandonment = Optional.empty();
   private boolean stopAnnounced;
 
   /** The earliest deadline of all timers, cached so that an idle shard costs a pass very little. */
@@ -77,8 +81,32 @@ final class ShardStepper {
     return gate;
   }
 
-  /** Queues an arrival for the next step. */
-  void arrived(Fact fact) {
+  @Override
+  public List<Row> rowsOf(String name, LongPredicate firstColumn) {
+    return executor.rowsOf(name, firstColumn);
+  }
+
+  /** Returns the rule that a step is in; empty between steps. Any thread may call this. */
+  Optional<String> runningRule() {
+    return isStepping
+        ? Optional.of(executor.runningRule().orElse("an unknown rule"))
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<String> takeAbandonment() {
+    Optional<String> taken = abandonment;
+    abandonment = Optional.empty();
+    return taken;
+  }
+
+  @Override
+  public boolean holds(String relation) {
+    return executor.holds(relation);
+  }
+
+  @Override
+  public void arrived(Fact fact) {
     waiting.add(fact);
     waitingBytes += ValueBytes.of(fact.row());
   }
@@ -211,10 +239,12 @@ final class ShardStepper {
     long before = clock.nanos();
     int taken = limit == 0 ? 0 : arrivals.size() + executor.waitingWithin(StepSize.BYTES);
     int most = Math.min(limit, taken);
+    isStepping = true;
     Stepped stepped =
         executor.readsClock() && started && taken > 0
             ? executor.step(clock.read().addedTo(arrivals), batch, most + 1)
             : executor.step(arrivals, batch, most);
+    isStepping = false;
     started = true;
     long after = clock.nanos();
     keyedTimers.begin(after);
@@ -222,6 +252,9 @@ final class ShardStepper {
     size.took(taken, after - before, targetNanos, stepped.counts().rows());
     counters.stepNanos.add(after - before);
     counters.steps.increment();
+    if (!stepped.counts().abandoned().isEmpty()) {
+      abandonment = Optional.of(stepped.counts().abandoned().getLast().detail());
+    }
     stepped.counts().abandoned().forEach(counters.abandoned::report);
     counters.ticks.add(stepped.counts().ticks());
     counters.rowsDerived.add(stepped.counts().rows());

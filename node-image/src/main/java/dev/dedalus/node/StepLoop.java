@@ -5,6 +5,7 @@ import dev.dedalus.node.flow.ArrivalThrottle;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.process.MemoryBudget;
+import dev.dedalus.progress.ProgressMonitor;
 import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.timer.Clock;
@@ -16,6 +17,7 @@ import dev.dedalus.value.Fact;
 import dev.dedalus.wal.DurableRowSink;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +48,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
   private int turn;
 
   private boolean started;
+
   private boolean stopped;
 
   /**
@@ -210,6 +213,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
       turn = turn + 1 == shards.length ? 0 : turn + 1;
     }
     started = shards[0].hasStarted();
+
     return endPass(now) || left > 0;
   }
 
@@ -256,6 +260,22 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
   /** Returns the shard whose step has failed, after {@link #pass} has thrown an exception. */
   int failedShard() {
     return firstShard + turn;
+  }
+
+  /** Shows the logs of all shards to a monitor, once they have run their first steps. */
+  void checkLogs(ProgressMonitor monitor) {
+    // The clock of the steps leaves out the pauses after failures.
+    long now = Clock.SYSTEM.nanos();
+    if (started && monitor.isDue(now)) {
+      monitor.checkLogs(index -> shards[index - firstShard], now);
+    }
+  }
+
+  /** Shows the running step, if any, to a monitor. Any thread may call this. */
+  void checkStep(ProgressMonitor monitor) {
+    monitor.checkStep(
+        counters.steps.get(),
+        Arrays.stream(shards).flatMap(shard -> shard.runningRule().stream()).findFirst());
   }
 
   /** Pauses one shard; see {@link ShardStepper#pauseUntil}. */

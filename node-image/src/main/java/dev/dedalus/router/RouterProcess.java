@@ -1,5 +1,6 @@
 package dev.dedalus.router;
 
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
@@ -168,6 +169,7 @@ final class RouterProcess
         () -> waitsFor,
         Optional::empty,
         () -> new TlsStatus(peerTls.map(PeerTls::status), settings.security().status()),
+        () -> ProgressStatus.RUNNING,
         registry::scrape);
   }
 

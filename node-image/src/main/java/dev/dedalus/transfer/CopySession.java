@@ -121,7 +121,8 @@ final class CopySession implements OfferedFile {
   private void cut(PausableNode.Extent extent, Optional<CopyReporter> reporter) throws IOException {
     withdraw();
     connection.setReadTimeout(PAUSE_MILLIS_MAX);
-    CompletableFuture<PausableNode.Copy> paused = node.pause(extent);
+    CompletableFuture<PausableNode.Copy> paused =
+        watch.judgesEmptyServers() ? node.pauseEvenIfRecovering(extent) : node.pause(extent);
     CompletableFuture<Disk.DiskFile> file = paused.thenCompose(PausableNode.Copy::file);
     try {
       Optional<String> unready;

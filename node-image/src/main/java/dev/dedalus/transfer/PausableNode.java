@@ -29,6 +29,11 @@ public interface PausableNode {
    */
   CompletableFuture<Copy> pause(Extent extent);
 
+  /** Like {@link #pause}, but does not refuse while the node recovers from a lost disk. */
+  default CompletableFuture<Copy> pauseEvenIfRecovering(Extent extent) {
+    return pause(extent);
+  }
+
   /** Returns why the node is not ready, as a phrase that follows its name; empty if it is ready. */
   default Optional<String> unready() {
     return Optional.of("does not report its readiness");
@@ -41,6 +46,11 @@ public interface PausableNode {
       @Override
       public CompletableFuture<Copy> pause(Extent extent) {
         return node.pause(extent);
+      }
+
+      @Override
+      public CompletableFuture<Copy> pauseEvenIfRecovering(Extent extent) {
+        return node.pauseEvenIfRecovering(extent);
       }
 
       @Override

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.health.MetricsText;
 import dev.dedalus.admin.health.ProcessHealth;
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.Readiness;
 import dev.dedalus.admin.health.TlsStatus;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -50,6 +51,7 @@ class HealthServerIT {
             waitsFor::get,
             Optional::empty,
             () -> TlsStatus.OFF,
+            () -> ProgressStatus.RUNNING,
             registry::scrape);
   }
 
@@ -140,6 +142,7 @@ class HealthServerIT {
                     waitsFor::get,
                     Optional::empty,
                     () -> TlsStatus.OFF,
+                    () -> ProgressStatus.RUNNING,
                     registry::scrape));
     String sentence = String.valueOf(used.getMessage());
     assertTrue(sentence.startsWith("cannot listen on port " + server.port() + ": "), sentence);

@@ -47,14 +47,15 @@ record Observation(
     List<Pod> pods = Fetch.pods(client, id);
     boolean isAutoscaled =
         protocol.getSpec() != null && protocol.getSpec().path("goals").has("autoscale");
+    PodAnswers answers = poller.answers(id, pods);
     return new Observation(
-        Fetch.withProblems(fetched, pods, client),
+        ProgressProblems.addTo(Fetch.withProblems(fetched, pods, client), pods, answers),
         Orphan.find(fetched, context),
         configMaps,
         ObservedVolumes.read(context, fetched),
         stoppedRouters,
         pods,
-        poller.answers(id, pods),
+        answers,
         isAutoscaled
             ? poller.metrics(id, PodPoller.Reader.AUTOSCALER, Autoscaler.EVERY)
             : Optional.empty());

@@ -8,9 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.cutover.CutoverAttempt.Journal;
 import dev.dedalus.admin.cutover.Timeline;
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.CutoverStatus;
 import dev.dedalus.crds.status.ProtocolStatus;
+import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.migrate.Fencing;
@@ -189,6 +191,59 @@ class FencedCutoverIT {
 
     hosts.await("the end of the fences", () -> calls.contains("lift 1"));
     assertEquals(List.of(old), recordedPlans());
+  }
+
+  @Test
+  @Tag("slow-operator")
+  void blockedNodesAreReportedAndCanMigrate() {
+
+    List<String> nodes =
+        hosts.pods().stream()
+            .filter(pod -> !SimulatedHosts.isRouter(pod))
+            .map(SimulatedHosts::name)
+            .toList();
+    for (String node : nodes) {
+      fixture.progress.put(
+          node,
+          new ProgressStatus(
+              ProgressStatus.State.BLOCKED,
+              "is blocked",
+              Optional.of("a view failed").filter(_ -> node.equals(nodes.getLast())),
+              Optional.empty()));
+      hosts.failReadiness(node);
+    }
+    String expected = nodes.getLast() + " is blocked. The error was: a view failed";
+    hosts.await(
+        "the cause",
+        () ->
+            status()
+                .trueCondition(ConditionType.Stalled)
+                .filter(one -> one.message().equals(expected))
+                .isPresent());
+    assertEquals(
+        expected, fixture.await(NAME, ConditionType.Degraded, Reason.ServiceBlocked).message());
+
+    fixture.apply(NAME, STORE.formatted(9));
+    awaitNewPlan();
+  }
+
+  @Test
+  @Tag("slow-operator")
+  void aStuckStepAndAnImageWithoutBudgetsAreReported() {
+    String node = "store-replica-0-0";
+    fixture.progress.put(node, ProgressStatus.of(ProgressStatus.State.UNSUPPORTED, ""));
+    fixture.apply(NAME, STORE.formatted(7) + "requestBudget: {workMillions: 10}");
+    assertTrue(
+        fixture
+            .await(NAME, ConditionType.Degraded, Reason.BudgetNeedsNewerImage)
+            .message()
+            .startsWith(node));
+
+    fixture.progress.put(node, ProgressStatus.of(ProgressStatus.State.STUCK, "is in r1"));
+    hosts.failReadiness(node);
+    assertEquals(
+        node + " is in r1",
+        fixture.await(NAME, ConditionType.Degraded, Reason.StepStuck).message());
   }
 
   private List<String> recordedPlans() {

@@ -3,6 +3,7 @@ package dev.dedalus.operator;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.crds.resource.PlanResource;
@@ -126,6 +127,9 @@ final class OperatorFixture implements AutoCloseable {
   /** What nodes report about their disks, by pod. A pod without an entry does not answer. */
   final Map<String, StorageStatus> disks = new ConcurrentHashMap<>();
 
+  /** What the nodes report about their progress, by the name of the pod. */
+  final Map<String, ProgressStatus> progress = new ConcurrentHashMap<>();
+
   /** What pods report about their TLS. By default, none answers. */
   volatile Function<Pod, TlsStatus.Answer> tlsProbe = _ -> new TlsStatus.Silent();
 
@@ -233,7 +237,10 @@ final class OperatorFixture implements AutoCloseable {
     PodPoller poller =
         new PodPoller(
             protocol -> Fetch.pods(mine.client(), protocol),
-            new ScriptedProbe(pod -> tlsProbe.apply(pod), this::disk),
+            new ScriptedProbe(
+                pod -> tlsProbe.apply(pod),
+                this::disk,
+                pod -> Optional.ofNullable(progress.get(pod.getMetadata().getName()))),
             workers,
             InstantSource.system());
     Metrics metrics =

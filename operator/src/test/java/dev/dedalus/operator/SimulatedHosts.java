@@ -61,6 +61,7 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
   private final Semaphore changes = new Semaphore(0);
   private final Set<Stage> reached = ConcurrentHashMap.newKeySet();
   private final Set<String> lost = ConcurrentHashMap.newKeySet();
+  private final Set<String> unready = ConcurrentHashMap.newKeySet();
   private final Set<String> pinned = ConcurrentHashMap.newKeySet();
   private final Set<String> released = ConcurrentHashMap.newKeySet();
   private final Set<String> finalCopies = ConcurrentHashMap.newKeySet();
@@ -115,6 +116,11 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
     await(
         "the loss of " + pod,
         () -> pods().stream().noneMatch(one -> name(one).equals(pod) && isReady(one)));
+  }
+
+  /** Lets a pod keep running without being ready. */
+  void failReadiness(String pod) {
+    unready.add(pod);
   }
 
   /** Brings all hosts back, and lets their pods terminate. */
@@ -199,7 +205,7 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
     boolean waits =
         pod.getSpec().getContainers().getFirst().getArgs().contains("--restore")
             && (!isRunning(move(pod)) || holds(Stage.RESUMING));
-    boolean ready = !isLost && !waits;
+    boolean ready = !isLost && !waits && !unready.contains(name(pod));
     // The pod garbage collector marks a terminating pod without a host as Failed, and leaves it
     // ready.
     if ((runs || isReady(pod)) ? isReady(pod) == ready : !mayStart) {

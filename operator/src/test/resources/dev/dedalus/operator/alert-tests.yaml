@@ -84,6 +84,16 @@ tests:
     expr: count by (protocol) (ALERTS{alertname="DedalusDiskLost", alertstate="firing"})
     exp_samples: [{labels: '{protocol="bad"}', value: 1}]
 
+- name: stalled
+  interval: 1m
+  input_series:
+  - {series: 'dedalus_node_stalled{namespace="shop", protocol="bad"}', values: 1+0x60}
+  - {series: 'dedalus_node_stalled{namespace="shop", protocol="good"}', values: 0 1 0+0x60}
+  promql_expr_test:
+  - eval_time: 4m
+    expr: count by (protocol) (ALERTS{alertname="DedalusNodeStalled", alertstate="firing"})
+    exp_samples: [{labels: '{protocol="bad"}', value: 1}]
+
 - name: quota
   interval: 1m
   input_series:

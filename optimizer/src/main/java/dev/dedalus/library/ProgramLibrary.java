@@ -58,6 +58,7 @@ public final class ProgramLibrary {
           "lib/raft/machine.ded",
           "lib/raft/pacing.ded",
           "lib/raft/reads.ded",
+          "lib/raft/repair.ded",
           "lib/raft/replication.ded",
           "lib/raft/requests.ded",
           "lib/raft/server.ded",
@@ -83,6 +84,7 @@ public final class ProgramLibrary {
           "lib/raft/containment.ded", 5,
           "lib/raft/pacing.ded", 5,
           "lib/raft/reads.ded", 5,
+          "lib/raft/repair.ded", 5,
           "lib/raft/service.ded", 5,
           "lib/raft/timed.ded", 5,
           "lib/raft/untimed.ded", 5);

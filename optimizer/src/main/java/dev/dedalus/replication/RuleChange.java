@@ -6,6 +6,7 @@ import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;
+import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Printer;
 import dev.dedalus.syntax.Term;
@@ -36,7 +37,43 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
     return Stream.concat(
             ReplicatedLog.of(before).stream(),
             ReplicatedLog.of(after).stream().flatMap(this::ifNewlyDeclared))
+        .map(this::allowingUnfinishedExpiry)
         .toList();
+  }
+
+  /**
+   * Servers may be at different pieces of an expiry if the new program deletes the same rows. An
+   * expiry that fails a view never ends under the old program.
+   */
+  private ReplicatedLog allowingUnfinishedExpiry(ReplicatedLog log) {
+    if (!deadlines(before).equals(deadlines(after))) {
+      return log;
+    }
+    List<String> transfers =
+        log.transfers().stream().filter(table -> !table.equals("raft::expiring")).toList();
+    return new ReplicatedLog(
+        log.component(), log.position(), log.initial(), transfers, log.starts(), log.state());
+  }
+
+  /** Returns the columns of {@code expires at}, which a plan has only in their expanded form. */
+  private static SortedSet<String> deadlines(CheckedProgram program) {
+    SortedSet<String> columns = new TreeSet<>();
+    for (Component component : program.components()) {
+      List<BodyItem.Literal> tables =
+          component.rules().stream()
+              .filter(rule -> rule.rule().head().relation().equals("raft::earliest"))
+              .flatMap(rule -> rule.literals().stream())
+              .toList();
+      for (BodyItem.Literal table : tables) {
+        Relation relation = component.relations().get(table.relation());
+        for (int at = 0; relation != null && at < table.arguments().size(); at++) {
+          if (table.arguments().get(at) instanceof Term.Variable) {
+            columns.add(relation.name() + "." + relation.columns().get(at).name());
+          }
+        }
+      }
+    }
+    return columns;
   }
 
   private static List<String> statements(CheckedProgram program) {

@@ -38,6 +38,9 @@ public interface ClusterListener {
    */
   default void lostDisk(String name, Path directory, StorageStatus status) {}
 
+  /** The start has ended without all processes being ready, because a log entry blocks a node. */
+  default void blocked() {}
+
   /** Ignores all events. */
   ClusterListener NONE =
       new ClusterListener() {

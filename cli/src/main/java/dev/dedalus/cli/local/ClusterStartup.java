@@ -2,6 +2,7 @@ package dev.dedalus.cli.local;
 
 import dev.dedalus.admin.cutover.ControlGroup;
 import dev.dedalus.admin.cutover.ControlProtocol;
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.Readiness;
 import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.process.PortAnnouncement;
@@ -31,6 +32,7 @@ final class ClusterStartup {
   static final long PATIENT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
   private static final int EXIT_SECONDS_MAX = 5;
+  private static final int ANSWER_MILLIS_MAX = 1_000;
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
   private final LocalOptions options;
@@ -214,6 +216,7 @@ final class ClusterStartup {
     long patientUntil = Math.min(System.nanoTime() + PATIENT_NANOS, deadlineNanos);
     SortedMap<String, PortAnnouncement> ready = new TreeMap<>();
     SortedMap<String, String> told = new TreeMap<>();
+    long nextCheckNanos = patientUntil;
     while (ready.size() < children.size()) {
       requireNoUndecidedLoss();
       SortedMap<String, String> waiting = new TreeMap<>();
@@ -231,8 +234,22 @@ final class ClusterStartup {
         told = waiting;
         listener.waiting(waiting);
       }
+      if (System.nanoTime() - nextCheckNanos > 0) {
+        nextCheckNanos = System.nanoTime() + PATIENT_NANOS;
+        if (announcements.values().stream().anyMatch(ClusterStartup::isBlocked)) {
+          // Its repair needs running processes.
+          listener.blocked();
+          return;
+        }
+      }
       pause("become ready", ready.keySet(), waiting);
     }
+  }
+
+  private static boolean isBlocked(PortAnnouncement process) {
+    return ProgressStatus.ask(process.health(), ANSWER_MILLIS_MAX)
+        .filter(status -> status.state() == ProgressStatus.State.BLOCKED)
+        .isPresent();
   }
 
   private void pause(String what, Set<String> done, SortedMap<String, String> waiting)

@@ -49,6 +49,7 @@ public final class LocalCluster implements AutoCloseable {
             new JavaCommand(options.processes().size(), options.clientAddress()),
             directory,
             options.data().orElseGet(directory::data),
+            options.budget(),
             listener);
   }
 

@@ -1,5 +1,6 @@
 package dev.dedalus.cli.local;
 
+import dev.dedalus.evaluate.RequestBudget;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +30,8 @@ public record LocalOptions(
     Duration startMax,
     int restartsMax,
     Optional<MigrationSource> takeover,
-    InetAddress clientAddress) {
+    InetAddress clientAddress,
+    RequestBudget budget) {
   /** How often within a minute a process that ends is started again, where that is wanted. */
   public static final int RESTARTS_MAX = 5;
 
@@ -59,7 +61,8 @@ public record LocalOptions(
         startMax,
         restartsMax,
         Optional.empty(),
-        InetAddress.getLoopbackAddress());
+        InetAddress.getLoopbackAddress(),
+        RequestBudget.STANDARD);
   }
 
   /**
@@ -161,6 +164,13 @@ public record LocalOptions(
         .toList();
   }
 
+  /** Returns a copy whose nodes give each request this budget. */
+  public LocalOptions withBudget(RequestBudget other) {
+    Copy copy = new Copy();
+    copy.budget = other;
+    return copy.build();
+  }
+
   /** Returns a copy that restarts processes that exit. */
   public LocalOptions restarting() {
     Copy copy = new Copy();
@@ -175,10 +185,19 @@ public record LocalOptions(
     int restartsMax = restartsMax();
     Optional<MigrationSource> takeover = takeover();
     InetAddress clientAddress = clientAddress();
+    RequestBudget budget = budget();
 
     LocalOptions build() {
       return new LocalOptions(
-          planJson, processes, data, clientPorts, startMax, restartsMax, takeover, clientAddress);
+          planJson,
+          processes,
+          data,
+          clientPorts,
+          startMax,
+          restartsMax,
+          takeover,
+          clientAddress,
+          budget);
     }
   }
 }

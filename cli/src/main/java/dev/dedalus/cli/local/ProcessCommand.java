@@ -1,7 +1,9 @@
 package dev.dedalus.cli.local;
 
+import dev.dedalus.admin.health.BudgetVariables;
 import dev.dedalus.admin.health.StorageRecords;
 import dev.dedalus.admin.transfer.TransferSecret;
+import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.process.PortAnnouncement;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ final class ProcessCommand {
   private final JavaCommand java;
   private final RunDirectory directory;
   private final Path data;
+  private final RequestBudget budget;
   private final ClusterListener listener;
 
   /**
@@ -22,11 +25,17 @@ final class ProcessCommand {
    *
    * @param data the directory of the nodes' WALs
    */
-  ProcessCommand(JavaCommand java, RunDirectory directory, Path data, ClusterListener listener) {
+  ProcessCommand(
+      JavaCommand java,
+      RunDirectory directory,
+      Path data,
+      RequestBudget budget,
+      ClusterListener listener) {
     this.listener = listener;
     this.java = java;
     this.directory = directory;
     this.data = data;
+    this.budget = budget;
   }
 
   /** The records of the nodes' first starts. */
@@ -65,6 +74,7 @@ final class ProcessCommand {
     ProcessBuilder builder = new ProcessBuilder(command(spec, ports));
     builder.environment().put(StorageRecords.VARIABLE, records().directory().toString());
     builder.environment().put(TransferSecret.VARIABLE, directory.transferSecret().toString());
+    builder.environment().putAll(BudgetVariables.of(budget));
     String name = spec.name();
     return ChildProcess.start(
         name,

@@ -53,4 +53,12 @@ public final class StartRecords {
       disk.force();
     }
   }
+
+  /** Records that an administrator has accepted a loss. All nodes read that. */
+  public void accept(String lossId) throws IOException {
+    try (Disk disk = DirectoryDisk.await(directory)) {
+      disk.open(StorageRecords.accepted(lossId)).close();
+      disk.force();
+    }
+  }
 }

@@ -12,6 +12,7 @@ import dev.dedalus.cli.local.QuotaTarget;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.StopSignal;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
@@ -57,11 +58,12 @@ public final class LocalProtocol implements BenchedProtocol {
       Plan plan,
       List<Integer> ports,
       RouterAccess access,
+      RequestBudget budget,
       Optional<Path> data,
       Terminal terminal,
       StopSignal signal)
       throws CommandException {
-    LocalOptions options = access.applyTo(options(plan, ports)).restarting();
+    LocalOptions options = access.applyTo(options(plan, ports)).withBudget(budget).restarting();
     return start(plan, data.map(options::keepingIn).orElse(options), terminal, signal);
   }
 
@@ -70,12 +72,13 @@ public final class LocalProtocol implements BenchedProtocol {
       Plan plan,
       List<Integer> ports,
       RouterAccess access,
+      RequestBudget budget,
       Path data,
       MigrationSource move,
       Terminal terminal,
       StopSignal signal)
       throws CommandException {
-    LocalOptions options = access.applyTo(options(plan, ports)).restarting();
+    LocalOptions options = access.applyTo(options(plan, ports)).withBudget(budget).restarting();
     return start(plan, options.keepingIn(data).takingOver(move), terminal, signal);
   }
 
@@ -141,6 +144,11 @@ public final class LocalProtocol implements BenchedProtocol {
         if (status.state() == StorageStatus.State.LOST) {
           say("To accept the loss, run: " + terminal.command() + " log accept-loss " + directory);
         }
+      }
+
+      @Override
+      public void blocked() {
+        say("The service is blocked. For the repair, run: " + terminal.command() + " status");
       }
 
       private void say(String sentence) {

@@ -5,6 +5,7 @@ import dev.dedalus.cli.local.LocalOptions;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.StopSignal;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.plan.Plan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -24,6 +25,7 @@ public final class MigratableProtocol implements AutoCloseable {
 
   private final OptionalInt port;
   private final RouterAccess access;
+  private final RequestBudget budget;
   private final Optional<DataDirectory> folder;
   private final Terminal terminal;
   private final StopSignal signal;
@@ -41,12 +43,14 @@ public final class MigratableProtocol implements AutoCloseable {
       Plan plan,
       OptionalInt port,
       RouterAccess access,
+      RequestBudget budget,
       Optional<DataDirectory> folder,
       Terminal terminal,
       StopSignal signal)
       throws CommandException {
     this.port = port;
     this.access = access;
+    this.budget = budget;
     this.folder = folder;
     this.terminal = terminal;
     this.signal = signal;
@@ -59,7 +63,7 @@ public final class MigratableProtocol implements AutoCloseable {
       folder.get().removeFences(plan);
     }
     return LocalProtocol.keep(
-        plan, ports, access, folder.map(DataDirectory::nodes), terminal, signal);
+        plan, ports, access, budget, folder.map(DataDirectory::nodes), terminal, signal);
   }
 
   /** The processes of the current plan. */
@@ -134,7 +138,8 @@ public final class MigratableProtocol implements AutoCloseable {
     }
     try {
       current =
-          LocalProtocol.takeOver(next.plan(), ports, access, move.wals(), move, terminal, signal);
+          LocalProtocol.takeOver(
+              next.plan(), ports, access, budget, move.wals(), move, terminal, signal);
       last = LastMigration.of(move.timeline());
       before.close();
     } catch (CommandException failed) {

@@ -37,7 +37,11 @@ public final class LiveStatusTable {
           Numbers.whole(snapshot.traffic().unanswered()),
           state(snapshot));
     }
-    return table.text();
+    String late =
+        pictures.stream()
+            .flatMap(one -> late(one).lines().map(line -> one.protocol() + ": " + line + "\n"))
+            .collect(Collectors.joining());
+    return table.text() + (late.isEmpty() ? "" : "\n" + late);
   }
 
   private static String state(StatusSnapshot snapshot) {

@@ -92,7 +92,7 @@ record Servers(Running running, Path data) {
     return Objects.requireNonNull(page.get());
   }
 
-  private InetSocketAddress health(String name) {
+  InetSocketAddress health(String name) {
     return new InetSocketAddress(
         InetAddress.getLoopbackAddress(), Objects.requireNonNull(reach().healthPorts().get(name)));
   }

@@ -113,6 +113,12 @@ public enum Reason {
       "A node has lost its durable state, cannot recover it from its peers, and waits for a"
           + " decision.",
       "See [Failures](../operate/failures.md). `Degraded` has this reason too."),
+  ServiceBlocked(
+      Stalled,
+      "A command or the expiry of rows fails, and the servers can neither apply nor skip that"
+          + " log entry.",
+      "See [A service is blocked](../operate/troubleshooting.md#a-service-is-blocked)."
+          + " `Degraded` has this reason too."),
   NodeImageTooOld(
       Stalled,
       "The node image cannot read a new plan, so the operator has removed that plan's nodes"
@@ -184,6 +190,14 @@ public enum Reason {
       "A claim has no volume, for example because its StorageClass does not exist.",
       "Correct `spec.durability.storageClassName` or the StorageClass. The message quotes the"
           + " volume controller."),
+  StepStuck(
+      Degraded,
+      "A step of a node has run for more than ten seconds. The message names the rule.",
+      "See [A step is stuck](../operate/troubleshooting.md#a-step-is-stuck)."),
+  BudgetNeedsNewerImage(
+      Degraded,
+      "The node image is of an earlier release, and ignores `spec.requestBudget`.",
+      "Set `spec.plan.nodeImage` to `Follow`, or remove the budget."),
   QuotaExceeded(
       Degraded,
       "A node has exceeded its storage quota, so the routers may reject requests.",

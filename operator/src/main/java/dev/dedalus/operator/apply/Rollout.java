@@ -2,6 +2,7 @@ package dev.dedalus.operator.apply;
 
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.crds.resource.PlanSpec.PlannedPart;
+import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.fetch.PodProblem;
 import dev.dedalus.operator.fetch.StatefulSetState;
@@ -24,7 +25,8 @@ import java.util.TreeSet;
  *
  * <p>A node never waits for a node that may need it. A StatefulSet with too few replicas gets them
  * at once, because the others may lack a quorum. A node whose anti-affinity is being removed does
- * not wait for unscheduled pods, because its own pods may be what keeps them off a host.
+ * not wait for unscheduled pods, because its own pods may be what keeps them off a host. A blocked
+ * node does not wait for an empty one, which can join only after the repair.
  */
 final class Rollout {
   private final Map<String, Integer> survives = new HashMap<>();
@@ -33,6 +35,7 @@ final class Rollout {
   private final Map<String, Set<String>> down = new HashMap<>();
   private final Map<String, Set<String>> updating = new HashMap<>();
   private final Map<String, Set<String>> unscheduled = new HashMap<>();
+  private final Map<String, Set<String>> blocked = new HashMap<>();
   private final boolean isSharded;
 
   Rollout(
@@ -62,6 +65,10 @@ final class Rollout {
       }
       if (!StatefulSetState.of(set).current()) {
         nodes(updating, set).add(instance(set));
+      }
+      if (problems.stream()
+          .anyMatch(problem -> problem.is(Reason.ServiceBlocked) && problem.isOf(set))) {
+        nodes(blocked, set).add(instance(set));
       }
       if (problems.stream().anyMatch(problem -> problem.noHost() && problem.isOf(set))) {
         nodes(unscheduled, set).add(instance(set));
@@ -111,6 +118,9 @@ final class Rollout {
         && !lacksReplicas(set)
         && !nodes(updating, set).contains(instance(set))) {
       awaited.addAll(nodes(updating, set));
+      if (nodes(blocked, set).contains(instance(set))) {
+        awaited.retainAll(nodes(blocked, set));
+      }
     }
     StatefulSet wanted = desired.get(name(set));
     // State that lives only in the peers' memory could be lost with a further node down.

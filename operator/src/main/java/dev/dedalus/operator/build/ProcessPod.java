@@ -1,6 +1,8 @@
 package dev.dedalus.operator.build;
 
+import dev.dedalus.admin.health.BudgetVariables;
 import dev.dedalus.admin.health.LogVariables;
+import dev.dedalus.crds.BudgetSettings;
 import dev.dedalus.crds.Logging;
 import dev.dedalus.crds.PodSettings;
 import dev.dedalus.crds.resource.PlanResource;
@@ -117,6 +119,7 @@ record ProcessPod(
         .withImage(blueprint.plan().nodeImage())
         .withArgs(arguments)
         .withEnv(logging())
+        .addAllToEnv(budget())
         .addToPorts(port("peers", Ports.PEERS), port("health", Ports.HEALTH))
         .addAllToPorts(ports)
         .withResources(
@@ -131,6 +134,15 @@ record ProcessPod(
         .withReadOnly(true)
         .endVolumeMount()
         .build();
+  }
+
+  private List<EnvVar> budget() {
+    if (!labels.containsKey(ObjectLabels.COMPONENT)) {
+      return List.of();
+    }
+    return BudgetVariables.of(BudgetSettings.of(blueprint.spec())).entrySet().stream()
+        .map(variable -> new EnvVar(variable.getKey(), variable.getValue(), null))
+        .toList();
   }
 
   private List<EnvVar> logging() {

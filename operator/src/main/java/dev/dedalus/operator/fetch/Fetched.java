@@ -2,6 +2,7 @@ package dev.dedalus.operator.fetch;
 
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.ObjectLabels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -47,6 +48,16 @@ public record Fetched(
   /** The protocol's own StatefulSets that belong to a plan. */
   public List<StatefulSet> setsOf(PlanResource plan) {
     return ownSets().stream().filter(set -> ObjectLabels.belongsTo(set, plan)).toList();
+  }
+
+  /** Whether all pods of these StatefulSets exist, and a log entry keeps some from being ready. */
+  public boolean areBlocked(List<StatefulSet> sets) {
+    return sets.stream()
+            .map(StatefulSetState::of)
+            .allMatch(state -> state.isSeen() && state.wanted() > 0 && state.hasAllPods())
+        && problems.stream()
+            .anyMatch(problem ->
+                problem.is(Reason.ServiceBlocked) && sets.stream().anyMatch(problem::isOf));
   }
 
   /** Whether the ConfigMap with the full plan exists. */

@@ -139,7 +139,7 @@ public final class PodProblems {
   }
 
   /** Early releases of Kubernetes 1.35 never update a pod that is not ready. */
-  static String replacementHint(Pod pod, List<StatefulSet> sets) {
+  public static String replacementHint(Pod pod, List<StatefulSet> sets) {
     String revision = pod.getMetadata().getLabels().get(ObjectLabels.REVISION);
     boolean isOutdated =
         sets.stream()
@@ -227,13 +227,23 @@ public final class PodProblems {
       if (state != null && WAITING.contains(state.getReason())) {
         String message = state.getMessage() == null ? "" : ": " + state.getMessage();
         String hint =
-            imageHint(container) + (rejectedItsInput(container) ? features(client, pod) : "");
+            lastMessage(container)
+                + imageHint(container)
+                + (rejectedItsInput(container) ? features(client, pod) : "");
         return Optional.of(
             new PodProblem(
                 name(pod), Optional.empty(), name(pod) + " " + state.getReason() + message + hint));
       }
     }
     return Optional.empty();
+  }
+
+  /** A process writes why it stops into its termination message. */
+  private static String lastMessage(ContainerStatus container) {
+    var last = container.getLastState() == null ? null : container.getLastState().getTerminated();
+    return last == null || last.getMessage() == null || last.getMessage().isBlank()
+        ? ""
+        : "; it reported: " + last.getMessage().strip();
   }
 
   private static String features(KubernetesClient client, Pod pod) {

@@ -183,12 +183,15 @@ public final class Migration {
           waiting(
               Stage.StartingNodes, "waiting for the nodes of plan " + to.planName() + " to start"));
     }
-    boolean nodesAreReady =
+    List<StatefulSet> nodes =
         fetched.ownSets().stream()
             .filter(
                 set -> from.planName().equals(set.getMetadata().getLabels().get(ObjectLabels.PLAN)))
             .filter(set -> !set.getMetadata().getName().equals(from.routerSet()))
-            .allMatch(Migration::isReady);
+            .toList();
+    // The migration may be the repair. The copy itself checks that the state is complete.
+    boolean nodesAreReady =
+        nodes.stream().allMatch(Migration::isReady) || fetched.areBlocked(nodes);
     boolean routersCanEnd =
         isCuttingOver()
             || (!oldRevision().isEmpty() && (fencing.isPresent() || !pods.hasUnstableOldRouter()));

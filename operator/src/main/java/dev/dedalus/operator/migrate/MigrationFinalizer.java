@@ -66,7 +66,7 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
               "retrying to start the nodes of plan " + blueprint.planName() + " (" + cause + ")");
     }
     tasks.transfer().abandon(protocol());
-    if (isReady()) {
+    if (hasTakenOver()) {
       fetched.ownSets().stream()
           .filter(set -> isOfPreviousPlan(set) && !deletesItsVolumes(set))
           .forEach(set -> writer.setClaimRetention(set, Durability.WhenDeleted.Delete));
@@ -178,7 +178,7 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
             !(object instanceof StatefulSet set)
                 || !isOfPreviousPlan(set)
                 || isRetiredRouters(set)
-                || (isReady() && deletesItsVolumes(set) && StatefulSetState.of(set).isSeen()))
+                || (hasTakenOver() && deletesItsVolumes(set) && StatefulSetState.of(set).isSeen()))
         .toList();
   }
 
@@ -203,6 +203,11 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
     var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
     return set.getSpec().getVolumeClaimTemplates().isEmpty()
         || (policy != null && Durability.WhenDeleted.Delete.name().equals(policy.getWhenDeleted()));
+  }
+
+  /** Blocked nodes run on their copies, and the next migration may be their repair. */
+  private boolean hasTakenOver() {
+    return isReady() || fetched.areBlocked(fetched.setsOf(plan));
   }
 
   private boolean isReady() {

@@ -1,5 +1,6 @@
 package dev.dedalus.operator.poll;
 
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.admin.watch.HealthReading;
@@ -25,6 +26,11 @@ public final class HttpPodProbe implements PodProbe {
   @Override
   public Optional<StorageStatus> storage(Pod pod) {
     return running(pod).flatMap(address -> StorageStatus.ask(address, MILLIS_MAX));
+  }
+
+  @Override
+  public Optional<ProgressStatus> progress(Pod pod) {
+    return running(pod).flatMap(address -> ProgressStatus.ask(address, MILLIS_MAX));
   }
 
   @Override

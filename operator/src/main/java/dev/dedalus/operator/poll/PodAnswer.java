@@ -1,5 +1,6 @@
 package dev.dedalus.operator.poll;
 
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.health.TlsStatus;
 import java.time.Instant;
@@ -12,12 +13,17 @@ import java.util.Optional;
  * @param time when the process was asked
  * @param wasReady whether its pod was ready before it was asked
  * @param storage empty for a router, and for a node that did not report its disk
+ * @param progress empty for a router, and for a node that did not answer
  */
 public record PodAnswer(
-    Instant time, boolean wasReady, TlsStatus.Answer tls, Optional<StorageStatus> storage) {
+    Instant time,
+    boolean wasReady,
+    TlsStatus.Answer tls,
+    Optional<StorageStatus> storage,
+    Optional<ProgressStatus> progress) {
   /** Whether the process has neither answered nor been ready, like one that was never asked. */
   boolean isBlank() {
-    return !wasReady && tls instanceof TlsStatus.Silent && storage.isEmpty();
+    return !wasReady && tls instanceof TlsStatus.Silent && storage.isEmpty() && progress.isEmpty();
   }
 
   /** The parts whose change needs a reconcile. Texts are left out, because they contain sizes. */
@@ -25,6 +31,7 @@ public record PodAnswer(
     return List.of(
         wasReady,
         tls,
+        progress.map(one -> List.of(one.state(), one.cause().isPresent(), one.lossId())),
         storage.map(disk -> List.of(disk.state(), disk.loss(), disk.quotaExceeded().isPresent())));
   }
 }

@@ -1,5 +1,6 @@
 package dev.dedalus.operator.poll;
 
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.operator.build.ObjectLabels;
@@ -32,9 +33,9 @@ import org.jspecify.annotations.Nullable;
  * Polls the pods of the {@value #PROTOCOLS_MAX} most recently used protocols. A caller gets the
  * latest results at once, and its call schedules the next poll.
  *
- * <p>Pods are asked about TLS and their disks after every reconcile, and at least once a minute,
- * because no informer reports a reload or a full disk. The listener is told if an answer has
- * changed. Metrics are read only while a {@link Reader} keeps asking for them.
+ * <p>Pods are asked about TLS, their disks and their progress after every reconcile, and at least
+ * once a minute, because no informer reports a reload or a full disk. The listener is told if an
+ * answer has changed. Metrics are read only while a {@link Reader} keeps asking for them.
  */
 public final class PodPoller {
   /** The pause between two calls of {@link #tick}, which limits the rate of polls. */
@@ -196,11 +197,17 @@ public final class PodPoller {
         Future<TlsStatus.Answer> tls = requests.submit(() -> probe.tls(pod));
         Future<Optional<StorageStatus>> storage =
             requests.submit(() -> isNode ? probe.storage(pod) : Optional.empty());
+        Future<Optional<ProgressStatus>> progress =
+            requests.submit(() -> isNode ? probe.progress(pod) : Optional.empty());
         pending.put(
             PodAnswers.process(pod),
             () ->
                 new PodAnswer(
-                    now, Readiness.isPodReady(pod), tls.resultNow(), storage.resultNow()));
+                    now,
+                    Readiness.isPodReady(pod),
+                    tls.resultNow(),
+                    storage.resultNow(),
+                    progress.resultNow()));
       }
     }
     Map<String, PodAnswer> answers = new TreeMap<>();

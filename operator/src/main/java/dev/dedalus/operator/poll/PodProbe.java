@@ -1,5 +1,6 @@
 package dev.dedalus.operator.poll;
 
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.admin.watch.HealthReading;
@@ -15,6 +16,9 @@ public interface PodProbe {
 
   /** Returns empty if the node does not answer, or runs an image that does not report its disk. */
   Optional<StorageStatus> storage(Pod pod);
+
+  /** Returns empty if the node does not answer. */
+  Optional<ProgressStatus> progress(Pod pod);
 
   /** Reads the metrics of the pods that have an address, by name. */
   SortedMap<String, HealthReading> metrics(List<Pod> pods);

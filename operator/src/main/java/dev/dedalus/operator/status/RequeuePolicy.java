@@ -31,6 +31,7 @@ public final class RequeuePolicy {
           Reason.WriteRefused.name(),
           Reason.NodeImageTooOld.name(),
           Reason.VolumeConflict.name(),
+          Reason.ServiceBlocked.name(),
           Reason.DataLost.name());
 
   private RequeuePolicy() {}

@@ -36,9 +36,19 @@ public final class StatusBuilder {
   private static final Set<Reason> OF_PODS =
       Set.of(Reason.Applying, Reason.RollingOut, Reason.Moving);
 
-  /** The problems of volumes that take precedence over all others, the most urgent first. */
-  private static final List<Reason> OF_VOLUMES =
-      List.of(Reason.DataLost, Reason.NodeRecovering, Reason.VolumeUnbound, Reason.VolumeReplaced);
+  /** The problems that take precedence over all others, the most urgent first. */
+  private static final List<Reason> URGENT =
+      List.of(
+          Reason.DataLost,
+          Reason.ServiceBlocked,
+          Reason.StepStuck,
+          Reason.NodeRecovering,
+          Reason.VolumeUnbound,
+          Reason.VolumeReplaced);
+
+  /** Problems that many pods report alike, so the status quotes only the first. */
+  private static final Set<Reason> SHARED =
+      Set.of(Reason.ServiceBlocked, Reason.StepStuck, Reason.BudgetNeedsNewerImage);
 
   private final StatusInputs inputs;
   private final Conditions conditions;
@@ -220,6 +230,8 @@ public final class StatusBuilder {
       waiting(held.get().reason(), held.get().message() + problems);
     } else if (!inputs.applied().written().isEmpty() && !readiness.isComplete()) {
       waiting(Reason.Applying, late());
+    } else if (hasProblem(Reason.ServiceBlocked) && readiness.current()) {
+      stalled(Reason.ServiceBlocked, problems(Reason.ServiceBlocked));
     } else if (!readiness.isComplete()) {
       Reason reason = readiness.current() ? Reason.PodsNotReady : Reason.RollingOut;
       waiting(reason, late());
@@ -269,10 +281,18 @@ public final class StatusBuilder {
         inputs.problems().stream().filter(PodProblem::noHost).skip(PodProblems.SHOWN_MAX).toList();
     return inputs.problems().stream()
         .filter(problem -> !problem.is(Reason.ShardsUnavailable) && !unnamed.contains(problem))
+        .filter(problem -> !isRepetition(problem))
         .map(PodProblem::message)
         .reduce((one, other) -> one + "; " + other)
         .map(all -> ": " + all)
         .orElse("");
+  }
+
+  private boolean isRepetition(PodProblem problem) {
+    return problem.reason().filter(SHARED::contains).isPresent()
+        && inputs.problems().stream()
+            .takeWhile(other -> !other.equals(problem))
+            .anyMatch(other -> other.reason().equals(problem.reason()));
   }
 
   private boolean hasProblem(Reason reason) {
@@ -281,15 +301,15 @@ public final class StatusBuilder {
 
   private String problems(Reason reason) {
     return inputs.problems().stream()
-        .filter(problem -> problem.is(reason))
+        .filter(problem -> problem.is(reason) && !isRepetition(problem))
         .map(PodProblem::message)
         .collect(Collectors.joining("; "));
   }
 
   private void degraded() {
-    Optional<Reason> ofVolumes = OF_VOLUMES.stream().filter(this::hasProblem).findFirst();
-    if (ofVolumes.isPresent()) {
-      conditions.add(ConditionType.Degraded, true, ofVolumes.get(), problems(ofVolumes.get()));
+    Optional<Reason> urgent = URGENT.stream().filter(this::hasProblem).findFirst();
+    if (urgent.isPresent()) {
+      conditions.add(ConditionType.Degraded, true, urgent.get(), problems(urgent.get()));
     } else if (hasProblem(Reason.ShardsUnavailable) && wasComplete()) {
       String message = problems(Reason.ShardsUnavailable) + "; " + late();
       conditions.add(ConditionType.Degraded, true, Reason.ShardsUnavailable, message);
@@ -310,6 +330,9 @@ public final class StatusBuilder {
           true,
           Reason.QuotaExceeded,
           problems(Reason.QuotaExceeded) + remedy);
+    } else if (hasProblem(Reason.BudgetNeedsNewerImage)) {
+      Reason reason = Reason.BudgetNeedsNewerImage;
+      conditions.add(ConditionType.Degraded, true, reason, problems(reason));
     } else if (hasProblem(Reason.VolumeMismatch)) {
       conditions.add(
           ConditionType.Degraded, true, Reason.VolumeMismatch, problems(Reason.VolumeMismatch));

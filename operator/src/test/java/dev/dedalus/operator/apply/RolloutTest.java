@@ -109,6 +109,14 @@ class RolloutTest {
         Optional.of("waiting to update sharded-acceptor-1 until acceptor 0 is ready"),
         rollout.enter(second));
     assertEquals(Optional.empty(), rollout.enter(down), "it serves no shard");
+
+    PodProblem blocked =
+        new PodProblem("sharded-acceptor-1-7", Optional.of(Reason.ServiceBlocked), "");
+    Rollout repair =
+        new Rollout(
+            sharded.plan(), List.of(first, second), List.of(first, second), List.of(blocked));
+    assertEquals(Optional.empty(), repair.enter(first));
+    assertEquals(Optional.empty(), repair.enter(second), "the first may wait for its repair");
   }
 
   @Test

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.admin.health.BudgetVariables;
+import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.operator.FrozenPlans;
 import dev.dedalus.operator.Samples;
 import io.fabric8.kubernetes.api.model.Affinity;
@@ -88,6 +90,28 @@ class DesiredObjectsTest {
       String name = object.getMetadata().getName();
       assertTrue(names.add(object.getKind() + "/" + name), name);
       assertTrue(name.length() <= 40 && name.matches("[a-z]([-a-z0-9]*[a-z0-9])?"), name);
+    }
+  }
+
+  @Test
+  void onlyNodesGetARaisedBudget() {
+    for (var set :
+        FrozenPlans.sets(
+            FrozenPlans.blueprint(
+                "small", "{requestBudget: {workMillions: 50, mebibytes: 4096}}"))) {
+      Map<String, String> environment = new TreeMap<>();
+      set.getSpec()
+          .getTemplate()
+          .getSpec()
+          .getContainers()
+          .getFirst()
+          .getEnv()
+          .forEach(one -> environment.put(one.getName(), one.getValue()));
+      assertEquals(
+          set.getMetadata().getName().endsWith("router")
+              ? RequestBudget.STANDARD
+              : new RequestBudget(50_000_000, 4L << 30),
+          BudgetVariables.read(environment));
     }
   }
 

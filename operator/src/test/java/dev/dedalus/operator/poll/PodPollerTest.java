@@ -38,7 +38,8 @@ class PodPollerTest {
             lists++;
             return pods;
           },
-          new ScriptedProbe(_ -> new TlsStatus.Unsupported(), _ -> Optional.of(disk)),
+          new ScriptedProbe(
+              _ -> new TlsStatus.Unsupported(), _ -> Optional.of(disk), _ -> Optional.empty()),
           polls::add,
           () -> now);
 

@@ -1,5 +1,6 @@
 package dev.dedalus.operator.poll;
 
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.admin.watch.HealthReading;
@@ -12,11 +13,13 @@ import java.util.function.Function;
 
 /** Answers for pods that do not run. No pod has metrics. */
 public record ScriptedProbe(
-    Function<Pod, TlsStatus.Answer> tlsAnswers, Function<Pod, Optional<StorageStatus>> disks)
+    Function<Pod, TlsStatus.Answer> tlsAnswers,
+    Function<Pod, Optional<StorageStatus>> disks,
+    Function<Pod, Optional<ProgressStatus>> steps)
     implements PodProbe {
   /** No pod answers. */
   public static final ScriptedProbe SILENT =
-      new ScriptedProbe(_ -> new TlsStatus.Silent(), _ -> Optional.empty());
+      new ScriptedProbe(_ -> new TlsStatus.Silent(), _ -> Optional.empty(), _ -> Optional.empty());
 
   @Override
   public TlsStatus.Answer tls(Pod pod) {
@@ -26,6 +29,11 @@ public record ScriptedProbe(
   @Override
   public Optional<StorageStatus> storage(Pod pod) {
     return disks.apply(pod);
+  }
+
+  @Override
+  public Optional<ProgressStatus> progress(Pod pod) {
+    return steps.apply(pod);
   }
 
   @Override

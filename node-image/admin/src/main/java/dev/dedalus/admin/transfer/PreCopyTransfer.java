@@ -88,6 +88,9 @@ public final class PreCopyTransfer implements Closeable {
             sources.values().stream()
                 .filter(node -> cloned.isPresent() || remaining.contains(node.logical()))
                 .toList());
+    if (cloned.isEmpty() && resize.isEmpty()) {
+      positions.admitEmptyServers();
+    }
     positions.beginCut();
     ConsistentSnapshot snapshot =
         ConsistentSnapshot.copy(

@@ -27,9 +27,14 @@ import java.util.stream.Stream;
  * <p>The positions come from the copied rows themselves, so nodes of any release can be the source.
  */
 public final class ReplicaPositions {
+  static final String RAFT_TAIL = "raft::tail";
+  private static final String RAFT_POSITION = "raft::last_applied";
+  private static final String RAFT_REFUSED = "raft::refused";
+
   private final List<ReplicatedLog> logs;
   private final SortedSet<NodeValue> nodes = new TreeSet<>();
   private final int shards;
+  private boolean admitsEmptyServers;
 
   /** The present rows of positions and transfers, and the rows at the beginning of a log. */
   private final Map<Source, Set<Entry>> rows = new HashMap<>();
@@ -48,6 +53,20 @@ public final class ReplicaPositions {
     this.logs = List.copyOf(logs);
     copied.forEach(host -> nodes.add(host.logical()));
     this.shards = copied.stream().mapToInt(host -> host.shards().count()).max().orElse(1);
+  }
+
+  /**
+   * Lets a minority of Raft servers be empty while a command blocks all others, because they cannot
+   * join until the program is corrected. Each new server must start from its own predecessor.
+   */
+  void admitEmptyServers() {
+    admitsEmptyServers = true;
+  }
+
+  private boolean mayBeEmpty(ReplicatedLog log, NodeValue node) {
+    return admitsEmptyServers
+        && log.position().equals(RAFT_POSITION)
+        && log.component().equals(node.component());
   }
 
   /** Reads stored snapshots, and returns why other rules must not continue from them. */
@@ -108,6 +127,10 @@ public final class ReplicaPositions {
   RowWatch watch(NodeValue node) {
     RowWatch watch = new RowWatch();
     for (ReplicatedLog log : logs) {
+      if (mayBeEmpty(log, node)) {
+        watch.add(RAFT_TAIL, 0);
+        watch.add(RAFT_REFUSED, Long.MAX_VALUE);
+      }
       if (node.component().equals(log.component())) {
         watch.add(log.position(), Long.MAX_VALUE);
         log.transfers().forEach(table -> watch.add(table, Long.MAX_VALUE));
@@ -122,7 +145,8 @@ public final class ReplicaPositions {
   /** Takes a row of a physical node. Several threads may call this method at once. */
   synchronized void add(String process, NodeValue node, WatchedRow row) {
     for (ReplicatedLog log : logs) {
-      if (matters(log, node.component(), row.table(), row.value())) {
+      if (matters(log, node.component(), row.table(), row.value())
+          || (mayBeEmpty(log, node) && Set.of(RAFT_TAIL, RAFT_REFUSED).contains(row.table()))) {
         Set<Entry> present =
             rows.computeIfAbsent(
                 new Source(new Group(log, row.shard()), node, row.table()), _ -> new HashSet<>());
@@ -160,10 +184,30 @@ public final class ReplicaPositions {
   }
 
   private Stream<String> obstacles(Group group, long wanted) {
+    List<NodeValue> empty = unableToJoin(group);
     return Stream.concat(
         nodesOf(group.log().component())
+            .filter(replica -> !empty.contains(replica))
             .flatMap(replica -> behind(group, replica, wanted).stream()),
-        wanted > group.log().initial() ? untrimmed(group) : Stream.empty());
+        wanted > group.log().initial() ? untrimmed(group, empty) : Stream.empty());
+  }
+
+  /**
+   * Returns the servers without a log, if they are a minority and all others refuse the next entry.
+   */
+  private List<NodeValue> unableToJoin(Group group) {
+    List<NodeValue> all = nodesOf(group.log().component()).toList();
+    List<NodeValue> empty =
+        all.stream()
+            .filter(node -> values(group, node, RAFT_TAIL).anyMatch(at -> at == 0))
+            .toList();
+    long next = farthest(group) + 1;
+    boolean isBlocked =
+        all.stream()
+            .allMatch(node ->
+                empty.contains(node)
+                    || values(group, node, RAFT_REFUSED).anyMatch(at -> at == next));
+    return isBlocked && 2 * empty.size() < all.size() ? empty : List.of();
   }
 
   private Optional<String> behind(Group group, NodeValue replica, long wanted) {
@@ -178,10 +222,11 @@ public final class ReplicaPositions {
                 .formatted(name(group, replica), position.getAsLong(), wanted));
   }
 
-  private Stream<String> untrimmed(Group group) {
+  private Stream<String> untrimmed(Group group, List<NodeValue> empty) {
     return group.log().starts().stream()
         .flatMap(start ->
             nodesOf(start.component())
+                .filter(node -> !empty.contains(node))
                 .filter(node ->
                     values(group, node, start.table())
                         .anyMatch(value -> value <= group.log().initial())))

@@ -34,6 +34,13 @@ public final class RowWatch {
     limits.merge(table, limit, Math::max);
   }
 
+  /**
+   * Whether the coordinator finds out from the rows if a server that lost its disk may be copied.
+   */
+  public boolean judgesEmptyServers() {
+    return limits.containsKey(ReplicaPositions.RAFT_TAIL);
+  }
+
   boolean isEmpty() {
     return limits.isEmpty();
   }

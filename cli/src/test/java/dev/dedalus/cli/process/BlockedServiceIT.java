@@ -1,0 +1,251 @@
+package dev.dedalus.cli.process;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.dedalus.admin.health.ProgressStatus;
+import dev.dedalus.admin.health.Readiness;
+import dev.dedalus.cli.Outcome;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The status and the repairs of a service that a log entry blocks, with real processes. */
+@Timeout(600)
+@Tag("slow-overload")
+class BlockedServiceIT {
+  private static final Path PROGRAMS =
+      CliProcess.ROOT.resolve("cli/src/test/resources/dev/dedalus/cli/process");
+  private static final int FATAL = 1_234_568;
+  private static final String DECLARATION = "function half(x: int) -> (y: int) pure;\n";
+
+  private static final String COUNTER =
+      """
+      program counter;
+      function half(x: int) -> (y: int) pure;
+      request add(id: int, times: int) -> total;
+      reply total(id: int, n: int);
+      component server replicated survives 1 {
+        table value(n: int) init (0) keep max(n);
+        next(n + h)    :- add(_, _, k), value(n), h = half(k).
+        value(n)       :+ next(n).
+        total@c(id, n) :~ add(c, id, _), next(n).
+      }
+      """;
+
+  /** The first call with the fatal argument never returns, and later ones throw until a repair. */
+  private static final String FUNCTION =
+      """
+      package shop;
+      import dev.dedalus.value.*;
+      import java.io.File;
+      import java.util.*;
+      public final class Half implements dev.dedalus.function.ProgramFunction {
+        public String name() { return "half"; }
+        public List<Optional<Type>> arguments() { return List.of(Optional.of(Type.Basic.INT)); }
+        public List<Type> results() { return List.of(Type.Basic.INT); }
+        public Optional<List<Value>> apply(List<Value> arguments) {
+          long x = ((Value.IntValue) arguments.get(0)).value();
+          if (x == %d && !new File("%s/repaired").exists()) {
+            if (new File("%s/called").mkdir()) {
+              new java.util.concurrent.Semaphore(0).acquireUninterruptibly();
+            }
+            throw new IllegalStateException("too heavy");
+          }
+          return Optional.of(List.of(Value.of(x / 2)));
+        }
+      }
+      """;
+
+  @TempDir private Path temporary = Path.of("");
+  @TempDir private Path work = Path.of("");
+  private Path jar = Path.of("");
+
+  @BeforeEach
+  void buildFunction() throws IOException {
+    jar = FunctionJar.build(work, FUNCTION.formatted(FATAL, work, work));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 5})
+  void aCorrectedProgramRepairsAViewThatFailsInTheSecondPieceOfAnExpiry(int revision)
+      throws Exception {
+    String program = Files.readString(PROGRAMS.resolve("shows.ded"));
+    try (Running running = start(program, revision)) {
+      assertContains(ask(running, "open", "\"show\": 0, \"seats\": 10"), "done");
+      assertContains(ask(running, "hold", "\"shows\": 5000, \"seats\": 2000000"), "done");
+      var _ = await(running, status -> status.cause().isPresent() && status.lossId().isEmpty());
+      assertContains(status(), "expiry", "on_sale", "corrected program");
+
+      apply(program.replace("2000000", "1000"));
+      assertContains(ask(running, "free", "\"show\": 0"), "yes");
+      assertContains(ask(running, "free", "\"show\": 5000"), "yes");
+      requireAgreement(running);
+    }
+  }
+
+  @Test
+  void aRestartedServerTriesTheCommandAgain() throws Exception {
+    try (Running running = start(COUNTER, 5)) {
+      var _ = block(running);
+      Files.createFile(work.resolve("repaired"));
+      running.signal("KILL", servers(running).names());
+      requireTotal(running, 1 + FATAL / 2);
+    }
+  }
+
+  @Test
+  void aCorrectedProgramExecutesTheCommandAlthoughAServerIsEmpty() throws Exception {
+    try (Running running = start(COUNTER, 4)) {
+      var _ = block(running);
+      apply(COUNTER.replace(DECLARATION, "").replace("half(k)", "k / 2"));
+      requireTotal(running, 1 + FATAL / 2);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 5})
+  void anAcceptedLossSkipsTheCommandOnRaft(int revision) throws Exception {
+    skip(COUNTER, revision);
+  }
+
+  @Test
+  void anAcceptedLossSkipsTheCommandOnPaxos() throws Exception {
+    skip(
+        Files.readString(PROGRAMS.resolve("counter.ded"))
+            .replace("type operation", DECLARATION + "type operation")
+            .replace("n + k *", "n + half(k) *"),
+        4);
+  }
+
+  private void skip(String program, int revision) throws Exception {
+    try (Running running = start(program, revision)) {
+      Outcome accepted =
+          InProcess.run(
+              temporary, "log", "accept-loss", work + "/data", "--command", block(running));
+      assertEquals(0, accepted.status(), accepted::toString);
+      requireTotal(running, 1);
+    }
+  }
+
+  /** Wipes the only server that may have executed a failing command, and returns the loss ID. */
+  private String block(Running running) throws Exception {
+    assertContains(ask(running, "add", "\"times\": 2"), "\"n\":1}");
+    assertEquals(
+        504,
+        running.status(
+            "/v1/requests/add?timeout=2s", "application/json", "{\"times\": " + FATAL + "}"));
+    String stuck = await(running, status -> status.state() == ProgressStatus.State.STUCK).getKey();
+    String lossId =
+        await(running, status -> status.cause().isPresent() && status.lossId().isPresent())
+            .getValue()
+            .lossId()
+            .orElseThrow();
+    assertContains(status(), stuck + " is stuck", "is blocked at log entry", "half", lossId);
+    servers(running).wipe(List.of(stuck));
+    running
+        .command()
+        .await(
+            () ->
+                Readiness.ask(servers(running).health(stuck))
+                    .waitsFor()
+                    .orElse("")
+                    .contains("recovering"),
+            "the empty server");
+    return lossId;
+  }
+
+  private Map.Entry<String, ProgressStatus> await(
+      Running running, Predicate<ProgressStatus> wanted) {
+    Servers servers = servers(running);
+    SortedMap<String, ProgressStatus> found = new TreeMap<>();
+    running
+        .command()
+        .await(
+            () -> {
+              for (String name : servers.names()) {
+                ProgressStatus.ask(servers.health(name), 5_000)
+                    .filter(wanted)
+                    .ifPresent(status -> found.put(name, status));
+              }
+              return !found.isEmpty();
+            },
+            "a node that reports the problem");
+    return Objects.requireNonNull(found.firstEntry());
+  }
+
+  private String status() throws Exception {
+    CliProcess status = CliProcess.runWith(jar, temporary, "status");
+    assertEquals(3, status.status(), status::toString);
+
+    return status.toString();
+  }
+
+  private void apply(String program) throws Exception {
+    CliProcess applied =
+        CliProcess.runWith(jar, temporary, "apply", "--base", manifest(program, 5));
+    assertEquals(0, applied.status(), applied::toString);
+  }
+
+  private void requireTotal(Running running, int total) throws Exception {
+    servers(running).awaitReady();
+    assertContains(ask(running, "add", "\"times\": 0"), "\"n\":" + total + "}");
+    requireAgreement(running);
+  }
+
+  private void requireAgreement(Running running) throws Exception {
+    servers(running).awaitReady();
+    CliProcess compared = CliProcess.runWith(jar, temporary, "compare", "blocked");
+    assertEquals(0, compared.status(), compared::toString);
+  }
+
+  private Running start(String program, int revision) throws IOException {
+    String[] arguments = {
+      "run", "--output", "json", "--data", work + "/data", "--base", manifest(program, revision)
+    };
+    return Running.of(CliProcess.startWith(jar, temporary, arguments), temporary);
+  }
+
+  private String manifest(String program, int revision) throws IOException {
+    String manifest =
+        """
+        apiVersion: dedalus.dev/v1alpha1
+        kind: DedalusProtocol
+        metadata: {name: blocked}
+        spec:
+          program: {libraryRevision: %d, inline: %s}
+        """
+            .formatted(revision, JsonNodeFactory.instance.textNode(program));
+    return Files.writeString(work.resolve("blocked.yaml"), manifest).toString();
+  }
+
+  private Servers servers(Running running) {
+    return new Servers(running, work.resolve("data"));
+  }
+
+  private static String ask(Running running, String request, String fields) throws Exception {
+    return running
+        .post("/v1/requests/" + request + "?timeout=60s", "application/json", "{" + fields + "}")
+        .body();
+  }
+
+  private static void assertContains(String text, String... parts) {
+    for (String part : parts) {
+      assertTrue(text.contains(part), () -> part + " is not in: " + text);
+    }
+  }
+}

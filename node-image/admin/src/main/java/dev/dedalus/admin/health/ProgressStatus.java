@@ -1,0 +1,81 @@
+package dev.dedalus.admin.health;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.encoding.Json;
+import java.net.InetSocketAddress;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Whether a node makes progress, as it reports at {@code GET /progress} on its health port.
+ *
+ * @param message the problem and its repair, as a phrase that follows the node's name
+ * @param cause the error with which this process has failed on the blocking log entry
+ * @param lossId the ID with which an administrator can skip the blocking command
+ */
+public record ProgressStatus(
+    State state, String message, Optional<String> cause, Optional<String> lossId) {
+  /** The path on the health port. */
+  public static final String PATH = "/progress";
+
+  /** The status of a process without a problem. */
+  public static final ProgressStatus RUNNING = of(State.RUNNING, "");
+
+  /** What stops a node. */
+  public enum State {
+    /** Nothing. */
+    RUNNING,
+    /** A step does not end. */
+    STUCK,
+    /** Steps run, but the next entry of a replicated log can be neither applied nor skipped. */
+    BLOCKED,
+    /** The process is of a release without this path, which has no request budget either. */
+    UNSUPPORTED
+  }
+
+  /** Returns a status without a cause or a loss ID. */
+  public static ProgressStatus of(State state, String message) {
+    return new ProgressStatus(state, message, Optional.empty(), Optional.empty());
+  }
+
+  /** Returns why the node is not ready, as a phrase that follows its name. */
+  public Optional<String> problem() {
+    return state == State.STUCK || state == State.BLOCKED
+        ? Optional.of(message + cause.map(". The error was: "::concat).orElse(""))
+        : Optional.empty();
+  }
+
+  /** Asks a process at its health port. Returns empty if it gives no valid answer in time. */
+  public static Optional<ProgressStatus> ask(InetSocketAddress address, int millisMax) {
+    return HealthResponse.get(address, millisMax, PATH).stream()
+        .findFirst()
+        .flatMap(response ->
+            response.notFound() ? Optional.of(of(State.UNSUPPORTED, "")) : parse(response.body()));
+  }
+
+  private static Optional<ProgressStatus> parse(String body) {
+    try {
+      JsonNode json = Json.MAPPER.readTree(body);
+      return Optional.of(
+          new ProgressStatus(
+              State.valueOf(json.path("state").asText().toUpperCase(Locale.ROOT)),
+              json.path("message").asText(),
+              Optional.ofNullable(json.path("cause").textValue()),
+              Optional.ofNullable(json.path("lossId").textValue())));
+    } catch (JsonProcessingException | IllegalArgumentException invalid) {
+      return Optional.empty();
+    }
+  }
+
+  /** The body of the response. */
+  public String toJson() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("state", state.name().toLowerCase(Locale.ROOT)).put("message", message);
+    cause.ifPresent(text -> json.put("cause", text));
+    lossId.ifPresent(id -> json.put("lossId", id));
+    return json.toString();
+  }
+}

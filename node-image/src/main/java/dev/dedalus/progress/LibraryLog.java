@@ -1,0 +1,90 @@
+package dev.dedalus.progress;
+
+import dev.dedalus.replication.ReplicatedLog;
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.Component;
+import dev.dedalus.semantics.TableRoles;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
+import dev.dedalus.value.Value.NodeValue;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The relations by which {@code lib/raft} and {@code lib/paxos} refuse and skip a log entry. They
+ * are found by their names, because the plans of released revisions cannot declare them.
+ *
+ * @param prefix the name under which the component includes the library
+ */
+record LibraryLog(CheckedProgram program, Component component, String prefix, boolean isRaft) {
+  /** Returns empty unless the component applies the log of one of these libraries. */
+  static Optional<LibraryLog> of(CheckedProgram program, String component) {
+    return ReplicatedLog.of(program).stream()
+        .filter(log -> log.component().equals(component))
+        .map(ReplicatedLog::position)
+        .map(position ->
+            new LibraryLog(
+                program,
+                program.component(component),
+                TableRoles.prefix(position),
+                position.endsWith("::last_applied")))
+        .filter(log -> !log.prefix.isEmpty() && log.has("refused") && log.has("refusal"))
+        .findFirst();
+  }
+
+  private boolean has(String relation) {
+    return program.relation(component, prefix + relation).isPresent();
+  }
+
+  /** Returns the index of the next entry if the shard refuses it, and is not copying a peer. */
+  OptionalLong refusedIndex(ShardState shard) {
+    return shard.rowsOf(prefix + "refused", index -> index > 0).stream()
+        .mapToLong(row -> ((Value.IntValue) row.get(0)).value())
+        .filter(
+            index -> isRaft ? hasRow(shard, "last_applied", index - 1) : hasRow(shard, "at", index))
+        .filter(_ -> !shard.holds(prefix + (isRaft ? "installing" : "pulling")))
+        .findFirst();
+  }
+
+  /** Whether the log already has the decision to skip a command. */
+  boolean isSkipped(ShardState shard, long index) {
+    return isRaft && hasRow(shard, "skip_entry", index);
+  }
+
+  Optional<Row> entry(ShardState shard, long index) {
+    return shard.rowsOf(prefix + "log", at -> at == index).stream().findFirst();
+  }
+
+  private boolean hasRow(ShardState shard, String relation, long first) {
+    return !shard.rowsOf(prefix + relation, value -> value == first).isEmpty();
+  }
+
+  /** Whether the rules can try a refused command again, as {@code lib/raft} can from revision 5. */
+  boolean canRetry() {
+    return isRaft && has("repair");
+  }
+
+  void retry(ShardState shard, long index) {
+    send(shard, "repair", Value.of(index), Value.of(false));
+  }
+
+  /** Lets the rules skip a command, although an absent server may have executed it. */
+  void skip(ShardState shard, long index) {
+    if (canRetry()) {
+      send(shard, "repair", Value.of(index), Value.of(true));
+    } else if (isRaft) {
+      // A leader of revision 4 skips the command once it has a refusal in the name of every server.
+      for (NodeValue server : component.nodes()) {
+        send(shard, "refusal", server, Value.of(index), new Value.SetValue(List.of()));
+      }
+    } else {
+      send(shard, "skip", Value.of(index));
+    }
+  }
+
+  private void send(ShardState shard, String channel, Value... columns) {
+    shard.arrived(new Fact(prefix + channel, Row.of(columns)));
+  }
+}

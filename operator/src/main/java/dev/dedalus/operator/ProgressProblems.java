@@ -1,0 +1,69 @@
+package dev.dedalus.operator;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.dedalus.admin.health.ProgressStatus;
+import dev.dedalus.crds.status.Reason;
+import dev.dedalus.operator.fetch.Fetched;
+import dev.dedalus.operator.fetch.PodProblem;
+import dev.dedalus.operator.fetch.PodProblems;
+import dev.dedalus.operator.poll.PodAnswer;
+import dev.dedalus.operator.poll.PodAnswers;
+import io.fabric8.kubernetes.api.model.Pod;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Interprets what the nodes have reported about their progress. */
+final class ProgressProblems {
+  private ProgressProblems() {}
+
+  private record Report(Pod pod, ProgressStatus status) {}
+
+  /** Replaces the symptoms of pods by their reports. Those that name the error come first. */
+  static Fetched addTo(Fetched fetched, List<Pod> pods, PodAnswers answers) {
+    List<PodProblem> reported =
+        pods.stream()
+            .filter(pod -> !pod.isMarkedForDeletion())
+            .flatMap(pod ->
+                answers
+                    .current(pod)
+                    .flatMap(PodAnswer::progress)
+                    .map(status -> new Report(pod, status))
+                    .stream())
+            .sorted(Comparator.comparing(report -> report.status().cause().isEmpty()))
+            .flatMap(report -> problem(report, fetched).stream())
+            .toList();
+    List<String> explained =
+        reported.stream()
+            .filter(problem -> !problem.is(Reason.BudgetNeedsNewerImage))
+            .map(PodProblem::pod)
+            .toList();
+    return fetched.withProblems(
+        Stream.concat(
+                reported.stream(),
+                fetched.problems().stream().filter(problem -> !explained.contains(problem.pod())))
+            .toList());
+  }
+
+  private static Optional<PodProblem> problem(Report report, Fetched fetched) {
+    String pod = report.pod().getMetadata().getName();
+    JsonNode spec = fetched.protocol().getSpec();
+    if (report.status().state() == ProgressStatus.State.UNSUPPORTED
+        && spec != null
+        && spec.hasNonNull("requestBudget")) {
+      String message = pod + " ignores spec.requestBudget, which needs a newer node image";
+      return Optional.of(new PodProblem(pod, Optional.of(Reason.BudgetNeedsNewerImage), message));
+    }
+    Reason reason =
+        report.status().state() == ProgressStatus.State.STUCK
+            ? Reason.StepStuck
+            : Reason.ServiceBlocked;
+    return report
+        .status()
+        .problem()
+        .map(
+            text -> pod + " " + text + PodProblems.replacementHint(report.pod(), fetched.ownSets()))
+        .map(message -> new PodProblem(pod, Optional.of(reason), message));
+  }
+}
