@@ -126,6 +126,11 @@ public final class FailureThrottle {
     stalls.answered(nowMillis);
   }
 
+  /** Records the latency of a request that did not fail. */
+  public void served(long latencyMillis) {
+    stalls.served(latencyMillis);
+  }
+
   /** Returns true if a request may continue now. Otherwise queues it. */
   public boolean admit(PacedRequest request, RequestTraits traits, long nowMillis) {
     Suspects group = request.suspects == null ? groupOf(traits, nowMillis) : null;

@@ -5,8 +5,13 @@ package dev.dedalus.router.pacing;
  * latency would not, because a cheap failure also waits for other requests.
  */
 final class Stalls {
-  /** The shortest silence that counts. */
-  static final long MILLIS_MIN = 50;
+  /** A silence counts if it exceeds the usual latency by this much. */
+  private static final long MILLIS_MIN = 5;
+
+  private static final long USUAL_MILLIS_MAX = 45;
+
+  /** The usual latency is a moving average over about this many requests. */
+  private static final int SAMPLES = 256;
 
   private static final int COUNT = 8;
 
@@ -15,8 +20,15 @@ final class Stalls {
   private int next;
   private long answeredMillis = Long.MIN_VALUE / 2;
 
+  private double usualMillis = USUAL_MILLIS_MAX;
+
+  /** Records the latency of a request that did not fail. */
+  void served(long latencyMillis) {
+    usualMillis += (Math.min(latencyMillis, USUAL_MILLIS_MAX) - usualMillis) / SAMPLES;
+  }
+
   void answered(long nowMillis) {
-    if (nowMillis - answeredMillis >= MILLIS_MIN) {
+    if (nowMillis - answeredMillis >= usualMillis + MILLIS_MIN) {
       starts[next] = answeredMillis;
       ends[next] = nowMillis;
       next = (next + 1) % COUNT;
@@ -24,13 +36,16 @@ final class Stalls {
     answeredMillis = nowMillis;
   }
 
-  /** Returns the length of the stalls since a time, and forgets them, so that each counts once. */
+  /**
+   * Returns the excess length of the stalls since a time, and forgets them, so that each counts
+   * once.
+   */
   long takeSince(long millis) {
     long total = 0;
     for (int i = 0; i < COUNT; i++) {
       long length = ends[i] - Math.max(starts[i], millis);
-      if (length >= MILLIS_MIN) {
-        total += length;
+      if (length >= usualMillis + MILLIS_MIN) {
+        total += length - (long) usualMillis;
         ends[i] -= length;
       }
     }

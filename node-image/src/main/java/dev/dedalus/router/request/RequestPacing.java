@@ -221,6 +221,7 @@ final class RequestPacing implements NodeWindow.Sender {
     long now = nowMillis();
     request.answered = true;
     throttle.answered(now);
+    throttle.served(Math.max(0, now - request.releasedMillis));
     if (throttle.wantsSuccess(now)) {
       throttle.succeeded(request, traits(request), now);
     }

@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A leader that works in order fails every put with a negative key. Another client puts too. */
 class RepeatedFailuresTest {
   private static final int STEP_MILLIS = 10;
+  private static final int QUIET_STEPS = 500;
   private static final int STEPS = 9_000;
 
   private final PacedService service = new PacedService(1, 1);
@@ -31,6 +32,7 @@ class RepeatedFailuresTest {
   @ParameterizedTest
   @CsvSource({
     "1, false, false, 500, 10000",
+    "1, false, false, 30, 10000",
     "1, true, true, 100, 10000",
     "1, true, true, 500, 10000",
     "128, false, true, 300, 10000",
@@ -42,7 +44,7 @@ class RepeatedFailuresTest {
   void othersKeepMostOfTheirThroughput(
       int concurrent, boolean reconnects, boolean variesKey, int costMillis, int timeoutMillis) {
     run(concurrent, reconnects, variesKey, costMillis, timeoutMillis);
-    assertTrue(served > STEPS * 0.7, served + " of " + STEPS);
+    assertTrue(served - QUIET_STEPS > STEPS * 0.7, served + " of " + STEPS);
     assertTrue(service.router.tracker.counters().delayed.get() > 0);
     if (concurrent == 1 && timeoutMillis > costMillis) {
       assertEquals(Set.of(RefusalReason.FAILED), errors);
@@ -60,8 +62,8 @@ class RepeatedFailuresTest {
       int concurrent, boolean reconnects, boolean variesKey, int costMillis, int timeoutMillis) {
     // Beside a client that waits for its responses, even unknown keys and connections pass.
     boolean newKeys = concurrent == 1 && timeoutMillis > costMillis;
-    for (int step = 0; step < STEPS; step++) {
-      while (step > 0 && offenders < concurrent) {
+    for (int step = 0; step < QUIET_STEPS + STEPS; step++) {
+      while (step >= QUIET_STEPS && offenders < concurrent) {
         offenders++;
         service.submit(
             "put",
