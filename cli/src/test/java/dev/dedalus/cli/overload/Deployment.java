@@ -72,6 +72,10 @@ final class Deployment implements AutoCloseable {
         service.start(manifest);
         scenario.run(service);
         service.requireNoExit();
+        System.out.println(
+            manifest.name()
+                + ": passed, peak MiB "
+                + service.pods.stream().map(Pod::peakMebibytes).toList());
       } catch (Exception | AssertionError failure) {
         service.saveMetrics();
         throw new AssertionError(
@@ -174,7 +178,10 @@ final class Deployment implements AutoCloseable {
     }
   }
 
-  /** Sends a request until it gets a reply, for at most 30 s. */
+  /**
+   * Sends a request until it gets a reply other than the {@code busy} of {@code twopc}, for at most
+   * 30 s.
+   */
   Response askUntilServed(Request request) {
     List<Response> responses = new ArrayList<>();
     try {
@@ -183,7 +190,8 @@ final class Deployment implements AutoCloseable {
           Duration.ofSeconds(30),
           () -> {
             responses.add(ask(request));
-            return responses.getLast().status() == 200;
+            return responses.getLast().status() == 200
+                && !responses.getLast().outcome().equals("busy");
           });
     } catch (AssertionError late) {
       throw new AssertionError(late.getMessage() + ": " + responses.getLast(), late);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.dedalus.cli.Main;
+import dev.dedalus.cli.Outcome;
 import dev.dedalus.cli.local.ChildMain;
 import dev.dedalus.process.ListenAddress;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The build under test: this one, or that of the launcher in {@code overload.launcher}.
@@ -42,6 +44,13 @@ record Release(Path checkout, String classPath) {
 
   /** Runs {@code dedalus plan}, and writes the plan to a file. */
   void plan(List<String> arguments, Path plan) throws IOException {
+    if (classPath.equals(System.getProperty("java.class.path"))) {
+      Outcome planned =
+          Outcome.of(Stream.concat(Stream.of("plan"), arguments.stream()).toArray(String[]::new));
+      assertEquals(0, planned.status(), planned::toString);
+      Files.writeString(plan, planned.out());
+      return;
+    }
     List<String> command =
         new ArrayList<>(List.of(JAVA, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.addAll(List.of("-cp", classPath, Main.class.getName(), "plan"));
