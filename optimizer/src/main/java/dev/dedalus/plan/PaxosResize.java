@@ -42,6 +42,7 @@ public record PaxosResize(PaxosSchema paxos, boolean shrinks) {
           "awaited",
           "briefed",
           "continues",
+          "curbed",
           "done",
           "early",
           "follows_on",
