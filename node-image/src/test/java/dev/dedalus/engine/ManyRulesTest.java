@@ -30,7 +30,7 @@ class ManyRulesTest {
   @Tag("slow-simulation")
   @ValueSource(strings = {INCREMENTAL, TRANSIENT, RECURSIVE, CONSTANT, AGGREGATES})
   void asManyRulesAsTheLanguageAllows(String link) {
-    run(link, 1_990 / (link.split(":-", -1).length - 1));
+    run(link, 2_240 / (link.split(":-", -1).length - 1));
   }
 
   /** Runs a chain of relations from {@code r0} to the last, each linked to the one before. */

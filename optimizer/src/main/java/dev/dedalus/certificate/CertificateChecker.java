@@ -83,11 +83,11 @@ public final class CertificateChecker {
     if (part.partitions() != 1 || !(part.distribution() instanceof Distribution.Single)) {
       throw UnprovenException.of("step", "part \"" + part.name() + "\" is already partitioned");
     }
-    KnownConstructs.requireNoClock(placement, part);
+    KnownConstructs.requireNoClock(placement, part, step);
     PartView view = GatePosition.view(placement, part, step);
     KnownConstructs.require(view);
     VerifiedStep proven = StepCheck.of(step.rewrite()).check(view, step);
-    KnownConstructs.requireClockReadersUnchanged(placement, proven.placement());
+    KnownConstructs.requireClockReadersUnchanged(placement, proven.placement(), step);
     TimerLocalityCheck.require(proven.placement());
     ReadinessCheck.require(proven.placement());
     proven.require(step);

@@ -35,7 +35,10 @@ public final class RecentFeatures {
     program.functions().keySet().forEach(features::function);
     // The expansion uses nearly all features, and the author has written none of them.
     return program.includes("raft") && features.found.contains(Relation.FAILED)
-        ? List.of(REPLICATION)
+        ? List.of(
+            features.found.contains(Relation.ABANDONED)
+                ? "revision 5 of " + REPLICATION
+                : REPLICATION)
         : List.copyOf(features.found);
   }
 

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 /**
  * Protects the components that read {@code self::clock} from all rewrites except those for shards.
  * The clock accompanies every arrival, so it joins all of them, and two processes would read two
- * clocks. The same holds for {@link Relation#SIGNALS}.
+ * clocks. The same holds for {@link Relation#SIGNALS}, except under a relay, which leaves all rules
+ * in their process.
  */
 final class ClockReaders {
   private ClockReaders() {}
@@ -31,7 +32,8 @@ final class ClockReaders {
   private static Optional<Refusal> refusal(
       Placement placement, Step step, Predicate<Part> isChanged) {
     return placement.parts().stream()
-        .filter(part -> placement.observesSteps(part) && isChanged.test(part))
+        .filter(step.rewrite().equals("relay") ? placement::readsClock : placement::observesSteps)
+        .filter(isChanged)
         .findFirst()
         .map(part -> RefusedException.of(step, violation(part)).refusal());
   }

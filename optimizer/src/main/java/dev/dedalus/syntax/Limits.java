@@ -5,8 +5,10 @@ public final class Limits {
   /** Of a program, all that it includes counted, as often as it is included. */
   public static final int TEXT_BYTES = 1 << 20;
 
-  /** Of a program, permissions to forget included. */
-  public static final int RULES = 2_000;
+  /**
+   * Of a program, permissions to forget included. It must grow with the library, whose rules count.
+   */
+  public static final int RULES = 2_250;
 
   /** Columns of a relation, rows included; the client of a request not counted. */
   public static final int ARITY = 32;

@@ -2,6 +2,7 @@ package dev.dedalus.rewrite;
 
 import static dev.dedalus.rewrite.RewriteTrial.keys;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
@@ -40,5 +41,17 @@ class ClockReadersTest {
     RewriteTrial trial =
         RewriteTrial.of(STAMPS).apply(Step.sharding(2)).apply(Step.shardPartitioning("office", 2));
     assertEquals(3, trial.placement().nodes().size());
+  }
+
+  @Test
+  void aComponentThatReadsASignalIsRelayedButNotPartitioned() {
+    String text = STAMPS.replace("office(o).", "office(o), !self::full().");
+    assertEquals("clock: !self::full()", RewriteTrial.of(text).refusal(spread("front")));
+    assertTrue(
+        RewriteTrial.of(text)
+            .apply(Step.on("relay", "front"))
+            .placement()
+            .part("front")
+            .reads("relay::stamp"));
   }
 }

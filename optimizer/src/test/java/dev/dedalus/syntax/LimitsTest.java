@@ -29,8 +29,8 @@ class LimitsTest {
   @Test
   void rulesHaveANumber() {
     String rule = "a(x) :- b(x). ";
-    assertEquals(List.of(), codes(component(rule.repeat(2000))));
-    assertEquals(List.of(DiagnosticCode.TOO_LARGE), codes(component(rule.repeat(2002))));
+    assertEquals(List.of(), codes(component(rule.repeat(2250))));
+    assertEquals(List.of(DiagnosticCode.TOO_LARGE), codes(component(rule.repeat(2252))));
   }
 
   @Test

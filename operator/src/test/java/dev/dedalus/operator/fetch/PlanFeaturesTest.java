@@ -76,7 +76,7 @@ class PlanFeaturesTest {
   @Test
   void namesOnlyTheReplicationOfAReplicatedComponent() {
     assertEquals(
-        NEEDS + "lib/raft, on which replicated components run",
+        NEEDS + "revision 5 of lib/raft, on which replicated components run",
         hint(
             """
             program p;

@@ -144,8 +144,8 @@ class InclusionTest {
   void allRulesCount() {
     String rule = "r(x) :- input(x). ";
     String feed = "include \"f\" as e; e::input(1) :- self(_).";
-    assertEquals(List.of(), codes(feed, one(rule.repeat(1998))));
-    assertEquals(List.of(DiagnosticCode.TOO_LARGE), codes(feed, one(rule.repeat(2000))));
+    assertEquals(List.of(), codes(feed, one(rule.repeat(2248))));
+    assertEquals(List.of(DiagnosticCode.TOO_LARGE), codes(feed, one(rule.repeat(2250))));
   }
 
   @Test
