@@ -2,15 +2,19 @@ package dev.dedalus.node;
 
 import dev.dedalus.health.AbandonedRequests;
 import dev.dedalus.health.Metric;
+import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.health.SingleWriterCounter;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.wal.WalCounters;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The metrics of a node. Only the node's thread updates them. */
 final class NodeCounters {
@@ -76,5 +80,16 @@ final class NodeCounters {
     SingleWriterCounter counter = new SingleWriterCounter();
     Metric.ROWS_CARRIED.gauge(registry, counter::get, "relation", relation);
     return counter;
+  }
+
+  /** Registers the metrics of the process, of its working threads and of its WAL. */
+  void registerProcess(PrometheusMeterRegistry page, Thread steps, Optional<NodeWal> wal) {
+    ProcessMetrics.register(page);
+    ProcessMetrics.registerWork(
+        page, Stream.concat(Stream.of(steps), wal.stream().map(NodeWal::thread)).toList());
+    wal.ifPresent(own -> {
+      of(own.counters());
+      Metric.WAL_FSYNC_SECONDS.times(page, own.counters().latency);
+    });
   }
 }

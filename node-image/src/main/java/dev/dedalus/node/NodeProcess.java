@@ -7,7 +7,6 @@ import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
 import dev.dedalus.health.Log;
 import dev.dedalus.health.Metric;
-import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.health.ThreadWatchdog;
 import dev.dedalus.node.flow.ArrivalThrottle;
 import dev.dedalus.node.flow.PacedTransport;
@@ -45,7 +44,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,14 +106,9 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
 
     this.barrier = kept.<DurabilityBarrier>map(one -> one).orElse(DurabilityBarrier.NOTHING);
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-    ProcessMetrics.register(registry);
     counters = new NodeCounters(registry, log::warn);
     quota = new QuotaMonitor(kept.map(NodeWal::log), settings, registry, log);
-    kept.ifPresent(one -> {
-      one.attach(loop, this::planPass, this::fail);
-      counters.of(one.counters());
-      Metric.WAL_FSYNC_SECONDS.times(registry, one.counters().latency);
-    });
+    kept.ifPresent(one -> one.attach(loop, this::planPass, this::fail));
     WireRelations relations = new WireRelations(settings.placement(), settings.shards());
     Optional<NodeStorage> storage = kept.flatMap(NodeWal::storage);
     StorageRole role = StorageRole.of(settings.placement(), settings.node(), settings.routers());
@@ -148,8 +141,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     kept.ifPresent(one -> one.reportOffsets(guard::durable));
     Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, loop).join();
     ThreadWatchdog watchdog = ThreadWatchdog.of(thread, loop);
-    ProcessMetrics.registerWork(
-        registry, Stream.concat(Stream.of(thread), kept.stream().map(NodeWal::thread)).toList());
+    counters.registerProcess(registry, thread, kept);
     healthPort =
         host.health()
             .beginPhase(
@@ -454,7 +446,6 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
               () -> {
                 publishPlanned = false;
                 stepLoop().publish();
-
                 network.reportPosition();
                 quota.measure(stepLoop());
                 barrier.rest();
