@@ -28,6 +28,11 @@ final class Clients implements AutoCloseable {
                     .require(outcomes));
   }
 
+  /** Returns the number of requests that have been answered, at least. */
+  int answered() {
+    return next.get() - connections.size();
+  }
+
   /** Waits for further responses, and returns the waits since the previous call. */
   Load.Waits await(int responses) {
     load.awaitAnswers(responses, Duration.ofMinutes(1));

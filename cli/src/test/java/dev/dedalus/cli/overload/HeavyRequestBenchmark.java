@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,16 +24,19 @@ class HeavyRequestBenchmark {
           Seats.fill(service);
           Map<String, Double> ratios = new TreeMap<>();
           try (Clients others = Seats.ordinaryClients(service, 16)) {
-            var _ = throughput(others, PHASE.multipliedBy(2));
-            double before = throughput(others, PHASE.dividedBy(2));
+            var _ = throughput(others, PHASE.multipliedBy(2), () -> true);
+            double before = throughput(others, PHASE.dividedBy(2), () -> true);
             for (Request heavy : Seats.TOO_HEAVY) {
               double during;
               long failures;
               try (Clients repeating = new Clients(service, 1, _ -> heavy, "500")) {
-                during = throughput(others, PHASE);
-                failures = repeating.await(0).answers();
+                // The router delays repeated failures, so a short phase might contain none.
+                Deadline limit = Deadline.after(Duration.ofMinutes(2));
+                during =
+                    throughput(others, PHASE, () -> repeating.answered() >= 3 || limit.hasPassed());
+                failures = repeating.answered();
               }
-              double after = throughput(others, PHASE.dividedBy(2));
+              double after = throughput(others, PHASE.dividedBy(2), () -> true);
               double ratio = 2 * during / (before + after);
               System.out.printf(
                   "%-10s failed %d times; requests/s of others: %.0f before, %.0f during, %.0f after; ratio %.2f%n",
@@ -45,11 +49,11 @@ class HeavyRequestBenchmark {
         });
   }
 
-  private static double throughput(Clients clients, Duration duration) {
+  private static double throughput(Clients clients, Duration duration, BooleanSupplier enough) {
     clients.await(0);
     long start = System.nanoTime();
     long answers = 0;
-    for (Deadline end = Deadline.after(duration); !end.hasPassed(); ) {
+    for (Deadline end = Deadline.after(duration); !end.hasPassed() || !enough.getAsBoolean(); ) {
       answers += clients.await(1).answers();
     }
     return answers * 1e9 / (System.nanoTime() - start);
