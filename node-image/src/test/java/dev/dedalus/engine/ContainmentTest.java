@@ -240,7 +240,8 @@ class ContainmentTest {
     TwinNode node =
         node(
             SMALL,
-            "never_true() :- kept(x, _), item(a), item(b), item(d), item(e), a + b + d + e < x. found(1) :- run(_, _), never_true().");
+            "never_true() :- kept(x, _), item(a), item(b), item(d), item(e), a + b + d + e < x."
+                + " found(1) :- run(_, _), never_true().");
     StepException failure = node.failure(List.of(request("ask", 1, 100, 0, "")));
     assertEquals(StepException.Limit.WORK, failure.limit());
     assertEquals(List.of("never_true"), failure.relations());

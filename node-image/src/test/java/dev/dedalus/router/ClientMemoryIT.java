@@ -36,7 +36,8 @@ class ClientMemoryIT {
   }
 
   private static String head(int length) {
-    return "POST /v1/requests/command HTTP/1.1\r\nHost: x\r\nOrigin: https://app.example.com\r\nContent-Type: text/plain\r\nContent-Length: "
+    return "POST /v1/requests/command HTTP/1.1\r\nHost: x\r\nOrigin: https://app.example.com\r\n"
+        + "Content-Type: text/plain\r\nContent-Length: "
         + length
         + "\r\n\r\n";
   }

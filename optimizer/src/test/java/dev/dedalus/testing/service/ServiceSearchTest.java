@@ -56,7 +56,8 @@ class ServiceSearchTest {
         "bank",
         ", !raft::unconfirmed()",
         "",
-        "`never raft::replicas_differ::\\w+` is violated|the history is not linearizable|a command has received different replies"),
+        "`never raft::replicas_differ::\\w+` is violated|the history is not linearizable"
+            + "|a command has received different replies"),
     THE_LEADER_TRUSTS_THE_LATEST_CLOCK(
         "cache",
         "raft::reached(t, n), raft::majority(m), n >= m",
