@@ -52,7 +52,7 @@ final class HashCounts implements Closeable {
       Arrays.fill(bytes.clear().array(), (byte) 0);
       for (int at = 0; at < PAGE_BYTES && from.getInt(at + COUNT_AT) != 0; at += ENTRY_BYTES) {
         if ((from.getLong(at) & (pages - 1)) == number) {
-          bytes.put(from.array(), at, ENTRY_BYTES);
+          bytes.put(from.slice(at, ENTRY_BYTES));
         }
       }
       isDirty = true;

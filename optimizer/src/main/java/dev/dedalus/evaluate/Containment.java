@@ -11,9 +11,9 @@ import dev.dedalus.value.Type;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -37,14 +37,14 @@ import java.util.function.Predicate;
  * @param readsFull whether the rules read {@code self::full}
  */
 public record Containment(
-    Set<String> relations, SortedMap<String, String> requests, boolean readsFull) {
+    Set<String> relations, NavigableMap<String, String> requests, boolean readsFull) {
 
   /** For rules that get no signals from the engine. */
-  static final Containment NONE = new Containment(Set.of(), Collections.emptySortedMap(), false);
+  static final Containment NONE = new Containment(Set.of(), Collections.emptyNavigableMap(), false);
 
   static Containment of(Placement placement, Part part) {
     Set<String> relations = hasBudget(placement, part) ? contained(part.rules()) : Set.of();
-    SortedMap<String, String> requests = new TreeMap<>();
+    NavigableMap<String, String> requests = new TreeMap<>();
     for (CheckedRule rule : part.rules()) {
       if (rule.reads(Relation.BUDGET) && relations.contains(head(rule))) {
         placement.program().requests().stream()

@@ -10,6 +10,7 @@ import dev.dedalus.cli.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The status and the repairs of a service that a log entry blocks, with real processes. */
 @Timeout(600)
-@Tag("slow-overload")
+@Tag("slow-overload-cases")
 class BlockedServiceIT {
   private static final Path PROGRAMS =
       CliProcess.ROOT.resolve("cli/src/test/resources/dev/dedalus/cli/process");
@@ -48,28 +49,30 @@ class BlockedServiceIT {
       """;
 
   /** The first call with the fatal argument never returns, and later ones throw until a repair. */
-  private static final String FUNCTION =
-      """
-      package shop;
-      import dev.dedalus.value.*;
-      import java.io.File;
-      import java.util.*;
-      public final class Half implements dev.dedalus.function.ProgramFunction {
-        public String name() { return "half"; }
-        public List<Optional<Type>> arguments() { return List.of(Optional.of(Type.Basic.INT)); }
-        public List<Type> results() { return List.of(Type.Basic.INT); }
-        public Optional<List<Value>> apply(List<Value> arguments) {
-          long x = ((Value.IntValue) arguments.get(0)).value();
-          if (x == %d && !new File("%s/repaired").exists()) {
-            if (new File("%s/called").mkdir()) {
-              new java.util.concurrent.Semaphore(0).acquireUninterruptibly();
-            }
-            throw new IllegalStateException("too heavy");
+  private String function() {
+    return """
+    package shop;
+    import dev.dedalus.value.*;
+    import java.io.File;
+    import java.util.*;
+    public final class Half implements dev.dedalus.function.ProgramFunction {
+      public String name() { return "half"; }
+      public List<Optional<Type>> arguments() { return List.of(Optional.of(Type.Basic.INT)); }
+      public List<Type> results() { return List.of(Type.Basic.INT); }
+      public Optional<List<Value>> apply(List<Value> arguments) {
+        long x = ((Value.IntValue) arguments.get(0)).value();
+        if (x == %d && !new File("%s/repaired").exists()) {
+          if (new File("%s/called").mkdir()) {
+            new java.util.concurrent.Semaphore(0).acquireUninterruptibly();
           }
-          return Optional.of(List.of(Value.of(x / 2)));
+          throw new IllegalStateException("too heavy");
         }
+        return Optional.of(List.of(Value.of(x / 2)));
       }
-      """;
+    }
+    """
+        .formatted(FATAL, work, work);
+  }
 
   @TempDir private Path temporary = Path.of("");
   @TempDir private Path work = Path.of("");
@@ -77,7 +80,7 @@ class BlockedServiceIT {
 
   @BeforeEach
   void buildFunction() throws IOException {
-    jar = FunctionJar.build(work, FUNCTION.formatted(FATAL, work, work));
+    jar = FunctionJar.build(work, function());
   }
 
   @ParameterizedTest
@@ -139,6 +142,27 @@ class BlockedServiceIT {
               temporary, "log", "accept-loss", work + "/data", "--command", block(running));
       assertEquals(0, accepted.status(), accepted::toString);
       requireTotal(running, 1);
+    }
+  }
+
+  @Test
+  void theManifestRaisesTheBudgetOfARequest() throws Exception {
+    String pairs =
+        """
+        program pairs;
+        request add(id: int, times: int in 1..100000) -> total;
+        reply total(id: int, n: int);
+        component server replicated {
+          item(i) :- add(_, _, n), i in 1..n.
+          total@c(id, count(a)) :~ add(c, id, _), item(a), item(b), a * b == 12.
+        }
+        """;
+    try (Running running = start(pairs, 5, "  requestBudget: {workMillions: 100}\n")) {
+      assertContains(ask(running, "add", "\"times\": 6000"), "\"n\":6}");
+      assertEquals(
+          500,
+          running.status("/v1/requests/add?timeout=60s", "application/json", "{\"times\": 20000}"));
+      assertEquals(1, servers(running).total("dedalus_requests_abandoned_total"));
     }
   }
 
@@ -214,8 +238,15 @@ class BlockedServiceIT {
   }
 
   private Running start(String program, int revision) throws IOException {
+    return start(program, revision, "");
+  }
+
+  private Running start(String program, int revision, String moreSpec) throws IOException {
+    Path manifest =
+        Files.writeString(
+            Path.of(manifest(program, revision)), moreSpec, StandardOpenOption.APPEND);
     String[] arguments = {
-      "run", "--output", "json", "--data", work + "/data", "--base", manifest(program, revision)
+      "run", "--output", "json", "--data", work + "/data", "--base", manifest.toString()
     };
     return Running.of(CliProcess.startWith(jar, temporary, arguments), temporary);
   }

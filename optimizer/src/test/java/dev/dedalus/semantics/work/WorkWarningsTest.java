@@ -18,25 +18,27 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class WorkWarningsTest {
 
-  private static final String SERVICE =
-      """
-      program work;
-      request put(id: int, group: int, key: int, value: int) -> done;
-      request ask(id: int, from: int, upto: int, few: int in 0..99) -> done;
-      request many(id: int, group: int, keys: set<int>) -> done;
-      reply done(id: int);
-      component server replicated {
-        table data(group: int, key: int, value: int) key (group, key);
-        table tags(key: int, tag: int);
-        table fixed(n: int) init (1), (2);
-        data(g, k, v) :+ put(_, _, g, k, v).
-        tags(k, v)    :+ put(_, _, _, k, v).
-        done@c(id)    :~ put(c, id, _, _, _).
-        done@c(id)    :~ ask(c, id, _, _, _).
-        done@c(id)    :~ many(c, id, _, _).
-        %s
-      }
-      """;
+  private static String service(String rules) {
+    return """
+    program work;
+    request put(id: int, group: int, key: int, value: int) -> done;
+    request ask(id: int, from: int, upto: int, few: int in 0..99) -> done;
+    request many(id: int, group: int, keys: set<int>) -> done;
+    reply done(id: int);
+    component server replicated {
+      table data(group: int, key: int, value: int) key (group, key);
+      table tags(key: int, tag: int);
+      table fixed(n: int) init (1), (2);
+      data(g, k, v) :+ put(_, _, g, k, v).
+      tags(k, v)    :+ put(_, _, _, k, v).
+      done@c(id)    :~ put(c, id, _, _, _).
+      done@c(id)    :~ ask(c, id, _, _, _).
+      done@c(id)    :~ many(c, id, _, _).
+      %s
+    }
+    """
+        .formatted(rules);
+  }
 
   @ParameterizedTest
   @ValueSource(
@@ -130,7 +132,7 @@ class WorkWarningsTest {
   }
 
   private static List<DiagnosticCode> warnings(String rules) {
-    return WorkWarnings.of(UnprovedServices.of(SERVICE.formatted(rules)).orElseThrow()).stream()
+    return WorkWarnings.of(UnprovedServices.of(service(rules)).orElseThrow()).stream()
         .map(Diagnostic::code)
         .toList();
   }
