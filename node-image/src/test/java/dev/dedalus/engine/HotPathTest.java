@@ -3,12 +3,14 @@ package dev.dedalus.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.engine.plan.JoinPlans;
 import dev.dedalus.engine.plan.RowLifetime;
 import dev.dedalus.engine.plan.RulePlan;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepRules;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.evaluate.ir.Catalog;
+import dev.dedalus.evaluate.ir.IndexList;
 import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
@@ -69,6 +71,15 @@ class HotPathTest {
 
     assertEquals(
         RowLifetime.UNTIL_DELETED, RulePlan.of(rules).lifetime(rules.store(table).orElseThrow()));
+  }
+
+  /** A join order that reaches the log by a term would scan it for every command. */
+  @Test
+  void rulesFindTheEntriesOfTheLogByTheirIndex() {
+    StepRules rules = rules(ProgramLibrary.text("store").orElseThrow(), "server");
+    var _ = JoinPlans.of(rules, RulePlan.of(rules));
+    List<IndexList> keys = rules.catalog().indexes(rules.store("raft::log").orElseThrow());
+    assertEquals(List.of(), keys.stream().filter(key -> key.size() > 0 && key.at(0) != 0).toList());
   }
 
   @Test
