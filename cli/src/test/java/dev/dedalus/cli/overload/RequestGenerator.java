@@ -72,7 +72,10 @@ final class RequestGenerator {
           random.nextInt(3) > 0
               ? 0
               : oneOf(random, List.of(1L, 1000L, 60_000L, Long.MAX_VALUE, Long.MIN_VALUE));
-      return new Shape(0, oneOf(random, List.of(1, 1, 100, UNIQUE)), number, false);
+      int variety = oneOf(random, List.of(1, 1, 100, UNIQUE));
+      // A field with a range is often a lifetime, and short ones would keep the store from filling.
+      boolean isBounded = schema.path("minimum").asLong(Long.MIN_VALUE) == 0;
+      return large && isBounded ? new Shape(0, 1, 0, false) : new Shape(0, variety, number, false);
     }
     boolean payload = isPayload(field);
     if (large) {
