@@ -1,9 +1,6 @@
 package dev.dedalus.operator;
 
 import io.fabric8.kubernetes.client.extended.leaderelection.LeaderCallbacks;
-import io.quarkus.runtime.ShutdownEvent;
-import jakarta.annotation.Priority;
-import jakarta.enterprise.event.Observes;
 import jakarta.inject.Singleton;
 import org.jboss.logging.Logger;
 
@@ -16,19 +13,26 @@ final class Leadership {
   private static final Logger LOG = Logger.getLogger(Leadership.class);
   private static final int LOST = 1;
 
-  /** Of observers of the end: the Operator SDK's, which gives the lease up, is a later one. */
-  private static final int FIRST = 1;
-
+  private volatile boolean elected;
   private volatile boolean stopping;
 
-  void stop(@Observes @Priority(FIRST) ShutdownEvent event) {
+  /** Accepts the end of the lease from now on. No reconcile may be running. */
+  void resign() {
     stopping = true;
+  }
+
+  boolean wasElected() {
+    return elected;
   }
 
   /** For the election. The SDK 5.3.2 goes on after a loss, whatever its builder's name says. */
   LeaderCallbacks callbacks() {
-    return new LeaderCallbacks(
-        () -> LOG.info("this operator is now the leader"), this::lost, leader -> {});
+    return new LeaderCallbacks(this::won, this::lost, leader -> {});
+  }
+
+  private void won() {
+    elected = true;
+    LOG.info("this operator is now the leader");
   }
 
   private void lost() {

@@ -57,6 +57,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
   private final Reporter reporter;
   private final ReconcileMetrics metrics;
   private final DecisionLog log = new DecisionLog();
+  private final ActiveReconciles active = new ActiveReconciles();
 
   /** Creates a reconciler; {@link OperatorBeans} supplies the arguments in production. */
   public ProtocolReconciler(
@@ -94,6 +95,16 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
 
   @Override
   public UpdateControl<ProtocolResource> reconcile(
+      ProtocolResource protocol, Context<ProtocolResource> context) {
+    return active.run(() -> reconcileOnce(protocol, context)).orElseGet(UpdateControl::noUpdate);
+  }
+
+  /** Starts no further reconcile, and returns whether the running ones have finished in time. */
+  boolean drain(Duration limit) {
+    return active.drain(limit);
+  }
+
+  private UpdateControl<ProtocolResource> reconcileOnce(
       ProtocolResource protocol, Context<ProtocolResource> context) {
     ObjectWriter writer = new ObjectWriter(context, protocol);
     try (var _ = metrics.start(protocol)) {
@@ -151,7 +162,9 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
   @Override
   public ErrorStatusUpdateControl<ProtocolResource> updateErrorStatus(
       ProtocolResource protocol, Context<ProtocolResource> context, Exception failure) {
-    return reporter.failure(protocol, context, failure);
+    return active
+        .run(() -> reporter.failure(protocol, context, failure))
+        .orElseGet(ErrorStatusUpdateControl::noStatusUpdate);
   }
 
   private UpdateControl<ProtocolResource> skip(

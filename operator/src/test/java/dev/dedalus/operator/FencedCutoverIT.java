@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
@@ -99,6 +100,26 @@ class FencedCutoverIT {
     assertTrue(event.contains("paused requests for 40 ms; preparation: StartingNodes"), event);
     List<String> activations = fixture.events(NAME, "PlanActive");
     assertEquals(2, activations.size(), activations::toString);
+  }
+
+  @Test
+  void anOperatorThatStopsFinishesItsCutover() {
+    CompletableFuture<Boolean> drainedEarly = new CompletableFuture<>();
+    attempts.add(journal -> {
+      drainedEarly.complete(
+          CompletableFuture.supplyAsync(() -> fixture.drainOperator(Duration.ZERO)).join());
+      journal.commit();
+    });
+    fixture.apply(NAME, STORE.formatted(9));
+    hosts.await("the cutover", drainedEarly::isDone);
+    fixture.stopOperator();
+    assertFalse(drainedEarly.join());
+    assertTrue(cutover().is(CutoverStatus.State.Committed));
+    assertEquals(cutover().targetPlan(), status().activePlan());
+    assertTrue(recordedPlans().contains(status().activePlan()));
+    assertEquals(List.of("attempt 1 with 2 old routers"), calls);
+    fixture.startOperator();
+    awaitNewPlan();
   }
 
   @Test

@@ -63,6 +63,8 @@ class LeadershipIT {
       other.stop();
       assertNotEquals(1, other.awaitEnd(), "it gives its lease up in order");
       assertFalse(other.log().contains(LOST), other.log());
+      awaitHolder("second", "");
+      awaitHolder("first", "robber");
     }
   }
 

@@ -144,6 +144,7 @@ final class OperatorFixture implements AutoCloseable {
 
   private volatile @Nullable Instant frozenNoticeTime;
   private @Nullable Operator operator;
+  private @Nullable ProtocolReconciler reconciler;
   private @Nullable Future<?> ticks;
   private @Nullable RecordingClient recording;
 
@@ -261,7 +262,7 @@ final class OperatorFixture implements AutoCloseable {
                 .withMetrics(metrics)
                 // By default stop() does not wait, and a late write would reach the next operator.
                 .withReconciliationTerminationTimeout(Duration.ofSeconds(SECONDS_MAX)));
-    starting.register(
+    reconciler =
         new ProtocolReconciler(
             new OperatorSettings(
                 nodeImage,
@@ -278,8 +279,8 @@ final class OperatorFixture implements AutoCloseable {
                 new SimpleMeterRegistry(), () -> Instant.now().plus(certificateTimeShift)),
             new InterruptionNotice(this::noticeTime, NOTICE_PERIOD),
             new ReconcileMetrics(new SimpleMeterRegistry(), InstantSource.system()),
-            InstantSource.system()),
-        configuration -> configuration.settingNamespace(namespace));
+            InstantSource.system());
+    starting.register(reconciler, configuration -> configuration.settingNamespace(namespace));
     starting.start();
     ticks =
         ticker.scheduleWithFixedDelay(
@@ -291,7 +292,13 @@ final class OperatorFixture implements AutoCloseable {
     return "operator-of-" + namespace;
   }
 
+  /** Starts no further reconcile, and returns whether the running ones have finished in time. */
+  boolean drainOperator(Duration limit) {
+    return Objects.requireNonNull(reconciler).drain(limit);
+  }
+
   void stopOperator() {
+    assertTrue(drainOperator(Duration.ofSeconds(SECONDS_MAX)), "a reconcile does not finish");
     Objects.requireNonNull(ticks).cancel(false);
     Operator stopping = Objects.requireNonNull(operator);
     // The SDK leaves its scheduler running, whose thread wakes up every 10 ms.
