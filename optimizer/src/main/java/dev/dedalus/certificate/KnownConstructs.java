@@ -4,6 +4,7 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
+import java.util.List;
 
 /**
  * Rejects a step on a part that uses a construct which the checker does not know. The checker knows
@@ -14,21 +15,54 @@ final class KnownConstructs {
 
   /**
    * Rejects a step that changes a part which reads the clock. No proof of the checker covers an
-   * arrival that accompanies all others. The signals of the engine count as a clock.
+   * arrival that accompanies all others. The rules that use signals of the engine must stay as they
+   * are, in their part.
    */
   static void requireClockReadersUnchanged(Placement before, Placement after, StatedStep step)
       throws UnprovenException {
     for (Part part : before.parts()) {
       if (!after.parts().contains(part)) {
         requireNoClock(before, part, step);
+        if (!step.rewrite().equals("relay") && reads(before, part, Relation.Kind.SIGNAL)) {
+          requireSignalRules(part, after);
+        }
+      }
+    }
+  }
+
+  private static void requireSignalRules(Part before, Placement after) throws UnprovenException {
+    List<CheckedRule> remaining =
+        after.parts().stream()
+            .filter(part -> part.name().equals(before.name()))
+            .flatMap(part -> part.rules().stream())
+            .toList();
+    for (CheckedRule rule : before.rules()) {
+      boolean usesSignal =
+          rule.rule().head().relation().equals(Relation.BUDGET)
+              || rule.literals().stream()
+                  .anyMatch(one -> Relation.SIGNALS.contains(one.relation()));
+      if (usesSignal && !remaining.contains(rule)) {
+        throw UnprovenException.head(
+            "clock", rule, "the step moves or changes " + rule.id() + ", which uses a signal");
       }
     }
   }
 
   static void requireNoClock(Placement placement, Part changed, StatedStep step)
       throws UnprovenException {
-    // A relay only delays requests, and signals can come in any tick anyway.
-    if (step.rewrite().equals("relay")
+    // The proofs of these rewrites hold whichever inputs the remaining rules get in a tick.
+    boolean toleratesSignals =
+        switch (step.rewrite()) {
+          case "relay" -> true;
+          case "factoring",
+              "naming",
+              "mutually-independent-decoupling",
+              "functional-decoupling",
+              "monotone-decoupling" ->
+              !changed.reads(Relation.BUDGET);
+          default -> false;
+        };
+    if (toleratesSignals
         ? reads(placement, changed, Relation.Kind.CLOCK)
         : readsClock(placement, changed)) {
       throw UnprovenException.of(
