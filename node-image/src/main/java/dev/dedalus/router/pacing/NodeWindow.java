@@ -19,7 +19,7 @@ public final class NodeWindow {
   private static final long LARGE_BYTES = 8L << 20;
 
   private static final long SMALL_BYTES = 4L << 20;
-  private static final long COPY_BYTES = 4L << 20;
+  private static final long RESENT_BYTES = 4L << 20;
 
   private static final int SMALL_BYTES_MAX = 4096;
 
@@ -32,7 +32,8 @@ public final class NodeWindow {
   /** How long a reply is expected. A program need not answer, and a request can be lost. */
   private static final long REPLY_MILLIS = 2_000;
 
-  private static final long COPY_MILLIS = 1_000;
+  private static final long RESENT_MILLIS = 1_000;
+  private static final long ABANDONED_MILLIS = 1_000;
   private static final long PINNED_MILLIS = 10_000;
   private static final long PERIOD_MILLIS = 1_000;
   private static final int DIGEST_BITS = 12;
@@ -55,7 +56,7 @@ public final class NodeWindow {
   private final long largeBytesMax;
   private final SharedBytes small;
   private final SharedBytes large;
-  private final SharedBytes copies;
+  private final SharedBytes retransmissions;
   private final BufferPool unread;
   private final Lanes[] lanes;
   private final ArrayDeque<Lane> rotation = new ArrayDeque<>();
@@ -80,7 +81,7 @@ public final class NodeWindow {
     this.largeBytesMax = LARGE_BYTES / routers;
     this.small = new SharedBytes(SMALL_BYTES / routers, shards.size());
     this.large = new SharedBytes(largeBytesMax, shards.size());
-    this.copies = new SharedBytes(COPY_BYTES / routers, shards.size());
+    this.retransmissions = new SharedBytes(RESENT_BYTES / routers, shards.size());
     this.unread = unread;
     this.lanes = new Lanes[shards.size() * types];
     int cautious = (int) Math.max(2, largeBytesMax / UNKNOWN_REPLY_BYTES / shards.size());
@@ -239,7 +240,7 @@ public final class NodeWindow {
     if (counted || bytes > 0) {
       lane.inFlight += counted ? 1 : 0;
       large.add(lane.shard, bytes);
-      abandoned.add(new Abandoned(nowMillis + COPY_MILLIS, lane, counted, bytes));
+      abandoned.add(new Abandoned(nowMillis + ABANDONED_MILLIS, lane, counted, bytes));
     }
   }
 
@@ -259,12 +260,12 @@ public final class NodeWindow {
     }
     uncount(lane, request);
     Objects.requireNonNull(request.pool).add(lane.shard, -request.requestCharge);
-    if (request.pinnedBytes > 0 || request.copyBytes > 0) {
+    if (request.pinnedBytes > 0 || request.resentBytes > 0) {
       if (older != null && older.inFlight) {
         pin(older, request.pinnedBytes);
       }
       pin(request, -request.pinnedBytes);
-      forgetCopies(request);
+      forgetRetransmissions(request);
     }
     request.inFlight = false;
     request.lane = null;
@@ -285,16 +286,16 @@ public final class NodeWindow {
 
   /** Returns whether a request may be sent once more now. */
   public boolean mayResend(PacedRequest request) {
-    return !isLarge(request) || copies.hasSpace(request.shard() - firstShard);
+    return !isLarge(request) || retransmissions.hasSpace(request.shard() - firstShard);
   }
 
   /** Charges a retransmission. */
   public void resent(PacedRequest request) {
     if (isLarge(request)) {
       long bytes = request.requestCharge + request.replyCharge;
-      request.copyBytes += bytes;
-      request.copiedMillis = nowMillis;
-      copies.add(request.shard() - firstShard, bytes);
+      request.resentBytes += bytes;
+      request.resentMillis = nowMillis;
+      retransmissions.add(request.shard() - firstShard, bytes);
     }
   }
 
@@ -302,13 +303,13 @@ public final class NodeWindow {
     return request.inFlight && large.equals(request.pool);
   }
 
-  private void forgetCopies(PacedRequest request) {
-    copies.add(request.shard() - firstShard, -request.copyBytes);
-    request.copyBytes = 0;
+  private void forgetRetransmissions(PacedRequest request) {
+    retransmissions.add(request.shard() - firstShard, -request.resentBytes);
+    request.resentBytes = 0;
   }
 
   /** Drops the charges of a request that have expired. */
-  public void review(PacedRequest request) {
+  public void expire(PacedRequest request) {
     Lane lane = request.lane;
     if (lane == null || !request.inFlight) {
       return;
@@ -324,8 +325,8 @@ public final class NodeWindow {
     if (nowMillis - request.admittedMillis >= PINNED_MILLIS) {
       pin(request, -request.pinnedBytes);
     }
-    if (nowMillis - request.copiedMillis >= COPY_MILLIS) {
-      forgetCopies(request);
+    if (nowMillis - request.resentMillis >= RESENT_MILLIS) {
+      forgetRetransmissions(request);
     }
   }
 

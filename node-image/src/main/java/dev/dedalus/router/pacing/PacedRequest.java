@@ -29,9 +29,9 @@ public abstract class PacedRequest {
   long pinnedBytes;
 
   /** The charge for retransmissions. */
-  long copyBytes;
+  long resentBytes;
 
-  long copiedMillis;
+  long resentMillis;
 
   /** The group of suspects in which the request waits, or which has let it pass. */
   FailureThrottle.@Nullable Suspects suspects;

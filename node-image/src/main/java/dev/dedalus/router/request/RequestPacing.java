@@ -38,7 +38,7 @@ final class RequestPacing implements NodeWindow.Sender {
   /** A request that has waited needs a quarter of that time for its reply, up to this limit. */
   private static final long RESERVE_MILLIS_MAX = 2_000;
 
-  private static final long REVIEW_MILLIS = 250;
+  private static final long EXPIRY_PERIOD_MILLIS = 250;
   private static final int ABANDONED_MAX = 1_024;
 
   private record RequestId(ClientValue client, long id) {}
@@ -59,7 +59,7 @@ final class RequestPacing implements NodeWindow.Sender {
   private final SequencedMap<RequestId, Attempt> abandoned = new LinkedHashMap<>();
 
   private int waiting;
-  private long reviewedMillis;
+  private long expiredMillis;
 
   RequestPacing(
       List<RequestType> entries,
@@ -309,9 +309,9 @@ final class RequestPacing implements NodeWindow.Sender {
     for (NodeWindow window : windows) {
       window.advance(now);
     }
-    if (now - reviewedMillis >= REVIEW_MILLIS) {
-      reviewedMillis = now;
-      open.due(InFlightRequest.NEVER).forEach(one -> windows[one.shard()].review(one));
+    if (now - expiredMillis >= EXPIRY_PERIOD_MILLIS) {
+      expiredMillis = now;
+      open.due(InFlightRequest.NEVER).forEach(one -> windows[one.shard()].expire(one));
     }
     if (waiting > 0) {
       unread.relieve();
