@@ -91,6 +91,21 @@ public final class RowOrder {
   }
 
   /**
+   * Like {@link #prefetch}, for a search among these rows. If their keys differ, the keys decide
+   * most comparisons, so no text is read.
+   */
+  long prefetchForSearch(int[] rows, int from, int to, int step) {
+    if (keyWidth == 0 || value(rows[from], 0) == value(rows[to - 1], 0)) {
+      return prefetch(rows, from, to, step);
+    }
+    long sum = 0;
+    for (int i = from; i < to; i += step) {
+      sum += table.cell(rows[i], leaves[0]);
+    }
+    return sum;
+  }
+
+  /**
    * Compares a row with a probe.
    *
    * @param isPrefix whether the last leaf of the probe equals every text that starts with it

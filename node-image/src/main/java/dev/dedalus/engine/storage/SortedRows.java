@@ -103,8 +103,10 @@ final class SortedRows {
     }
     int last = 0;
     for (int step = Math.max(Integer.highestOneBit(size), BLOCK_ROWS / 2); step > 0; step /= 2) {
-      if (step == BLOCK_ROWS / 2 || step == PREFETCH_ROWS / 2) {
-        prefetch(rows, last, Math.min(size, last + 2 * step), 2 * step / PREFETCH_ROWS);
+      if (exceedsCache() && (step == BLOCK_ROWS / 2 || step == PREFETCH_ROWS / 2)) {
+        prefetched +=
+            order.prefetchForSearch(
+                rows, last, Math.min(size, last + 2 * step), 2 * step / PREFETCH_ROWS);
       }
       if (last + step < size && isBefore(rows[last + step], target, isPrefix, after)) {
         last += step;
@@ -115,16 +117,15 @@ final class SortedRows {
 
   /** Loads the rows from a cursor on into the processor's cache, up to the end of its block. */
   void prefetch(Cursor cursor, int count) {
-    if (cursor.row() >= 0) {
+    if (cursor.row() >= 0 && exceedsCache()) {
       Block block = Objects.requireNonNull(cursor.block);
-      prefetch(block.rows, cursor.at, Math.min(block.size, cursor.at + count), 1);
+      prefetched +=
+          order.prefetch(block.rows, cursor.at, Math.min(block.size, cursor.at + count), 1);
     }
   }
 
-  private void prefetch(int[] rows, int from, int to, int step) {
-    if (blocks.size() > CACHED_BLOCKS) {
-      prefetched += order.prefetch(rows, from, to, step);
-    }
+  private boolean exceedsCache() {
+    return blocks.size() > CACHED_BLOCKS;
   }
 
   private boolean isBefore(int row, long[] target, boolean isPrefix, boolean after) {
