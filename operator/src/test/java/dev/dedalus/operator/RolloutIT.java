@@ -90,6 +90,21 @@ class RolloutIT {
   }
 
   @Test
+  void theRestartOfTheOnlyRouterIsAnnouncedWhileNodesAreUpdated() throws InterruptedException {
+    fixture.makeReady(NAME);
+    long before = set("shop-router").get().getMetadata().getGeneration();
+    fixture.freezeNotice();
+    fixture.apply(NAME, SPEC + "pods: {resources: {limits: {memory: 1Gi}}}");
+    Condition ahead = fixture.await(NAME, ConditionType.Reconciling, Reason.InterruptionAhead);
+    assertTrue(ahead.message().contains("shop-router"), ahead.message());
+    fixture.awaitReconcile(() -> fixture.touch("shop-peers"));
+    assertEquals(before, set("shop-router").get().getMetadata().getGeneration());
+    fixture.resumeNotice();
+    fixture.makeReady(NAME);
+    assertEquals(before + 1, set("shop-router").get().getMetadata().getGeneration());
+  }
+
+  @Test
   void sharedHostsReachTheReadyNodeThatRepelsTheOthers() {
     report("shop-store-0", "{\"type\": \"Ready\", \"status\": \"True\"}");
     fixture.await(NAME, protocol -> "1/4".equals(protocol.getStatus().pods()));

@@ -10,6 +10,7 @@ import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Delays a change that blocks requests until the status has announced it for a notice period. A
@@ -21,7 +22,7 @@ public final class InterruptionNotice {
 
   private static final int PROTOCOLS_MAX = 10_000;
 
-  /** Reasons that mean the change to this generation of the spec is already in progress. */
+  /** The reasons of a change in progress, during which an earlier announcement remains valid. */
   private static final Set<String> BEGUN =
       Set.of(
           Reason.Applying.name(),
@@ -31,7 +32,10 @@ public final class InterruptionNotice {
 
   private final InstantSource clock;
   private final Duration period;
-  private final Map<String, Instant> since = new LinkedHashMap<>();
+  private final Map<String, Period> periods = new LinkedHashMap<>();
+
+  /** A period starts with the last reconcile before the status shows the announcement. */
+  private record Period(Instant start, boolean isAnnounced) {}
 
   /** Creates a notice that has announced nothing yet. */
   public InterruptionNotice(InstantSource clock, Duration period) {
@@ -51,23 +55,26 @@ public final class InterruptionNotice {
   public synchronized void observe(ProtocolResource protocol) {
     String reason = reason(protocol);
     String key = key(protocol);
-    boolean isAnnounced = reason.equals(Reason.InterruptionAhead.name()) && since.containsKey(key);
-    if (!BEGUN.contains(reason) && !isAnnounced) {
-      since.put(key, clock.instant());
-      if (since.size() > PROTOCOLS_MAX) {
-        since.remove(since.keySet().iterator().next());
-      }
+    Period last = periods.get(key);
+    if (reason.equals(Reason.InterruptionAhead.name())) {
+      periods.put(key, new Period(last == null ? clock.instant() : last.start(), true));
+    } else if (!BEGUN.contains(reason) || !isOver(last)) {
+      periods.put(key, new Period(clock.instant(), false));
+    }
+    if (periods.size() > PROTOCOLS_MAX) {
+      periods.remove(periods.keySet().iterator().next());
     }
   }
 
   /** Whether an interruption has been announced for the whole period, or has already begun. */
   public synchronized boolean hasElapsed(ProtocolResource protocol) {
-    String reason = reason(protocol);
-    Instant start = since.get(key(protocol));
-    return BEGUN.contains(reason)
-        || (reason.equals(Reason.InterruptionAhead.name())
-            && start != null
-            && !clock.instant().isBefore(start.plus(period)));
+    return reason(protocol).equals(Reason.Replacing.name()) || isOver(periods.get(key(protocol)));
+  }
+
+  private boolean isOver(@Nullable Period last) {
+    return last != null
+        && last.isAnnounced()
+        && !clock.instant().isBefore(last.start().plus(period));
   }
 
   private static String key(ProtocolResource protocol) {

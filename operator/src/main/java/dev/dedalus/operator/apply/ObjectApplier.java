@@ -147,6 +147,8 @@ public final class ObjectApplier {
         && now instanceof StatefulSet set
         && rollout.interrupts(set)
         && !writer.scales(set, desired)) {
+      // The announcement must not wait for a rolling update of other pods.
+      held = held.filter(earlier -> earlier.reason() != Reason.RollingOut);
       hold(
           Reason.InterruptionAhead,
           "the operator is about to restart "

@@ -71,8 +71,20 @@ class InterruptionNoticeTest {
   }
 
   @Test
-  void whatHasBegunGoesOn() {
+  void aReplacementThatHasBegunContinues() {
+    assertTrue(reconcile(protocol(Reason.Replacing, "True")));
+  }
+
+  @Test
+  void aRollingUpdateIsNoAnnouncementButNeedsOnlyOne() {
+    assertFalse(reconcile(protocol(Reason.RollingOut, "True")));
+    now = now.plusSeconds(100);
+    assertFalse(reconcile(protocol(Reason.RollingOut, "True")));
+    assertFalse(reconcile(protocol(Reason.InterruptionAhead, "True")));
+    now = now.plusSeconds(10);
+    assertTrue(reconcile(protocol(Reason.InterruptionAhead, "True")));
     assertTrue(reconcile(protocol(Reason.RollingOut, "True")));
+    assertFalse(reconcile(protocol(Reason.NothingToDo, "False")));
   }
 
   @Test
