@@ -89,7 +89,8 @@ final class OperatorBeans {
   @Singleton
   MigrationTasks migrationTasks(InstantSource clock) {
     Executor threads = threads("mover", MIGRATION_THREADS);
-    return new MigrationTasks(threads, clock, new PortForwardStateTransfer(clock));
+    Executor urgent = threads("cutover", MIGRATION_THREADS);
+    return new MigrationTasks(threads, urgent, clock, new PortForwardStateTransfer(clock));
   }
 
   @Produces

@@ -272,7 +272,7 @@ final class OperatorFixture implements AutoCloseable {
                 refusesOpenProtocols),
             planner,
             PlanCache::plan,
-            new MigrationTasks(workers, clock, transfer),
+            new MigrationTasks(workers, workers, clock, transfer),
             autoscaler,
             poller,
             new TlsServices(

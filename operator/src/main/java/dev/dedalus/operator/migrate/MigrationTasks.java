@@ -26,6 +26,7 @@ public final class MigrationTasks {
   private static final Duration URGENT_PAUSE = Duration.ofSeconds(1);
 
   private final Executor threads;
+  private final Executor urgentThreads;
   private final InstantSource clock;
   private final StateTransfer transfer;
   private final Map<String, Work> works = new LinkedHashMap<>(16, 0.75f, true);
@@ -62,9 +63,12 @@ public final class MigrationTasks {
    * Creates an instance without tasks.
    *
    * @param threads may reject a task, which the caller must then start again
+   * @param urgentThreads likewise, for the tasks that requests wait for
    */
-  public MigrationTasks(Executor threads, InstantSource clock, StateTransfer transfer) {
+  public MigrationTasks(
+      Executor threads, Executor urgentThreads, InstantSource clock, StateTransfer transfer) {
     this.threads = threads;
+    this.urgentThreads = urgentThreads;
     this.clock = clock;
     this.transfer = transfer;
   }
@@ -98,12 +102,15 @@ public final class MigrationTasks {
    * @param key everything that the task depends on; a result under another key does not count
    */
   synchronized void startOnce(ResourceID asker, String move, String key, Task task) {
-    start(asker, key, new Work(move, PAUSE), task);
+    start(threads, asker, key, new Work(move, PAUSE), task);
   }
 
-  /** Like {@link #startOnce}, but retries after {@link #URGENT_PAUSE}. The key is its own group. */
+  /**
+   * Like {@link #startOnce}, but never waits for a copy, and retries after {@link #URGENT_PAUSE}.
+   * The key is its own group.
+   */
   synchronized void startUrgent(ResourceID asker, String key, Task task) {
-    start(asker, key, new Work(key, URGENT_PAUSE), task);
+    start(urgentThreads, asker, key, new Work(key, URGENT_PAUSE), task);
   }
 
   /** Records a failure outside any task, which delays the migration like a failed task. */
@@ -118,14 +125,14 @@ public final class MigrationTasks {
     return clock.instant();
   }
 
-  private void start(ResourceID asker, String key, Work started, Task task) {
+  private void start(Executor executor, ResourceID asker, String key, Work started, Task task) {
     Work work = works.get(key);
     if (work != null && !work.retried.isBefore(clock.instant())) {
       return;
     }
     works.remove(key);
     try {
-      threads.execute(() -> run(asker, started, task));
+      executor.execute(() -> run(asker, started, task));
     } catch (RejectedExecutionException full) {
       return;
     }

@@ -18,11 +18,13 @@ class MigrationTasksTest {
   private static final ResourceID ASKER = new ResourceID("a", "n");
 
   private final ArrayDeque<Runnable> work = new ArrayDeque<>();
+  private final ArrayDeque<Runnable> urgent = new ArrayDeque<>();
   private final List<ResourceID> told = new ArrayList<>();
   private Instant now = Instant.EPOCH;
   private int done;
   private final MigrationTasks tasks =
-      new MigrationTasks(work::add, () -> now, new PortForwardStateTransfer(() -> Instant.EPOCH));
+      new MigrationTasks(
+          work::add, urgent::add, () -> now, new PortForwardStateTransfer(() -> Instant.EPOCH));
 
   /** What a reconcile does: checks for success, and otherwise starts the task. */
   private boolean poll(String key, MigrationTasks.Task task) {
@@ -110,5 +112,14 @@ class MigrationTasksTest {
     }
     assertTrue(poll("key256", () -> done++));
     assertFalse(poll("key0", () -> done++));
+  }
+
+  @Test
+  void anUrgentTaskOvertakesCopies() {
+    tasks.startOnce(ASKER, "move", "copy", () -> done++);
+    tasks.startUrgent(ASKER, "lift", () -> done++);
+    urgent.remove().run();
+    assertTrue(tasks.hasSucceeded("lift"));
+    assertTrue(tasks.isBusy("move"));
   }
 }
