@@ -1,6 +1,7 @@
 package dev.dedalus.cutover;
 
 import dev.dedalus.admin.cutover.FenceId;
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.wal.DirectoryDisk;
 import dev.dedalus.wal.Disk;
 import dev.dedalus.wal.MetadataFile;
@@ -83,6 +84,11 @@ public final class Fence {
     return isRaised
         ? Optional.of("is fenced by attempt " + highest.attempt() + " of a migration")
         : Optional.empty();
+  }
+
+  /** Returns the status of a fenced node; empty if it may run. */
+  public Optional<ProgressStatus> progress() {
+    return waitsFor().map(phrase -> ProgressStatus.of(ProgressStatus.State.FENCED, phrase));
   }
 
   /** Returns the highest attempt that has raised or lifted this fence, or 0. */

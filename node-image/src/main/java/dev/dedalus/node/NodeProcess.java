@@ -149,7 +149,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
                     watchdog::isAlive,
                     () -> fence().waitsFor().or(barrier::waitsFor).or(this::waitsFor),
                     () -> guard.status().map(status -> status.withQuotaExceeded(quota.exceeded())),
-                    progress::status,
+                    () -> fence().progress().orElseGet(progress::status),
                     registry::scrape));
     Runnable checkStep =
         () -> Optional.ofNullable(stepLoop).ifPresent(on -> on.checkStep(progress));

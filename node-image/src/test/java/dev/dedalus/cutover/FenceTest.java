@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.cutover.FenceId;
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.wal.DirectoryDisk;
 import dev.dedalus.wal.MetadataFile;
 import dev.dedalus.wal.SimulatedDisk;
@@ -32,6 +33,7 @@ class FenceTest {
     assertFalse(Fence.on(disk).isRaised());
     Fence.on(disk).raise(FIRST);
     assertEquals(Optional.of("is fenced by attempt 7 of a migration"), restart().waitsFor());
+    assertEquals(ProgressStatus.State.FENCED, restart().progress().orElseThrow().state());
     restart().lift(FIRST);
     assertFalse(restart().isRaised());
     assertEquals(7, restart().attempt());

@@ -55,6 +55,9 @@ final class ProgressProblems {
       String message = pod + " ignores spec.requestBudget, which needs a newer node image";
       return Optional.of(new PodProblem(pod, Optional.of(Reason.BudgetNeedsNewerImage), message));
     }
+    if (report.status().state() == ProgressStatus.State.FENCED) {
+      return fence(pod, report.status(), fetched);
+    }
     Reason reason =
         report.status().state() == ProgressStatus.State.STUCK
             ? Reason.StepStuck
@@ -65,5 +68,15 @@ final class ProgressProblems {
         .map(
             text -> pod + " " + text + PodProblems.replacementHint(report.pod(), fetched.ownSets()))
         .map(message -> new PodProblem(pod, Optional.of(reason), message));
+  }
+
+  /** The nodes of the previous plan stay fenced until they are deleted, which is no problem. */
+  private static Optional<PodProblem> fence(String pod, ProgressStatus status, Fetched fetched) {
+    PodProblem problem =
+        new PodProblem(pod, Optional.of(Reason.NodeFenced), pod + " " + status.message());
+    return Optional.ofNullable(fetched.protocol().getStatus().activePlan())
+        .flatMap(fetched::plan)
+        .filter(plan -> fetched.setsOf(plan).stream().anyMatch(problem::isOf))
+        .map(_ -> problem);
   }
 }

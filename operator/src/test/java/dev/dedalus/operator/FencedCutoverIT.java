@@ -21,6 +21,8 @@ import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.io.IOException;
 import java.time.Duration;
@@ -265,6 +267,37 @@ class FencedCutoverIT {
     assertEquals(
         node + " is in r1",
         fixture.await(NAME, ConditionType.Degraded, Reason.StepStuck).message());
+  }
+
+  @Test
+  @Tag("slow-operator")
+  void anUnrecordedFenceIsReportedAndLiftedByHand() {
+    fixture.apply(NAME, STORE.formatted(9));
+    awaitNewPlan();
+    String node =
+        hosts.pods().stream()
+            .filter(pod -> !SimulatedHosts.isRouter(pod))
+            .map(SimulatedHosts::name)
+            .findFirst()
+            .orElseThrow();
+    fixture.progress.put(node, ProgressStatus.of(ProgressStatus.State.FENCED, "is fenced"));
+    hosts.failReadiness(node);
+    assertEquals(
+        node + " is fenced",
+        fixture.await(NAME, ConditionType.Degraded, Reason.NodeFenced).message());
+    // The manual of release 4 left the target empty.
+    String patch =
+        """
+        {"status": {"cutover": {"sourcePlan": "%s", "targetPlan": "", "attempt": 7, "state": "Aborted"}}}
+        """
+            .formatted(status().activePlan());
+    fixture
+        .client
+        .resource(fixture.protocol(NAME))
+        .subresource("status")
+        .patch(PatchContext.of(PatchType.JSON_MERGE), patch);
+    fixture.touch(NAME + "-peers");
+    hosts.await("the end of the fence", () -> calls.contains("lift 7"));
   }
 
   private List<String> recordedPlans() {

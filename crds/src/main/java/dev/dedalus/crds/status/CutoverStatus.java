@@ -33,6 +33,9 @@ public record CutoverStatus(
                 + " from pod to pod.")
         @Nullable Long relayedBytes) {
 
+  /** Stands for the name of a plan that is unknown. */
+  public static final String NO_PLAN = "none";
+
   /** The states of an attempt. */
   public enum State {
     Running,
@@ -42,6 +45,9 @@ public record CutoverStatus(
 
   @SuppressWarnings("NullAway") // what a document leaves out is null
   public CutoverStatus {
+    // JSON omits an empty name, so a copy of the status would differ from its original.
+    sourcePlan = sourcePlan == null || sourcePlan.isEmpty() ? NO_PLAN : sourcePlan;
+    targetPlan = targetPlan == null || targetPlan.isEmpty() ? NO_PLAN : targetPlan;
     stageMillis =
         stageMillis == null ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(stageMillis));
   }

@@ -194,6 +194,10 @@ public enum Reason {
       Degraded,
       "A step of a node has run for more than ten seconds. The message names the rule.",
       "See [A step is stuck](../operate/troubleshooting.md#a-step-is-stuck)."),
+  NodeFenced(
+      Degraded,
+      "An unfinished cutover has stopped a node of the active plan.",
+      "See [Rollback](../operate/migration.md#rollback) if it lasts."),
   BudgetNeedsNewerImage(
       Degraded,
       "The node image is of an earlier release, and ignores `spec.requestBudget`.",

@@ -71,7 +71,7 @@ public final class CutoverJournal implements CutoverAttempt.Journal {
       last =
           recorded
               .apply(active)
-              .map(number -> CutoverStatus.of(active, "none", number, State.Running))
+              .map(number -> CutoverStatus.of(active, CutoverStatus.NO_PLAN, number, State.Running))
               .orElse(null);
     }
     if (last == null || !last.is(State.Running)) {

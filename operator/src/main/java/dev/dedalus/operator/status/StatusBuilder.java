@@ -42,13 +42,15 @@ public final class StatusBuilder {
           Reason.DataLost,
           Reason.ServiceBlocked,
           Reason.StepStuck,
+          Reason.NodeFenced,
           Reason.NodeRecovering,
           Reason.VolumeUnbound,
           Reason.VolumeReplaced);
 
   /** Problems that many pods report alike, so the status quotes only the first. */
   private static final Set<Reason> SHARED =
-      Set.of(Reason.ServiceBlocked, Reason.StepStuck, Reason.BudgetNeedsNewerImage);
+      Set.of(
+          Reason.ServiceBlocked, Reason.StepStuck, Reason.NodeFenced, Reason.BudgetNeedsNewerImage);
 
   private final StatusInputs inputs;
   private final Conditions conditions;

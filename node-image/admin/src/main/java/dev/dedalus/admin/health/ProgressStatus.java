@@ -32,6 +32,8 @@ public record ProgressStatus(
     STUCK,
     /** Steps run, but the next entry of a replicated log can be neither applied nor skipped. */
     BLOCKED,
+    /** A cutover forbids steps. */
+    FENCED,
     /** The process is of a release without this path, which has no request budget either. */
     UNSUPPORTED
   }
@@ -43,7 +45,7 @@ public record ProgressStatus(
 
   /** Returns why the node is not ready, as a phrase that follows its name. */
   public Optional<String> problem() {
-    return state == State.STUCK || state == State.BLOCKED
+    return state != State.RUNNING && state != State.UNSUPPORTED
         ? Optional.of(message + cause.map(". The error was: "::concat).orElse(""))
         : Optional.empty();
   }
