@@ -485,7 +485,7 @@ class QuotaIT {
     for (int first = firstKey; stored.size() == first - firstKey; first += concurrency) {
       List<CompletableFuture<Reply>> batch = new ArrayList<>();
       for (int key = first; key < first + concurrency; key++) {
-        batch.add(client.send("put", key(key), value.apply(key)));
+        batch.add(putUntilAdmitted(client, key(key), value.apply(key)));
       }
       for (int i = 0; i < concurrency; i++) {
         if (isStored(batch.get(i))) {
@@ -494,6 +494,20 @@ class QuotaIT {
       }
     }
     return stored;
+  }
+
+  /** A router with a small heap has no space for a whole batch of large values. */
+  private static CompletableFuture<Reply> putUntilAdmitted(
+      DedalusClient client, Value key, Value value) {
+    return client
+        .send("put", key, value)
+        .exceptionallyComposeAsync(
+            failure ->
+                failure instanceof RequestException refused
+                        && refused.reason() == RefusalReason.BUSY
+                    ? putUntilAdmitted(client, key, value)
+                    : CompletableFuture.failedFuture(failure),
+            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS));
   }
 
   private static boolean isStored(CompletableFuture<Reply> put) {
