@@ -7,7 +7,9 @@ import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.ServerChannelRecvByteBufAllocator;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
@@ -27,7 +29,17 @@ final class ClientListener {
   /** The time in which the selector forgets a socket. Until then, a close would be deferred. */
   private static final long DEREGISTER_MILLIS = 10;
 
+  /**
+   * The connections that one pass of the loop accepts. A backlog of connections with requests would
+   * be a queue that sheds no load, and in which small requests wait behind large ones.
+   */
+  private static final int ACCEPTS_MAX = 256;
+
+  /** With TLS, the backlog has no requests, and is where connections wait for a handshake. */
+  private static final int TLS_ACCEPTS_MAX = 16;
+
   private final EventLoop loop;
+  private final int acceptsMax;
   private final ChannelHandler initializer;
   private volatile int port;
   private @Nullable ServerSocketChannel socket;
@@ -40,7 +52,8 @@ final class ClientListener {
    * @param port the client port, or 0 for any free port
    * @param accept sets up a new connection
    */
-  ClientListener(EventLoop loop, int port, Consumer<SocketChannel> accept) {
+  ClientListener(EventLoop loop, int port, boolean hasTls, Consumer<SocketChannel> accept) {
+    this.acceptsMax = hasTls ? TLS_ACCEPTS_MAX : ACCEPTS_MAX;
     this.loop = loop;
     this.port = port;
     this.initializer =
@@ -72,6 +85,9 @@ final class ClientListener {
           new ServerBootstrap()
               .group(loop)
               .channelFactory(factory)
+              .option(
+                  ChannelOption.RECVBUF_ALLOCATOR,
+                  new ServerChannelRecvByteBufAllocator().maxMessagesPerRead(acceptsMax))
               .childHandler(initializer)
               .bind(ListenAddress.CLIENTS.withPort(port));
       server = bound.channel();

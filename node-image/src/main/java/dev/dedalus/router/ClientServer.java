@@ -127,7 +127,7 @@ final class ClientServer implements AutoCloseable {
             group.next(), handshakeThread, limits.handshakes(), this::setAccepting);
     this.connections = new DefaultChannelGroup(group.next());
     this.loop = group.next();
-    this.listener = new ClientListener(loop, port, this::accept);
+    this.listener = new ClientListener(loop, port, security.hasTls(), this::accept);
   }
 
   /** Binds the port. The future fails with an {@link IOException} if the port is in use. */

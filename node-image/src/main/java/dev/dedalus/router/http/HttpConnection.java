@@ -112,7 +112,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
     counters.httpRequests.increment();
     if (request.decoderResult().equals(BodyAggregator.DISCARDED)
         || (request.decoderResult().isSuccess()
-            && !memory.tryParse(request.content().readableBytes()))) {
+            && !memory.tryParse(request.content().readableBytes(), System::nanoTime))) {
       counters.unparsed.increment();
       begin(KeepAlive.of(request)).refuse(Problem.of(Answer.Refused.NO_MEMORY));
       return;

@@ -2,6 +2,7 @@ package dev.dedalus.router.memory;
 
 import dev.dedalus.health.SingleWriterCounter;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /** The use of a {@link RouterMemory}. */
 public final class MemoryPools {
@@ -16,6 +17,13 @@ public final class MemoryPools {
   /** A body up to this size is cheap to parse, and may turn out to be a small request. */
   private static final int CHEAP_BODY_BYTES = 32 * 1024;
 
+  /**
+   * Once the large bodies of a tick have taken both these bytes and this time, no more are parsed.
+   */
+  private static final int PARSED_BYTES_MIN = 8 << 20;
+
+  private static final long PARSING_NANOS_MAX = 250_000_000;
+
   private final SharedBytes small;
   private final SharedBytes large;
   private final BufferPool bodies;
@@ -26,6 +34,8 @@ public final class MemoryPools {
 
   /** The large bodies that were parsed since the last tick. */
   private long parsedBytes;
+
+  private long firstParsedNanos;
 
   /** The state of a pool, whose use any thread may read as of the last tick. */
   public record Usage(String pool, long bytesMax, SingleWriterCounter bytes) {
@@ -58,13 +68,20 @@ public final class MemoryPools {
 
   /**
    * Counts a body and returns true if it is worth parsing. Parsing a burst of bodies only to reject
-   * them would keep the router's thread from small requests and from its peers for seconds.
+   * them would keep the router's thread from small requests and from its peers for seconds. The
+   * later bodies would meanwhile wait in the kernel, where no timeout applies.
    */
-  public boolean tryParse(int bodyBytes) {
+  public boolean tryParse(int bodyBytes, LongSupplier nanoClock) {
     if (bodyBytes <= CHEAP_BODY_BYTES) {
       return true;
     }
     if (Math.max(large.used(), parsedBytes) >= largeBytesMax) {
+      return false;
+    }
+    if (parsedBytes == 0) {
+      firstParsedNanos = nanoClock.getAsLong();
+    } else if (parsedBytes >= PARSED_BYTES_MIN
+        && nanoClock.getAsLong() - firstParsedNanos > PARSING_NANOS_MAX) {
       return false;
     }
     parsedBytes += bodyBytes;

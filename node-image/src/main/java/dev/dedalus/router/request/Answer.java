@@ -19,7 +19,7 @@ public sealed interface Answer {
     public static final Refused NO_MEMORY =
         new Refused(
             RefusalReason.BUSY,
-            "the router's memory for requests is full; the request was not sent, retry it later");
+            "the router has no memory or CPU time left for this request; it was not sent, retry it later");
 
     /** Decodes a refusal from another router. */
     public static Refused of(int number, String message) {

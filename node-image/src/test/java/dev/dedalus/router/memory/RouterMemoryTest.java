@@ -8,6 +8,7 @@ import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.process.MemoryBudget;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,16 +53,30 @@ class RouterMemoryTest {
     MemoryPools pools = new MemoryPools(ofPod(512), 1);
     int parsed = 0;
     for (int i = 0; i < 500; i++) {
-      parsed += pools.tryParse(1 << 20) ? 1 : 0;
+      parsed += pools.tryParse(1 << 20, () -> 0) ? 1 : 0;
     }
     assertEquals(53, parsed);
     pools.advance(50);
-    assertTrue(pools.tryParse(1 << 20));
+    assertTrue(pools.tryParse(1 << 20, () -> 0));
     while (pools.fits(0, 1 << 20)) {
       pools.acquire(0, 1 << 20);
     }
-    assertFalse(pools.tryParse(1 << 20));
-    assertTrue(pools.tryParse(1_000));
+    assertFalse(pools.tryParse(1 << 20, () -> 0));
+    assertTrue(pools.tryParse(1_000, () -> 0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"10, 26", "1000, 8"})
+  void aSlowRouterParsesFewerBodiesInATick(long millisEach, long expected) {
+    MemoryPools pools = new MemoryPools(ofPod(512), 1);
+    long parsed =
+        LongStream.range(0, 500)
+            .filter(i -> pools.tryParse(1 << 20, () -> i * millisEach * 1_000_000))
+            .count();
+    assertEquals(expected, parsed);
+    assertTrue(pools.tryParse(1_000, () -> Long.MAX_VALUE));
+    pools.advance(50);
+    assertTrue(pools.tryParse(1 << 20, () -> Long.MAX_VALUE));
   }
 
   @Test
