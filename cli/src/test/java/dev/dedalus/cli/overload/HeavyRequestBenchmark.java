@@ -29,7 +29,8 @@ class HeavyRequestBenchmark {
             for (Request heavy : Seats.TOO_HEAVY) {
               double during;
               long failures;
-              try (Clients repeating = new Clients(service, 1, _ -> heavy, "500")) {
+              try (Clients repeating =
+                  new Clients(service, 1, _ -> heavy.withTimeout(Duration.ofMinutes(2)), "500")) {
                 // The router delays repeated failures, so a short phase might contain none.
                 Deadline limit = Deadline.after(Duration.ofMinutes(2));
                 during =

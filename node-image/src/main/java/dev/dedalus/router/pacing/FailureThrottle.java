@@ -23,6 +23,9 @@ public final class FailureThrottle {
   /** A request that waits for one pause can still complete within the default timeout. */
   private static final long PAUSE_MILLIS_MAX = 7_000;
 
+  /** The limit for a repeat whose own cost needs a longer pause. That cost grows with the data. */
+  private static final long REPEAT_PAUSE_MILLIS_MAX = 300_000;
+
   /** How long a failure or a success is remembered. */
   private static final long MEMORY_MILLIS = 60_000;
 
@@ -214,10 +217,12 @@ public final class FailureThrottle {
       scope = scope == Scope.NONE ? Scope.UNPROVEN : Scope.TYPE;
       widenedMillis = now;
     }
-    group.pausedUntilMillis = Math.min(until, now + PAUSE_MILLIS_MAX);
+    long pauseMax =
+        repeat ? Math.clamp(pause, PAUSE_MILLIS_MAX, REPEAT_PAUSE_MILLIS_MAX) : PAUSE_MILLIS_MAX;
+    group.pausedUntilMillis = Math.max(group.pausedUntilMillis, Math.min(until, now + pauseMax));
     group.limit = 1;
     repeats.limit = 1;
-    activeUntilMillis = now + MEMORY_MILLIS;
+    activeUntilMillis = Math.max(now, repeats.pausedUntilMillis) + MEMORY_MILLIS;
     for (Trait trait : Trait.values()) {
       failed.put(traits, trait, activeUntilMillis);
     }

@@ -33,6 +33,7 @@ class RepeatedFailuresTest {
   @CsvSource({
     "1, false, false, 500, 10000",
     "1, false, false, 30, 10000",
+    "1, false, false, 5000, 60000",
     "1, true, true, 100, 10000",
     "1, true, true, 500, 10000",
     "128, false, true, 300, 10000",
