@@ -38,6 +38,9 @@ final class Lane {
   /** Whether the lane is in its window's rotation. */
   boolean scheduled;
 
+  /** Whether the limit is lifted, because the program withholds replies and none has been large. */
+  boolean isUnlimited;
+
   private final SequencedSet<PacedRequest> waiting = new LinkedHashSet<>();
   private final int initialLimit;
   private int limit;
@@ -57,7 +60,7 @@ final class Lane {
   }
 
   boolean isFull() {
-    return inFlight >= limit;
+    return inFlight >= limit && !isUnlimited;
   }
 
   void add(PacedRequest request) {
@@ -77,14 +80,12 @@ final class Lane {
   }
 
   /**
-   * Returns the request to send next. A backlog of slow readers must not starve a later client, but
-   * a request does not overtake others of its connection, whose responses have to be sent first.
+   * Returns the request to send next. A backlog must not starve a later client, but a request does
+   * not overtake others of its connection, whose responses have to be sent first.
    */
   PacedRequest next(long nowMillis) {
     PacedRequest oldest = waiting.getFirst();
-    if (kind != Kind.LARGE_REPLY
-        || !newestNext
-        || nowMillis - oldest.admittedMillis < BACKLOG_MILLIS) {
+    if (!newestNext || nowMillis - oldest.admittedMillis < BACKLOG_MILLIS) {
       return oldest;
     }
     PacedRequest newest = waiting.getLast();

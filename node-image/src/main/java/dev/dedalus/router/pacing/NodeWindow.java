@@ -88,7 +88,7 @@ public final class NodeWindow {
     for (int i = 0; i < lanes.length; i++) {
       RequestProfile profile = profiles.get(i % types);
       int initial = profile.variableReply() ? cautious : INITIAL_REQUESTS;
-      int limit = profile.stored() ? initial : Integer.MAX_VALUE;
+      int limit = profile.startsSlowly() ? initial : Integer.MAX_VALUE;
       lanes[i] =
           new Lanes(
               new Lane(Lane.Kind.ORDINARY, profile, i / types, limit),
@@ -205,6 +205,7 @@ public final class NodeWindow {
     long bytes = (long) replyBytes * lane.profile.replyWeight();
     lane.replied(bytes);
     if (bytes > SMALL_BYTES_MAX) {
+      lane.isUnlimited = false;
       lane.restrict(largeBytesMax / bytes);
       Lane known = lanesOf(request).largeReply;
       known.expectedBytes = Math.max(known.expectedBytes, bytes);
@@ -236,7 +237,7 @@ public final class NodeWindow {
       return;
     }
     long bytes = large.equals(request.pool) ? request.requestCharge + request.replyCharge : 0;
-    boolean counted = lane.profile.stored();
+    boolean counted = lane.profile.startsSlowly();
     if (counted || bytes > 0) {
       lane.inFlight += counted ? 1 : 0;
       large.add(lane.shard, bytes);
@@ -317,10 +318,11 @@ public final class NodeWindow {
     if (request.counted
         && nowMillis - Math.max(request.admittedMillis, lane.failedMillis) >= REPLY_MILLIS) {
       uncount(lane, request);
-      if (!lane.profile.variableReply()) {
-        // The program may withhold its replies until further requests arrive.
+      // The program may withhold its replies until further requests arrive.
+      if (!lane.profile.variableReply() || !lane.profile.stored()) {
         lane.grow();
       }
+      lane.isUnlimited = !lane.profile.stored() && largeReplies == null;
     }
     if (nowMillis - request.admittedMillis >= PINNED_MILLIS) {
       pin(request, -request.pinnedBytes);

@@ -2,6 +2,7 @@ package dev.dedalus.router.request;
 
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.StoredAnswers;
 import dev.dedalus.value.Type;
 
@@ -21,11 +22,23 @@ public enum AnswerSize {
     if (!hasLow || !request.answered() || !StoredAnswers.areDeclaredBy(program)) {
       return NONE;
     }
-    boolean varies =
-        request.replies().stream()
-            .flatMap(reply -> program.global(reply).columns().stream())
-            .anyMatch(column -> varies(column.type()));
-    return varies ? VARIABLE : FIXED;
+    return hasVariableReply(program, request) ? VARIABLE : FIXED;
+  }
+
+  /** Whether a reply can have data from a table, whose size the request does not reveal. */
+  static boolean mayReturnStoredValues(CheckedProgram program, RequestForm request) {
+    return hasVariableReply(program, request)
+        && program.components().stream()
+            .flatMap(component -> component.relations().values().stream())
+            .anyMatch(relation -> relation.table().isPresent() && varies(relation));
+  }
+
+  private static boolean hasVariableReply(CheckedProgram program, RequestForm request) {
+    return request.replies().stream().anyMatch(reply -> varies(program.global(reply)));
+  }
+
+  private static boolean varies(Relation relation) {
+    return relation.columns().stream().anyMatch(column -> varies(column.type()));
   }
 
   private static boolean varies(Type type) {

@@ -106,7 +106,8 @@ final class RequestPacing implements NodeWindow.Sender {
   private static RequestProfile profile(CheckedProgram program, RequestType entry) {
     return new RequestProfile(
         entry.answerSize() != AnswerSize.NONE,
-        entry.answerSize() == AnswerSize.VARIABLE,
+        entry.answerSize() == AnswerSize.VARIABLE
+            || AnswerSize.mayReturnStoredValues(program, entry.form()),
         weight(program, List.of(entry.form().name())),
         weight(program, entry.form().replies()));
   }

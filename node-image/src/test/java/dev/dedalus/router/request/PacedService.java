@@ -30,10 +30,23 @@ final class PacedService {
   final ShardedTracker router;
   final List<ShardedTracker.Sent> sent;
 
+  /** Returns the router of a program that stores values instead of answers. */
+  static PacedService ofPlainStore() {
+    return new PacedService(
+        PROGRAM.replace(
+            " stores answers;", "; table data(value: bytes); data(v) :- put(_, _, _, _, v)."),
+        1,
+        1);
+  }
+
   PacedService(int shards, int routers) {
+    this(PROGRAM, shards, routers);
+  }
+
+  private PacedService(String program, int shards, int routers) {
     router =
         new ShardedTracker(
-            shards == 1 ? ShardedSample.unsharded(PROGRAM) : ShardedSample.of(PROGRAM, shards, 1),
+            shards == 1 ? ShardedSample.unsharded(program) : ShardedSample.of(program, shards, 1),
             RouterLimits.standard().withMemory(new RouterMemory(353L << 20)).withRouters(routers));
     sent = router.sent;
     router.session().connect(_ -> {}, false);

@@ -151,6 +151,41 @@ class RequestPacingTest {
   }
 
   @Test
+  void theLargeValuesOfAPlainStoreAreReadWithinTheWindow() {
+    PacedService plain = PacedService.ofPlainStore();
+    plain.submit(100, "get", 1, 0);
+    while (!plain.sent.isEmpty()) {
+      assertTrue(plain.sent.size() <= 16, plain.sent.size() + " in flight");
+      plain.found(plain.sent.removeFirst(), MB);
+    }
+    assertEquals(100, plain.ended("found"));
+  }
+
+  @Test
+  void aPlainProgramThatWithholdsRepliesIsDelayedOnlyOnce() {
+    PacedService plain = PacedService.ofPlainStore();
+    plain.submit(1_000, "get", 1, 0);
+    plain.router.advance(2_250);
+    assertEquals(1_000, plain.sent.stream().map(ShardedTracker.Sent::id).distinct().count());
+    plain.router.advance(20_000);
+    plain.sent.clear();
+    plain.submit(1_000, "get", 1, 0);
+    assertEquals(1_000, plain.sent.size());
+  }
+
+  @Test
+  void aNewClientDoesNotWaitForAWholeBacklog() {
+    for (int key = 1; key <= 200; key++) {
+      service.submit(1, "get", key, 0);
+    }
+    answerRound(MB);
+    router.advance(1_000);
+    service.submit(1, "get", 0, 0);
+    answerRound(MB);
+    assertTrue(sent.stream().anyMatch(get -> PacedService.key(get) == 0));
+  }
+
+  @Test
   void aCutoverHoldsWaitingRequestsWithinTheSameMemory() {
     service.submit(20, "put", 1, MB);
     router.tracker.cutover().hold();

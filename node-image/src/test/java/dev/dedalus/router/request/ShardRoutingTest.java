@@ -53,6 +53,7 @@ class ShardRoutingTest {
       PhysicalNode node = routing.route("put", preferred, row, shard).getFirst();
       assertEquals(List.of(new ShardedTracker.Sent(node, shard.index(), row)), other.sent);
       other.sent.clear();
+      other.reply("stored", shard.index(), id, Row.of(Value.of(id), Value.bytes("")));
     }
   }
 
