@@ -38,7 +38,9 @@ final class Lane {
   /** Whether the lane is in its window's rotation. */
   boolean scheduled;
 
-  /** Whether the limit is lifted, because the program withholds replies and none has been large. */
+  /**
+   * Whether the limit is lifted, because the program withholds replies and has had no large values.
+   */
   boolean isUnlimited;
 
   private final SequencedSet<PacedRequest> waiting = new LinkedHashSet<>();

@@ -38,6 +38,9 @@ public final class NodeWindow {
   private static final long PERIOD_MILLIS = 1_000;
   private static final int DIGEST_BITS = 12;
 
+  /** A busy router reads no replies, so a longer gap between ticks lets no charge expire. */
+  private static final long ADVANCE_MILLIS_MAX = 250;
+
   /** Receives the requests whose wait is over. Neither method may end a request. */
   public interface Sender {
     /** Takes a request that must not be sent after all and returns true, or returns false. */
@@ -65,6 +68,8 @@ public final class NodeWindow {
   /** A direct-mapped set of the digests whose last reply was large; null before the first. */
   private long @Nullable [] largeReplies;
 
+  private boolean hasSentLargeRequest;
+  private long advancedMillis;
   private long nowMillis;
   private long periodMillis;
 
@@ -160,6 +165,7 @@ public final class NodeWindow {
     request.requestCharge = (long) request.rowBytes * lane.profile.requestWeight();
     request.replyCharge = expected(lane);
     pool.add(lane.shard, request.requestCharge + request.replyCharge);
+    hasSentLargeRequest |= lane.kind == Lane.Kind.LARGE_REQUEST;
     lane.sent();
   }
 
@@ -322,7 +328,7 @@ public final class NodeWindow {
       if (!lane.profile.variableReply() || !lane.profile.stored()) {
         lane.grow();
       }
-      lane.isUnlimited = !lane.profile.stored() && largeReplies == null;
+      lane.isUnlimited = !lane.profile.stored() && largeReplies == null && !hasSentLargeRequest;
     }
     if (nowMillis - request.admittedMillis >= PINNED_MILLIS) {
       pin(request, -request.pinnedBytes);
@@ -333,15 +339,16 @@ public final class NodeWindow {
   }
 
   /** Advances the clock. */
-  public void advance(long now) {
-    nowMillis = now;
-    while (!abandoned.isEmpty() && abandoned.getFirst().untilMillis <= now) {
+  public void advance(long routerMillis) {
+    nowMillis += Math.min(routerMillis - advancedMillis, ADVANCE_MILLIS_MAX);
+    advancedMillis = routerMillis;
+    while (!abandoned.isEmpty() && abandoned.getFirst().untilMillis <= nowMillis) {
       Abandoned over = abandoned.removeFirst();
       over.lane.inFlight -= over.counted ? 1 : 0;
       large.add(over.lane.shard, -over.largeBytes);
     }
-    if (now - periodMillis >= PERIOD_MILLIS) {
-      periodMillis = now;
+    if (nowMillis - periodMillis >= PERIOD_MILLIS) {
+      periodMillis = nowMillis;
       for (Lanes of : lanes) {
         of.ordinary.endPeriod();
         of.largeRequest.endPeriod();

@@ -186,6 +186,14 @@ class RequestPacingTest {
   }
 
   @Test
+  void aStallOfTheRouterDoesNotOpenTheWindow() {
+    PacedService plain = PacedService.ofPlainStore();
+    plain.submit(1_000, "get", 1, 0);
+    plain.router.tracker.advance(3_000);
+    assertEquals(8, plain.sent.stream().map(ShardedTracker.Sent::id).distinct().count());
+  }
+
+  @Test
   void aCutoverHoldsWaitingRequestsWithinTheSameMemory() {
     service.submit(20, "put", 1, MB);
     router.tracker.cutover().hold();
