@@ -52,7 +52,7 @@ final class ClockReaders {
         part ->
             !after.parts().contains(part)
                 && (forbids(before, part, step)
-                    || !(isRelay(step) || retainsSignalRules(part, after))));
+                    || (!isRelay(step) && !retainsSignalRules(part, after))));
   }
 
   private static Optional<Refusal> refusal(

@@ -38,10 +38,8 @@ final class Lane {
   /** Whether the lane is in its window's rotation. */
   boolean scheduled;
 
-  /**
-   * Whether the limit is lifted, because the program withholds replies and has had no large values.
-   */
-  boolean isUnlimited;
+  /** Whether a plain program has left a request unanswered, perhaps until others arrive. */
+  boolean withholdsReplies;
 
   private final SequencedSet<PacedRequest> waiting = new LinkedHashSet<>();
   private final int initialLimit;
@@ -62,7 +60,7 @@ final class Lane {
   }
 
   boolean isFull() {
-    return inFlight >= limit && !isUnlimited;
+    return inFlight >= limit;
   }
 
   void add(PacedRequest request) {

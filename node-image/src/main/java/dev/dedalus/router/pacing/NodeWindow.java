@@ -149,8 +149,12 @@ public final class NodeWindow {
     return lane.kind == Lane.Kind.ORDINARY && expected(lane) <= SMALL_BYTES_MAX ? small : large;
   }
 
+  private boolean hasSeenLargeValues() {
+    return hasSentLargeRequest || largeReplies != null;
+  }
+
   private boolean hasSpace(Lane lane) {
-    return !lane.isFull()
+    return (!lane.isFull() || (lane.withholdsReplies && !hasSeenLargeValues()))
         && pool(lane).hasSpace(lane.shard)
         && (expected(lane) <= SMALL_BYTES_MAX || !unread.isCongested());
   }
@@ -211,7 +215,7 @@ public final class NodeWindow {
     long bytes = (long) replyBytes * lane.profile.replyWeight();
     lane.replied(bytes);
     if (bytes > SMALL_BYTES_MAX) {
-      lane.isUnlimited = false;
+
       lane.restrict(largeBytesMax / bytes);
       Lane known = lanesOf(request).largeReply;
       known.expectedBytes = Math.max(known.expectedBytes, bytes);
@@ -328,7 +332,7 @@ public final class NodeWindow {
       if (!lane.profile.variableReply() || !lane.profile.stored()) {
         lane.grow();
       }
-      lane.isUnlimited = !lane.profile.stored() && largeReplies == null && !hasSentLargeRequest;
+      lane.withholdsReplies = !lane.profile.stored();
     }
     if (nowMillis - request.admittedMillis >= PINNED_MILLIS) {
       pin(request, -request.pinnedBytes);

@@ -174,6 +174,17 @@ class RequestPacingTest {
   }
 
   @Test
+  void aLargeValueAfterAnOutageLimitsReadsAgain() {
+    PacedService plain = PacedService.ofPlainStore();
+    plain.submit(1, "get", 1, 0);
+    plain.router.advance(20_000);
+    plain.submit(1, "put", 1, MB);
+    plain.sent.clear();
+    plain.submit(1_000, "get", 1, 0);
+    assertEquals(8, plain.sent.size());
+  }
+
+  @Test
   void aNewClientDoesNotWaitForAWholeBacklog() {
     for (int key = 1; key <= 200; key++) {
       service.submit(1, "get", key, 0);
