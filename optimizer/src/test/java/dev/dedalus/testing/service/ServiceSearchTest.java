@@ -46,7 +46,8 @@ class ServiceSearchTest {
         table wall(millis: int) init (0) keep max(millis);
         wall(w) :- self::clock(w, _).
         """,
-        "the history is not linearizable|the commands do not take effect in the order of their revisions"),
+        "the history is not linearizable|the commands do not take effect in the order of their revisions"
+            + "|`now` falls from one request to the next"),
     A_DELETED_INIT_ROW_RETURNS(
         "bank",
         "raft::wanted(j, 0, 0) :- raft::clears()",
