@@ -16,6 +16,7 @@
     <images.prefix>dedalus</images.prefix>
     <images.tag>${project.version}</images.tag>
     <images.architecture>amd64</images.architecture>
+    <images.java>java</images.java>
     <node.modules>java.base,java.logging,java.management,java.naming,java.xml,jdk.jfr,jdk.management,jdk.unsupported</node.modules>
     <operator.modules>java.base,java.compiler,java.instrument,java.logging,java.management,java.naming,java.net.http,java.security.jgss,java.sql,java.xml,jdk.jfr,jdk.management,jdk.net,jdk.unsupported,jdk.zipfs</operator.modules>
   </properties>
@@ -49,6 +50,19 @@
           <scope>provided</scope>
         </dependency>
       </dependencies>
+    </profile>
+    <profile>
+      <id>own-runtime</id>
+      <activation>
+        <property>
+          <name>!images.base</name>
+        </property>
+      </activation>
+      <properties>
+        <images.base>scratch</images.base>
+        <images.java>/opt/java/bin/java</images.java>
+        <jib.container.environment>PATH=/opt/java/bin</jib.container.environment>
+      </properties>
     </profile>
     <profile>
       <id>arm64</id>
@@ -86,6 +100,11 @@
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
             <version>3.6.2</version>
+            <configuration>
+              <environmentVariables>
+                <BASE_IMAGE>${images.base}</BASE_IMAGE>
+              </environmentVariables>
+            </configuration>
             <executions>
               <execution>
                 <id>stage-node</id>
@@ -135,7 +154,7 @@
             <artifactId>jib-maven-plugin</artifactId>
             <configuration>
               <from>
-                <image>scratch</image>
+                <image>${images.base}</image>
                 <platforms>
                   <platform>
                     <architecture>${images.architecture}</architecture>
@@ -191,7 +210,7 @@
                     </paths>
                   </extraDirectories>
                   <container>
-                    <entrypoint>/opt/java/bin/java,@/app/java.args</entrypoint>
+                    <entrypoint>${images.java},@/app/java.args</entrypoint>
                   </container>
                 </configuration>
               </execution>
@@ -222,7 +241,7 @@
                     </paths>
                   </extraDirectories>
                   <container>
-                    <entrypoint>/opt/java/bin/java,@/app/java.args,-jar,/app/quarkus-run.jar</entrypoint>
+                    <entrypoint>${images.java},@/app/java.args,-jar,/app/quarkus-run.jar</entrypoint>
                   </container>
                 </configuration>
               </execution>

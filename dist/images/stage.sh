@@ -6,7 +6,7 @@
 # ARGUMENTS is a file of arguments for java, where CLASSPATH stands for the jars of the program; SOURCE is
 # the folder whose content is the program. TRAINING, more arguments for java, is run until it prints MARK:
 # the classes that it has used by then are loaded from the cache. FOLDER in it is one that goes with the run.
-# The image starts from nothing, so that it can be built where no registry is, and holds no shell.
+# If $BASE_IMAGE is scratch, the image needs no registry, and holds no shell. Any other base has its own runtime.
 set -euo pipefail
 out=$1 modules=$2 arguments=$3 source=$4 mark=$5
 shift 5
@@ -14,8 +14,16 @@ shift 5
 java_home=${JAVA_HOME:?"is not set; ./build images finds a JDK"}
 runtime=$out/runtime app=$out/app
 rm -rf "$runtime" "$app"
-mkdir -p "$runtime/opt" "$runtime/etc" "$runtime/tmp" "$app"
+mkdir -p "$runtime" "$app"
 mkdir -p "$(dirname "$out")/classes" # Jib looks for it, empty as it is
+
+cp -R "$source/." "$app/"
+jars=$(cd "$app" && find . -maxdepth 1 -name '*.jar' | LC_ALL=C sort | sed 's|^\.|/app|' | paste -s -d : -)
+sed "s|CLASSPATH|$jars|" "$arguments" >"$app/java.args"
+
+# Up to here, the script must work on macOS. A class cache needs the image's own runtime.
+[ "$BASE_IMAGE" = scratch ] || exit 0
+mkdir -p "$runtime/opt" "$runtime/etc" "$runtime/tmp"
 
 # Not compressed: layers are, and it starts faster so.
 "$java_home/bin/jlink" --module-path "$java_home/jmods" --add-modules "$modules" --strip-debug --compress zip-0 \
@@ -39,10 +47,6 @@ done
 printf 'root:x:0:0:root:/:/bin/false\ndedalus:x:65532:65532:dedalus:/:/bin/false\n' >"$runtime/etc/passwd"
 printf 'root:x:0:\ndedalus:x:65532:\n' >"$runtime/etc/group"
 printf 'hosts: files dns\n' >"$runtime/etc/nsswitch.conf"
-
-cp -r "$source/." "$app/"
-jars=$(cd "$app" && find . -maxdepth 1 -name '*.jar' | LC_ALL=C sort | sed 's|^\.|/app|' | paste -sd:)
-sed "s|CLASSPATH|$jars|" "$arguments" >"$app/java.args"
 
 # All files of the image get this time, and a cache of classes is refused if it is not the same.
 find "$out" -exec touch -h -d @1 {} +

@@ -240,7 +240,7 @@ public record BackupJobs(Blueprint blueprint, String image) {
         .withName("backup")
         .withImage(image)
         .withCommand(
-            "/opt/java/bin/java",
+            "java",
             // The operator's options, which include its class cache.
             "@/app/java.args",
             "-XX:MaxRAMPercentage=50",

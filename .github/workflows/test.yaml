@@ -1,0 +1,36 @@
+name: test
+on:
+  pull_request:
+  push:
+    branches: [main]
+  workflow_call:
+permissions:
+  contents: read
+jobs:
+  unit:
+    strategy:
+      fail-fast: false
+      matrix:
+        system: [ubuntu-24.04, macos-15]
+    runs-on: ${{ matrix.system }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+        with: {fetch-depth: 0}
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: "25", cache: maven}
+      # On macOS, /bin/bash is version 3.2.
+      - run: /bin/bash ./dedalus check crds/samples/tickets.yaml
+      - run: /bin/bash ./build test -Dtier=2
+      - run: /bin/bash ./build lint
+      - run: /bin/bash ./build images
+  cluster:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 90
+    steps:
+      - uses: actions/checkout@v5
+        with: {fetch-depth: 0}
+      - uses: actions/setup-java@v5
+        with: {distribution: temurin, java-version: "25", cache: maven}
+      # Without root, the tests start K3s with Testcontainers.
+      - run: ./build e2e
