@@ -19,7 +19,12 @@ func (c *cluster) applyAddons() error {
 	}
 	cmd := exec.Command(exe, "kubectl", "--kubeconfig", c.path("kubeconfig"), "apply", "--server-side", "--field-manager=testcluster", "-f", "-")
 	cmd.Env = append(os.Environ(), "KUBECACHEDIR="+c.path("kubectl-cache")) // and not below $HOME
-	cmd.Stdin = strings.NewReader(strings.ReplaceAll(addonsYAML, "DNS_SERVICE_IP", dnsSvcIP))
+	seconds, cache := "30", "cache 30" // of addresses and missing names, as kubeadm long had it
+	if os.Getenv("TESTCLUSTER_DNS_CACHE") == "false" {
+		seconds, cache = "1", ""
+	}
+	values := strings.NewReplacer("DNS_SERVICE_IP", dnsSvcIP, "DNS_SECONDS", seconds, "DNS_CACHE", cache)
+	cmd.Stdin = strings.NewReader(values.Replace(addonsYAML))
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return fmt.Errorf("addons: %w\n%s", err, out)
 	}

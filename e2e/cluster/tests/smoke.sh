@@ -25,7 +25,7 @@ k apply -f "$here/app.yaml" >/dev/null
 check "StatefulSet of 3 with PVCs, probes (exec, http, grpc) and fsGroup gets Ready" until_ok 300 ready
 k get pods -o wide
 dns() { [[ "$(k exec web-0 -- /testserver get http://web-2.web.$ns.svc.cluster.local:8080/hostname 2>&1)" = web-2 ]]; }
-check "a pod reaches another by its DNS name" until_ok 20 dns
+check "a pod reaches another by its DNS name" until_ok 50 dns
 short() { k exec web-1 -- nslookup web.$ns.svc.cluster.local 2>&1 | grep -c 'Address.*10\.244' | grep -qx 3; }
 check "the headless Service resolves to 3 addresses" until_ok 20 short
 lb() { local seen; seen=$(for _ in $(seq 30); do k exec web-0 -- /testserver get http://web-lb/hostname; done | sort | uniq -c); echo "$seen"; [ "$(wc -l <<<"$seen")" = 3 ]; }

@@ -46,7 +46,7 @@ spec:
           name: Shards
           priority: 0
           type: integer
-        - jsonPath: ".status.conditions[?(@.type==\"Ready\")].reason"
+        - jsonPath: ".status.conditions[0].reason"
           name: Reason
           priority: 0
           type: string
@@ -323,6 +323,11 @@ spec:
                             type: string
                           description: "Annotations to add to the Service, for example to configure a load balancer."
                           type: object
+                        handoverSeconds:
+                          description: "How long the old routers stay in the Service after the commit of a live migration, and forward requests. Set it to the time that your load balancer needs to register new pods. If omitted, they stop at once. A change restarts no pod."
+                          maximum: 3600.0
+                          minimum: 0.0
+                          type: integer
                         type:
                           default: ClusterIP
                           description: "The type of the Service: `ClusterIP`, `NodePort` or `LoadBalancer`. Without `spec.access.tls` and `spec.access.rules`, expose the Service only to a trusted network."

@@ -80,7 +80,14 @@ public record Access(
           ServiceType type,
       @JsonPropertyDescription(
               "Annotations to add to the Service, for example to configure a load balancer.")
-          Map<String, String> annotations) {
+          Map<String, String> annotations,
+      @JsonPropertyDescription(
+              "How long the old routers stay in the Service after the commit of a live migration, and"
+                  + " forward requests. Set it to the time that your load balancer needs to register"
+                  + " new pods. If omitted, they stop at once. A change restarts no pod.")
+          @Min(0)
+          @Max(3_600)
+          @Nullable Integer handoverSeconds) {
     public Service {
       annotations = Map.copyOf(annotations);
     }

@@ -24,6 +24,8 @@ import dev.dedalus.syntax.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** From a manifest to what it wants planned: its program, parameters, workload and goals. */
@@ -32,13 +34,16 @@ public final class ManifestInputs {
   private final Manifest manifest;
   private final Optional<ProgramText> configMap;
   private final LibraryRevision revision;
+  private final Function<Supplier<CheckResult>, CheckResult> cache;
   private final List<Finding> findings = new ArrayList<>();
 
   private ManifestInputs(
       SourceText source,
       Manifest manifest,
       Optional<ProgramText> configMap,
-      LibraryRevision revision) {
+      LibraryRevision revision,
+      Function<Supplier<CheckResult>, CheckResult> cache) {
+    this.cache = cache;
     this.revision = revision;
     this.source = source;
     this.manifest = manifest;
@@ -55,7 +60,8 @@ public final class ManifestInputs {
     }
     Manifest manifest = result.manifest().get();
     LibraryRevision revision = revision(manifest, LibraryRevision.LATEST);
-    return read(manifest, ProgramText.local(manifest, new LibraryFiles(revision)), revision);
+    return read(
+        manifest, ProgramText.local(manifest, new LibraryFiles(revision)), revision, Supplier::get);
   }
 
   /** Returns the library revision that a manifest names, or the given one if it names none. */
@@ -76,14 +82,27 @@ public final class ManifestInputs {
   /** The same with a given revision of the library, whichever the manifest names. */
   public static ReadResult of(
       Manifest manifest, Optional<ConfigMapProgram> configMap, LibraryRevision revision) {
+    return of(manifest, configMap, revision, Supplier::get);
+  }
+
+  /** The same with a cache, which runs the check of the program unless it has the result. */
+  public static ReadResult of(
+      Manifest manifest,
+      Optional<ConfigMapProgram> configMap,
+      LibraryRevision revision,
+      Function<Supplier<CheckResult>, CheckResult> cache) {
     LibraryFiles library = new LibraryFiles(revision);
-    return read(manifest, configMap.map(program -> ProgramText.of(program, library)), revision);
+    return read(
+        manifest, configMap.map(program -> ProgramText.of(program, library)), revision, cache);
   }
 
   private static ReadResult read(
-      Manifest manifest, Optional<ProgramText> configMap, LibraryRevision revision) {
+      Manifest manifest,
+      Optional<ProgramText> configMap,
+      LibraryRevision revision,
+      Function<Supplier<CheckResult>, CheckResult> cache) {
     SourceText source = new SourceText(manifest.file(), manifest.text());
-    ManifestInputs reader = new ManifestInputs(source, manifest, configMap, revision);
+    ManifestInputs reader = new ManifestInputs(source, manifest, configMap, revision, cache);
     Optional<Inputs> inputs = reader.inputs();
     return new ReadResult(source, Optional.of(manifest), reader.findings, inputs);
   }
@@ -213,7 +232,7 @@ public final class ManifestInputs {
     if (!parameters.problems().isEmpty()) {
       return Optional.empty();
     }
-    CheckResult result = Checker.check(program, parameters.values(), files);
+    CheckResult result = cache.apply(() -> Checker.check(program, parameters.values(), files));
     for (Diagnostic diagnostic : result.diagnostics()) {
       findings.add(
           parameters

@@ -1,15 +1,12 @@
 package dev.dedalus.cutover;
 
-import dev.dedalus.admin.cutover.ControlProtocol;
 import dev.dedalus.admin.cutover.CutoverAttempt;
 import dev.dedalus.admin.failure.Causes;
-import dev.dedalus.admin.transfer.TransferConnection;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.health.Log;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.process.JitCompilers;
-import dev.dedalus.transport.AddressBook;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.NetworkSettings;
 import dev.dedalus.transport.PeerNetwork;
@@ -19,6 +16,7 @@ import dev.dedalus.transport.RowBytes;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.transport.WireMessage;
 import dev.dedalus.transport.WireRelations;
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.transport.tls.PeerTls;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -37,7 +35,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 
 /**
  * Passes a message back and forth between two temporary networks on the loopback interface. The new
@@ -75,40 +72,13 @@ public final class NetworkWarmUp {
     this.limit = limit;
   }
 
-  /** Adds the command that runs the warm-up to the commands of a control port. */
-  public Supplier<Commands> addTo(Supplier<Commands> commands) {
-    return () -> new WithWarmUp(commands.get(), this);
-  }
-
-  private record WithWarmUp(Commands others, NetworkWarmUp warmUp) implements Commands {
-    @Override
-    public long highestAttempt() {
-      return others.highestAttempt();
-    }
-
-    @Override
-    public void execute(String word, String arguments, TransferConnection connection)
-        throws IOException {
-      if (word.equals(ControlProtocol.WARM)) {
-        warmUp.runOnceAndLog();
-      } else {
-        others.execute(word, arguments, connection);
-      }
-    }
-
-    @Override
-    public void disconnected() {
-      others.disconnected();
-    }
-  }
-
   /** Returns how many batches have arrived, for tests. */
   int batches() {
     return batches.get();
   }
 
   /** The coordinator ignores a failure, so only this process's log has its cause. */
-  private void runOnceAndLog() throws IOException {
+  void runOnceAndLog() throws IOException {
     try {
       runOnce();
     } catch (IOException failed) {

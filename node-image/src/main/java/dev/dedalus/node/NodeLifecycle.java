@@ -10,8 +10,9 @@ import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.storage.StorageLostException;
 import dev.dedalus.transfer.DataPort;
 import dev.dedalus.transfer.SnapshotServer;
-import dev.dedalus.transport.AddressFile;
 import dev.dedalus.transport.PeerNetwork;
+import dev.dedalus.transport.address.AddressFile;
+import dev.dedalus.transport.address.HostHints;
 import dev.dedalus.wal.DirectoryDisk;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -33,6 +34,7 @@ final class NodeLifecycle {
   private final NodeSettings settings;
   private final Optional<NodeWal> kept;
   private final HealthPort health;
+  private final AddressFile addresses;
   private final NodeShutdown shutdown;
   private final PrintStream out;
   private final Log log;
@@ -42,6 +44,7 @@ final class NodeLifecycle {
       NodeSettings settings,
       Optional<NodeWal> kept,
       HealthPort health,
+      HostHints hints,
       NodeShutdown shutdown,
       PrintStream out,
       Log log) {
@@ -50,6 +53,7 @@ final class NodeLifecycle {
     this.settings = settings;
     this.kept = kept;
     this.health = health;
+    this.addresses = new AddressFile(options.addresses(), hints);
     this.out = out;
     this.log = log;
   }
@@ -80,7 +84,7 @@ final class NodeLifecycle {
           SnapshotServer.start(
               options.copyPort(),
               node.pausable(),
-              new DataPort(options.node(), options.addresses(), settings.tls()))) {
+              new DataPort(options.node(), addresses, settings.tls()))) {
         outcome = serve(node, copies, addressesMax);
       } finally {
         shutdown.closeNode();
@@ -107,7 +111,7 @@ final class NodeLifecycle {
   /** Lets the target of a migration shake hands with its peers before any client waits for it. */
   private void connectEarly(PeerNetwork network, Duration addressesMax) {
     announce(network.port(), options.healthPort(), OptionalInt.of(options.copyPort()));
-    AddressFile addresses = new AddressFile(options.addresses());
+
     Thread.ofPlatform()
         .daemon()
         .name("addresses")
@@ -133,7 +137,7 @@ final class NodeLifecycle {
       // Promote the start-up objects now, or the first collection under load would copy them all.
       System.gc();
     }
-    AddressFile addresses = new AddressFile(options.addresses());
+
     if (!addresses.await(addressesMax)) {
       log.error(
           "no addresses in %s after %d s".formatted(options.addresses(), addressesMax.toSeconds()));

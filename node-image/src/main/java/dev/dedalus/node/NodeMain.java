@@ -5,6 +5,7 @@ import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cutover.ControlServer;
 import dev.dedalus.cutover.NetworkWarmUp;
 import dev.dedalus.cutover.NodeCommands;
+import dev.dedalus.cutover.ProcessCommands;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.health.Log;
 import dev.dedalus.health.StreamLog;
@@ -15,9 +16,10 @@ import dev.dedalus.process.ListenAddress;
 import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.process.NodeName;
 import dev.dedalus.process.TerminationMessage;
-import dev.dedalus.transport.AddressFile;
 import dev.dedalus.transport.Epoch;
-import dev.dedalus.transport.NameLookup;
+import dev.dedalus.transport.address.AddressFile;
+import dev.dedalus.transport.address.HostHints;
+import dev.dedalus.transport.address.NameLookup;
 import dev.dedalus.transport.tls.PeerTls;
 import dev.dedalus.wal.UnreadableWalException;
 import java.io.IOException;
@@ -82,11 +84,13 @@ public final class NodeMain {
       return ExitStatus.WRONG_INPUT;
     }
     NodeShutdown shutdown = NodeShutdown.install(options.parent(), log);
+    HostHints hints = new HostHints();
     try {
       NetworkWarmUp warmUp = new NetworkWarmUp(plan.placement(), name, tls, log);
       ControlServer control =
           ControlServer.start(
-              options.controlPort(), warmUp.addTo(() -> new NodeCommands(shutdown::node)));
+              options.controlPort(),
+              ProcessCommands.addTo(() -> new NodeCommands(shutdown::node), warmUp, hints));
       options = options.withControlPort(control.port());
     } catch (IOException e) {
       log.error(Causes.describe(e));
@@ -94,7 +98,7 @@ public final class NodeMain {
     }
     HealthPort health = new HealthPort(options.healthPort(), tls);
     while (true) {
-      switch (start(options, plan, node, tls, health, shutdown, log)) {
+      switch (start(options, plan, node, tls, health, hints, shutdown, log)) {
         case NodeLifecycle.Exit(int status) -> {
           return status;
         }
@@ -109,6 +113,7 @@ public final class NodeMain {
       PhysicalNode node,
       Optional<PeerTls> tls,
       HealthPort health,
+      HostHints hints,
       NodeShutdown shutdown,
       Log log) {
     NodeOptions options = given;
@@ -144,7 +149,7 @@ public final class NodeMain {
             options.port(),
             options.healthPort(),
             tls);
-    return new NodeLifecycle(options, settings, wal, health, shutdown, System.out, log)
+    return new NodeLifecycle(options, settings, wal, health, hints, shutdown, System.out, log)
         .run(AddressFile.patience());
   }
 }

@@ -18,7 +18,6 @@ import dev.dedalus.storage.StorageRole;
 import dev.dedalus.timer.Clock;
 import dev.dedalus.timer.PauseAwareClock;
 import dev.dedalus.transfer.PausableNode;
-import dev.dedalus.transport.AddressBook;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.PeerNetwork;
 import dev.dedalus.transport.QuotaGrant;
@@ -29,6 +28,7 @@ import dev.dedalus.transport.RepairRequest;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.transport.WireMessage;
 import dev.dedalus.transport.WireRelations;
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.value.Fact;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -148,7 +148,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
                 new HealthPort.Answers(
                     watchdog::isAlive,
                     () -> fence().waitsFor().or(barrier::waitsFor).or(this::waitsFor),
-                    () -> guard.status().map(status -> status.withQuotaExceeded(quota.exceeded())),
+                    () -> guard.status().map(quota::addTo),
                     () -> fence().progress().orElseGet(progress::status),
                     registry::scrape));
     Runnable checkStep =

@@ -7,6 +7,7 @@ import dev.dedalus.placement.ShardRange;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.NetworkSettings;
+import dev.dedalus.transport.ReplyPaths;
 import dev.dedalus.transport.tls.PeerTls;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -66,7 +67,7 @@ public record NodeSettings(
   NetworkSettings network() {
     return NetworkSettings.of(plan, node.name(), epoch, port)
         .withTls(tls)
-        .withRouters(routers)
+        .withRouters(ReplyPaths.senders(placement).contains(node.name()) ? routers : 0)
         .withGroup(
             CarryingParts.othersOf(placement, node).stream()
                 .map(PhysicalNode::name)

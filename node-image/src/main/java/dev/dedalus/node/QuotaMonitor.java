@@ -1,6 +1,8 @@
 package dev.dedalus.node;
 
+import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.health.Log;
+import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.quota.HeapGauge;
 import dev.dedalus.quota.NodeQuota;
 import dev.dedalus.quota.Usage;
@@ -37,6 +39,9 @@ final class QuotaMonitor implements AutoCloseable {
   /** The size of the node's files plus the free space; negative until it has been measured. */
   private volatile long capacityBytes = -1;
 
+  /** The size of the state; negative until it has been measured. */
+  private volatile long stateBytes = -1;
+
   QuotaMonitor(
       Optional<WriteAheadLog> wal, NodeSettings settings, MeterRegistry registry, Log log) {
     this.wal = wal;
@@ -70,6 +75,9 @@ final class QuotaMonitor implements AutoCloseable {
   void measure(StepLoop steps) {
     steps.reclaim();
     update(steps.peakStateBytes());
+    if (steps.hasStarted()) {
+      stateBytes = quota.memoryUsedBytes();
+    }
     if (!answerTables.isEmpty() && steps.hasStarted()) {
       quota.updateAnswers(steps.answerUsage(answerTables));
     }
@@ -83,7 +91,7 @@ final class QuotaMonitor implements AutoCloseable {
   Optional<String> exceededBy(OptionalLong peakBytes) {
     wal.ifPresent(this::measureDisk);
     update(peakBytes);
-    return exceeded();
+    return quota.exceeded();
   }
 
   private void update(OptionalLong counted) {
@@ -110,9 +118,11 @@ final class QuotaMonitor implements AutoCloseable {
         quota.grant(router, query, TimeUnit.NANOSECONDS.toMillis(System.nanoTime())));
   }
 
-  /** Describes the quotas that are exceeded, if any. Any thread may call this method. */
-  Optional<String> exceeded() {
-    return quota.exceeded();
+  /** Adds the exceeded quotas and the needed memory. Any thread may call this method. */
+  StorageStatus addTo(StorageStatus status) {
+    return status
+        .withQuotaExceeded(quota.exceeded())
+        .withMemoryNeeded(stateBytes < 0 ? 0 : MemoryBudget.podBytesMin(stateBytes));
   }
 
   /**

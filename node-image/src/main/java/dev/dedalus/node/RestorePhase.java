@@ -10,6 +10,7 @@ import dev.dedalus.transfer.DataPort;
 import dev.dedalus.transfer.DeltaReceiver;
 import dev.dedalus.transfer.RestoreReceiver;
 import dev.dedalus.transfer.RowAssignment;
+import dev.dedalus.transport.address.AddressFile;
 import dev.dedalus.transport.tls.PeerTls;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -58,7 +59,7 @@ final class RestorePhase implements Closeable {
             folder.path(),
             folder.share(),
             backup,
-            new DataPort(options.node(), options.addresses(), tls));
+            new DataPort(options.node(), new AddressFile(options.addresses()), tls));
   }
 
   /** The node cannot tell a restore from a migration, because both pass only an ID. */

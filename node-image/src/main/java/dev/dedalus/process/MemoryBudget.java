@@ -30,6 +30,9 @@ public record MemoryBudget(long memoryBytes, long heapBytes) {
 
   private static final long POD_STEP_BYTES = 128 * MIB;
 
+  /** In a smaller container, the JVM gives the heap only half of the memory. */
+  private static final long SMALL_POD_BYTES = 250 * MIB;
+
   /** The budget of this process. */
   public static final MemoryBudget PROCESS =
       new MemoryBudget(
@@ -38,19 +41,25 @@ public record MemoryBudget(long memoryBytes, long heapBytes) {
               : Long.MAX_VALUE,
           Runtime.getRuntime().maxMemory());
 
-  /** Returns the budget in a container of the node image with at least 250 MiB. */
+  /** Returns the budget in a container of the node image. */
   public static MemoryBudget ofPod(long memoryBytes) {
-    long heap = memoryBytes / 100 * HEAP_PERCENT;
+    long heap = memoryBytes < SMALL_POD_BYTES ? memoryBytes / 2 : memoryBytes / 100 * HEAP_PERCENT;
     return new MemoryBudget(memoryBytes, heap - heap / SURVIVOR_SHARE);
   }
 
   /** Returns the smallest pod, in steps of 128 MiB, whose storage quota admits a state. */
   public static MemoryBudget ofPodFor(long stateBytes) {
-    MemoryBudget pod = ofPod(2 * POD_STEP_BYTES);
-    while (pod.quotaBytes() < stateBytes) {
-      pod = ofPod(pod.memoryBytes + POD_STEP_BYTES);
+    return ofPod(
+        Math.max(2, Math.ceilDiv(podBytesMin(stateBytes), POD_STEP_BYTES)) * POD_STEP_BYTES);
+  }
+
+  /** Returns the smallest memory limit, in whole MiB, whose storage quota admits a state. */
+  public static long podBytesMin(long stateBytes) {
+    long bytes = (stateBytes / MIB + 1) * MIB;
+    while (ofPod(bytes).quotaBytes() < stateBytes) {
+      bytes += MIB;
     }
-    return pod;
+    return bytes;
   }
 
   /** Returns the limit of the storage quota for a heap. */

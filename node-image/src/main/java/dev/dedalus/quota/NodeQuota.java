@@ -58,6 +58,11 @@ public final class NodeQuota {
     paused = usage.isEmpty();
   }
 
+  /** Returns the latest memory usage. */
+  public long memoryUsedBytes() {
+    return memory.usage().usedBytes();
+  }
+
   /** Records the disk usage. */
   public void updateDisk(Usage usage) {
     disk.orElseThrow().update(usage);

@@ -5,7 +5,7 @@ import dev.dedalus.plan.Plan;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.request.RouterLimits;
-import dev.dedalus.transport.AddressBook;
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.transport.tls.PeerTls;
 import java.io.IOException;
 import java.util.Optional;

@@ -3,10 +3,12 @@ package dev.dedalus.router;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.cutover.ControlServer;
 import dev.dedalus.cutover.NetworkWarmUp;
+import dev.dedalus.cutover.ProcessCommands;
 import dev.dedalus.cutover.RouterCommands;
 import dev.dedalus.health.Log;
 import dev.dedalus.process.ExitStatus;
-import dev.dedalus.transport.AddressFile;
+import dev.dedalus.transport.address.AddressFile;
+import dev.dedalus.transport.address.HostHints;
 import dev.dedalus.transport.tls.PeerTls;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -50,15 +52,17 @@ final class RouterLifecycle {
       return ExitStatus.WRONG_INPUT;
     }
     NetworkWarmUp warmUp = new NetworkWarmUp(settings.placement(), name, peerTls, log);
+    HostHints hints = new HostHints();
     try (RouterProcess router = RouterProcess.start(settings, peerTls, log);
         ControlServer control =
-            ControlServer.start(controlPort, warmUp.addTo(RouterCommands.of(router)))) {
+            ControlServer.start(
+                controlPort, ProcessCommands.addTo(RouterCommands.of(router), warmUp, hints))) {
       Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(router), "stop"));
       out.println(router.announcement().withControlPort(control.port()).write());
       out.flush();
       // Promote the start-up objects now, or the first collection under load would copy them all.
       System.gc();
-      AddressFile file = new AddressFile(addresses);
+      AddressFile file = new AddressFile(addresses, hints);
       Duration patience = AddressFile.patience();
       if (!file.await(patience)) {
         log.error(

@@ -9,7 +9,7 @@ import dev.dedalus.process.ExitStatus;
 import dev.dedalus.process.ListenAddress;
 import dev.dedalus.process.NodeName;
 import dev.dedalus.router.access.ClientPortSecurity;
-import dev.dedalus.transport.NameLookup;
+import dev.dedalus.transport.address.NameLookup;
 import dev.dedalus.transport.tls.PeerNames;
 import java.io.IOException;
 import java.time.InstantSource;

@@ -30,7 +30,6 @@ import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.TimerWheel;
 import dev.dedalus.router.succession.PredecessorConnection;
 import dev.dedalus.router.succession.Successors;
-import dev.dedalus.transport.AddressBook;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.NetworkSettings;
 import dev.dedalus.transport.OversizedReply;
@@ -38,11 +37,13 @@ import dev.dedalus.transport.PeerNetwork;
 import dev.dedalus.transport.ProtocolLevel;
 import dev.dedalus.transport.QuotaGrant;
 import dev.dedalus.transport.Receiver;
+import dev.dedalus.transport.ReplyPaths;
 import dev.dedalus.transport.RouterChannels;
 import dev.dedalus.transport.RouterRelations;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.transport.WireMessage;
 import dev.dedalus.transport.WireRelations;
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.transport.tls.PeerTls;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
@@ -73,6 +74,8 @@ final class RouterProcess
   /** How long {@link #hold} waits for the requests in flight. */
   private static final long HOLD_MILLIS_MAX = 150;
 
+  private static final long GREETING_PERIOD_MILLIS = 100;
+
   private final EventLoopGroup group =
       new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
   private final EventLoop loop = group.next();
@@ -92,6 +95,7 @@ final class RouterProcess
   private final HealthServer health;
   private final CompletableFuture<String> outlived = new CompletableFuture<>();
   private volatile boolean hasAddresses;
+  private volatile boolean isStopping;
   private String sender = "";
   private volatile Optional<String> waitsFor =
       Optional.of("is waiting for the addresses of its peers");
@@ -166,7 +170,7 @@ final class RouterProcess
         group,
         settings.healthPort(),
         () -> true,
-        () -> waitsFor,
+        () -> isStopping ? STOPPING : waitsFor,
         Optional::empty,
         () -> new TlsStatus(peerTls.map(PeerTls::status), settings.security().status()),
         () -> ProgressStatus.RUNNING,
@@ -240,16 +244,29 @@ final class RouterProcess
         OptionalInt.empty());
   }
 
-  /** Supplies the peer addresses, which makes the router ready. */
+  /** Supplies the peer addresses. The router becomes ready once replies can reach it. */
   void connect(AddressBook addresses) {
     network.addresses(addresses);
     hasAddresses = true;
-    waitsFor = Optional.empty();
+    ReplyPaths paths = new ReplyPaths(network, ReplyPaths.senders(settings.placement()));
+    loop.execute(() -> awaitNodes(paths, 0));
     // The other routers learn from these connections that this router serves its sessions.
     loop.execute(() ->
         IntStream.range(0, settings.routers())
             .filter(router -> router != settings.router())
             .forEach(peers::watch));
+  }
+
+  private void awaitNodes(ReplyPaths paths, long waitedMillis) {
+    paths.greet();
+    waitsFor = paths.awaited(waitedMillis).map("is waiting for a connection from "::concat);
+    if (waitsFor.isPresent() && !isStopping) {
+      var _ =
+          loop.schedule(
+              () -> awaitNodes(paths, waitedMillis + GREETING_PERIOD_MILLIS),
+              GREETING_PERIOD_MILLIS,
+              TimeUnit.MILLISECONDS);
+    }
   }
 
   /** Binds the client port, if it is not bound yet. May be called from any thread. */
@@ -364,7 +381,7 @@ final class RouterProcess
    * @param answersMax how long to serve clients; the remaining requests then time out
    */
   void drain(Duration answersMax) {
-    waitsFor = STOPPING;
+    isStopping = true;
     Consumer<String> announceExit =
         name ->
             IntStream.of(peers.routerNumber(name))
@@ -375,7 +392,7 @@ final class RouterProcess
 
   @Override
   public void close() {
-    waitsFor = STOPPING;
+    isStopping = true;
     clients.close();
     settings.security().close();
     health.close();

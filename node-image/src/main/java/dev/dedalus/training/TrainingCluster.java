@@ -8,7 +8,7 @@ import dev.dedalus.plan.PlanJson;
 import dev.dedalus.process.ListenAddress;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.router.RouterMain;
-import dev.dedalus.transport.AddressFile;
+import dev.dedalus.transport.address.AddressFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -4,10 +4,8 @@ import dev.dedalus.admin.transfer.DataNetwork;
 import dev.dedalus.admin.transfer.TlsNetwork;
 import dev.dedalus.process.ListenAddress;
 import dev.dedalus.tls.TlsContexts;
-import dev.dedalus.transport.AddressBook;
-import dev.dedalus.transport.AddressFile;
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.transport.tls.PeerTls;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -15,9 +13,9 @@ import java.util.function.Supplier;
  * A node's access to direct transfers, which needs peer TLS. Each transfer keeps the certificate
  * that the node had at its start, so a renewal does not disturb it.
  *
- * @param addresses the address file, in which the node finds its own host
+ * @param addresses has the node's own host
  */
-public record DataPort(String node, Path addresses, Optional<PeerTls> tls)
+public record DataPort(String node, AddressBook addresses, Optional<PeerTls> tls)
     implements Supplier<Optional<DataNetwork>> {
   /** The system property for the port. Images set it to a known port, and the default is any. */
   private static final String PROPERTY = "dedalus.data.port";
@@ -34,6 +32,6 @@ public record DataPort(String node, Path addresses, Optional<PeerTls> tls)
   }
 
   private Optional<String> host() {
-    return new AddressFile(addresses).find(node).map(AddressBook.Address::host);
+    return addresses.find(node).map(AddressBook.Address::host);
   }
 }

@@ -1,7 +1,9 @@
 package dev.dedalus.transport;
 
 import dev.dedalus.frame.FrameDecoder;
-import dev.dedalus.transport.AddressBook.Address;
+import dev.dedalus.transport.address.AddressBook;
+import dev.dedalus.transport.address.AddressBook.Address;
+import dev.dedalus.transport.address.NameLookup;
 import dev.dedalus.transport.relay.Tunnels;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import io.netty.bootstrap.Bootstrap;
@@ -19,6 +21,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,9 +54,20 @@ final class Connector {
     return tunnels;
   }
 
-  /** Sets the address book. Connection attempts fail until it is set. */
-  void addresses(AddressBook book) {
+  /**
+   * Sets the address book. Connection attempts fail until it is set.
+   *
+   * @param changed runs on the event loop's thread when the book has new addresses
+   */
+  void addresses(AddressBook book, Runnable changed) {
     addresses = book;
+    book.onChange(() -> {
+      try {
+        loop.execute(changed);
+      } catch (RejectedExecutionException closed) {
+        // A closed network opens no connection.
+      }
+    });
   }
 
   /**
@@ -74,7 +88,8 @@ final class Connector {
 
   /** Connects to a process that is not in the address book. */
   void connect(String peer, Address address, ChannelHandler handler, Runnable failed) {
-    String host = address.host();
+    AddressBook book = addresses;
+    String host = (book == null ? address : book.locate(address)).host();
     int port = address.port();
     byte[] number = NetUtil.createByteArrayFromIpAddressString(host);
     if (number != null) {

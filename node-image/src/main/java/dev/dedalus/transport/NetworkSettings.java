@@ -19,7 +19,7 @@ import java.util.Set;
  * @param silenceMillisMax how long a peer may acknowledge nothing before the connection is reopened
  * @param tls the credentials for mutual TLS, or empty for plaintext only
  * @param routers the number of the plan's initial routers, which get the replies for a home router
- *     that is down
+ *     that is down; 0 if this process sends no replies
  */
 public record NetworkSettings(
     String plan,

@@ -76,6 +76,7 @@ final class OutgoingLink implements Detour.Link {
   private boolean isWanted() {
     return keptOpen
         || !peer.outbox().isEmpty()
+        || (peer.isRouter() && peer.hasConnected() && network.settings().routers() > 0)
         || network.group().keepsOpen(peer)
         || network.witnesses().wants(peer);
   }
@@ -299,9 +300,7 @@ final class OutgoingLink implements Detour.Link {
   QuotaQuery.Outcome query(QuotaQuery query) {
     Channel open = connection;
     if (state != State.OPEN || open == null) {
-      if (state == State.IDLE) {
-        connect();
-      }
+      connectIfIdle();
       return failed ? QuotaQuery.Outcome.UNREACHABLE : QuotaQuery.Outcome.CONNECTING;
     }
     if (peer.epoch().level() != ProtocolLevel.EXTENDED) {
@@ -377,6 +376,11 @@ final class OutgoingLink implements Detour.Link {
   /** Connects, and from now on reconnects even if there is nothing to send. */
   void keepOpen() {
     keptOpen = true;
+    connectIfIdle();
+  }
+
+  /** Makes one attempt to connect, even if there is nothing to send. */
+  void connectIfIdle() {
     if (state == State.IDLE) {
       connect();
     }
@@ -385,8 +389,21 @@ final class OutgoingLink implements Detour.Link {
   /** Ends the wait for the next attempt, because the peer has shown that it runs. */
   void skipBackoff() {
     failedSinceNanos = System.nanoTime();
+    endBackoff();
+  }
+
+  /** Tries the peer's current address. An attempt on the previous one may hang for seconds. */
+  void retryNow() {
+    if (state == State.OPENING && connection == null) {
+      connect();
+    } else {
+      endBackoff();
+    }
+  }
+
+  private void endBackoff() {
     backoff.reset();
-    if (state == State.WAITING) {
+    if (state == State.WAITING || state == State.IDLE) {
       state = State.IDLE;
       flush();
     }

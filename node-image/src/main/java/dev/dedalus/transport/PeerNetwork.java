@@ -3,6 +3,7 @@ package dev.dedalus.transport;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.health.Log;
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
@@ -131,7 +132,7 @@ public final class PeerNetwork implements Transport, AutoCloseable {
 
   /** Sets the address book, which makes peers reachable. May be called from any thread. */
   public void addresses(AddressBook book) {
-    connector.addresses(book);
+    connector.addresses(book, () -> List.copyOf(peers()).forEach(peer -> peer.link().retryNow()));
     loop.execute(group::open);
     loop.execute(witnesses::open);
   }

@@ -4,6 +4,7 @@ import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.transport.tls.PeerTls;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;

@@ -1,6 +1,7 @@
 package dev.dedalus.transport;
 
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.transport.tls.PeerNames;
 import io.netty.channel.ChannelHandler;
 import java.util.ArrayList;

@@ -8,6 +8,8 @@ import dev.dedalus.admin.transfer.TransferConnection;
 import dev.dedalus.certificates.TestAuthority;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.transport.WireProgram;
+import dev.dedalus.transport.address.AddressFile;
+import dev.dedalus.transport.address.HostHints;
 import dev.dedalus.transport.tls.TestCredentials;
 import java.io.EOFException;
 import java.io.IOException;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -180,6 +183,26 @@ class ControlServerIT {
     }
   }
 
+  @Test
+  void hostsReplaceNamesUnlessTheCommandIsInvalid(@TempDir Path directory) throws IOException {
+    HostHints hints = new HostHints();
+    AddressFile book = new AddressFile(directory.resolve("addresses"), hints);
+    book.write(Map.of("a", "a.peers:7400"));
+    var warmUp =
+        new NetworkWarmUp(WireProgram.placement(), "router-0", Optional.empty(), calls::add);
+    try (ControlServer server =
+            ControlServer.start(
+                0, ProcessCommands.addTo(RouterCommands.of(new Recorder()), warmUp, hints));
+        TransferConnection router = connect(server)) {
+      assertEquals("done hosts", call(router, "hosts 2\nb.peers ::1\na.peers 127.0.0.2"));
+      assertEquals(
+          "failed hosts: line 1 is not a host name and an IP address",
+          call(router, "hosts 1\na.peers elsewhere"));
+      assertEquals("failed hosts: expected at most 8192 hosts", call(router, "hosts 8193"));
+      assertEquals("127.0.0.2", book.find("a").orElseThrow().host());
+    }
+  }
+
   /** A router has another kind of certificate than a node. */
   @ParameterizedTest
   @CsvSource({"alpha-0-0, false", "alpha-0-0, true", "router-0, true"})
@@ -192,7 +215,9 @@ class ControlServerIT {
     NetworkWarmUp warmUp =
         new NetworkWarmUp(placement, process, credentials.tls().filter(_ -> secure), calls::add);
     try (ControlServer server =
-            ControlServer.start(0, warmUp.addTo(RouterCommands.of(new Recorder())));
+            ControlServer.start(
+                0,
+                ProcessCommands.addTo(RouterCommands.of(new Recorder()), warmUp, new HostHints()));
         TransferConnection connection = connect(server)) {
       assertEquals("done warm", call(connection, "warm"));
       assertEquals("done warm", call(connection, "warm"));
@@ -213,7 +238,9 @@ class ControlServerIT {
     NetworkWarmUp warmUp =
         new NetworkWarmUp(placement, "router-0", ofNode.tls(), calls::add, Duration.ofSeconds(1));
     try (ControlServer server =
-            ControlServer.start(0, warmUp.addTo(RouterCommands.of(new Recorder())));
+            ControlServer.start(
+                0,
+                ProcessCommands.addTo(RouterCommands.of(new Recorder()), warmUp, new HostHints()));
         TransferConnection connection = connect(server)) {
       assertEquals("failed warm: it took more than 1 s", call(connection, "warm"));
       assertEquals(0, warmUp.batches());

@@ -1,5 +1,7 @@
 package dev.dedalus.node;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.dedalus.admin.cutover.ControlGroup;
 import dev.dedalus.admin.cutover.CutoverAttempt;
 import dev.dedalus.admin.cutover.NextRouters;
@@ -143,8 +145,22 @@ final class SimulatedCutover {
       throws IOException {
     try (CutoverAttempt cutover = CutoverAttempt.connect(nodes, routers, SUCCESSORS, scheduler)) {
       Journal journal = new Journal(calm, beforeCommit, commit);
-      cutover.run(cutover.attemptAfter(attempt), transfer, journal, new Timeline(scheduler::nanos));
+      long start = scheduler.nanos();
+      try {
+        cutover.run(
+            cutover.attemptAfter(attempt), transfer, journal, new Timeline(scheduler::nanos));
+      } catch (IOException failed) {
+        requireBrief(start);
+        throw failed;
+      }
+      requireBrief(start);
     }
+  }
+
+  /** An attempt blocks the reconciles of its protocol. */
+  private void requireBrief(long startNanos) {
+    long seconds = TimeUnit.NANOSECONDS.toSeconds(scheduler.nanos() - startNanos);
+    assertTrue(seconds <= 30, "the attempt took " + seconds + " s");
   }
 
   /** Aborts the running attempt, if any, as the next reconcile of any operator does. */

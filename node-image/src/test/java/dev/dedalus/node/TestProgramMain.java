@@ -4,6 +4,7 @@ import dev.dedalus.health.Log;
 import dev.dedalus.health.StreamLog;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.transport.Epoch;
+import dev.dedalus.transport.address.HostHints;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -39,6 +40,7 @@ final class TestProgramMain {
                 settings,
                 Optional.empty(),
                 new HealthPort(options.healthPort(), Optional.empty()),
+                new HostHints(),
                 shutdown,
                 System.out,
                 log)

@@ -53,6 +53,13 @@ class MemoryBudgetTest {
   }
 
   @Test
+  void theSmallestPodAllowsForTheSmallerHeapOfSmallContainers() {
+    assertEquals(41 * MIB, MemoryBudget.podBytesMin(1));
+    assertEquals(250 * MIB, MemoryBudget.podBytesMin(100 * MIB));
+    assertEquals(392 * MIB, MemoryBudget.podBytesMin(210_000_000));
+  }
+
+  @Test
   void outboxesHoldSomeBatchesAndAtMostHalfOfTheDirectMemory() {
     assertEquals(16 * MIB, new MemoryBudget(256 * MIB, 256 * MIB).outboxBytes());
     assertEquals(512 * MIB, new MemoryBudget(65_536 * MIB, 1024 * MIB).outboxBytes());

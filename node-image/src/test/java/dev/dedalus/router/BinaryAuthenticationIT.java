@@ -22,7 +22,7 @@ import dev.dedalus.router.request.ConnectionLimits;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.SampleProgram;
 import dev.dedalus.router.request.SessionNumbers;
-import dev.dedalus.transport.AddressBook;
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;

@@ -11,7 +11,7 @@ import dev.dedalus.client.Reply;
 import dev.dedalus.client.RequestException;
 import dev.dedalus.process.ChildJava;
 import dev.dedalus.process.PortAnnouncement;
-import dev.dedalus.transport.AddressFile;
+import dev.dedalus.transport.address.AddressFile;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import java.io.IOException;

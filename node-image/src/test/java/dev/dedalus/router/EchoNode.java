@@ -2,13 +2,13 @@ package dev.dedalus.router;
 
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.router.request.SampleProgram;
-import dev.dedalus.transport.AddressBook;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.HomeRouter;
 import dev.dedalus.transport.NetworkSettings;
 import dev.dedalus.transport.PeerNetwork;
 import dev.dedalus.transport.WireMessage;
 import dev.dedalus.transport.WireRelations;
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;

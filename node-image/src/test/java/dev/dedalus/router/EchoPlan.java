@@ -6,7 +6,7 @@ import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.SampleProgram;
-import dev.dedalus.transport.AddressBook;
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.value.Value.ClientValue;
 import java.io.IOException;
 import java.net.InetAddress;

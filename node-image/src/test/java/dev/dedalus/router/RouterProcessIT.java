@@ -14,7 +14,7 @@ import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.SampleProgram;
-import dev.dedalus.transport.AddressBook;
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import java.io.IOException;

@@ -1,5 +1,6 @@
 package dev.dedalus.transport;
 
+import dev.dedalus.transport.address.NameLookup;
 import java.net.UnknownHostException;
 
 /** Looks a host that moves up again and again, as a node does. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.node.flow.ArrivalThrottle;
 import dev.dedalus.node.flow.PacedTransport;
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.transport.AddressBook.Address;
+import dev.dedalus.transport.address.AddressBook.Address;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import java.net.InetAddress;

@@ -10,7 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.health.PeerTlsMode;
 import dev.dedalus.certificates.TestAuthority;
-import dev.dedalus.transport.AddressBook.Address;
+import dev.dedalus.transport.address.AddressBook;
+import dev.dedalus.transport.address.AddressBook.Address;
 import dev.dedalus.transport.tls.ConnectionGuard;
 import dev.dedalus.transport.tls.TestCredentials;
 import dev.dedalus.value.Row;

@@ -8,7 +8,7 @@ import dev.dedalus.certificates.TestAuthority;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.WireText;
-import dev.dedalus.transport.AddressBook.Address;
+import dev.dedalus.transport.address.AddressBook.Address;
 import dev.dedalus.transport.relay.Tunnels;
 import dev.dedalus.transport.tls.TestCredentials;
 import io.netty.buffer.ByteBuf;

@@ -3,7 +3,7 @@ package dev.dedalus.transport;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.transport.AddressBook.Address;
+import dev.dedalus.transport.address.AddressBook.Address;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

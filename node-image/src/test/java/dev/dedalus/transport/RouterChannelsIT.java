@@ -2,6 +2,7 @@ package dev.dedalus.transport;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.dedalus.transport.address.AddressBook;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,7 @@ class RouterChannelsIT {
     try (TestPeer node = new TestPeer(TestPeer.settings("alpha-0-0").withRouters(2));
         TestPeer added = TestPeer.named("router-5")) {
       added.addresses(_ -> Optional.of(new AddressBook.Address("127.0.0.1", node.port())));
+      node.addresses(_ -> Optional.of(new AddressBook.Address("127.0.0.1", added.port())));
       added.send("alpha-0-0", 1, 1, 10);
       node.await(1);
       assertEquals(

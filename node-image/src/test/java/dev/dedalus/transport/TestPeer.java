@@ -2,6 +2,7 @@ package dev.dedalus.transport;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.BytesValue;

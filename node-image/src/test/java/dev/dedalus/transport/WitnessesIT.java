@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.transport.AddressBook.Address;
+import dev.dedalus.transport.address.AddressBook.Address;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;

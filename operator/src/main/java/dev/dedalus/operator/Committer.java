@@ -9,6 +9,8 @@ import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.operator.apply.ApiErrors;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.decide.ReconcileAction;
+import dev.dedalus.operator.fetch.Fetched;
+import dev.dedalus.operator.migrate.MigrationState;
 import dev.dedalus.operator.migrate.MigrationTasks;
 import dev.dedalus.operator.migrate.StageTimes;
 import dev.dedalus.operator.status.CutoverJournal;
@@ -27,11 +29,12 @@ import java.util.Optional;
 record Committer(MigrationTasks migrations, InstantSource clock) {
   /** Returns whether the change is known to have committed. */
   boolean commit(
-      ProtocolResource protocol,
+      Fetched fetched,
       Context<ProtocolResource> context,
       ReconcileAction.Commit change,
       Blueprint to,
       ProtocolVolumes volumes) {
+    ProtocolResource protocol = fetched.protocol();
     MigrationStatus migration = protocol.getStatus().migration();
     if (change.kind() == ReconcileAction.Commit.Kind.RECREATE || migration == null) {
       new ProtocolStatusWriter(protocol, context, clock).commit(change);
@@ -44,7 +47,6 @@ record Committer(MigrationTasks migrations, InstantSource clock) {
         migrations
             .transfer()
             .fencing()
-            .orElseThrow()
             .cutOver(
                 to,
                 journal.lastAttempt(),
@@ -57,7 +59,7 @@ record Committer(MigrationTasks migrations, InstantSource clock) {
       // After a commit, the next reconcile records the volumes and releases the nodes.
       // Without fences, it tries again.
       if (!journal.hasCommitted() && change.kind() == ReconcileAction.Commit.Kind.FENCE) {
-        migrations.fail(String.valueOf(to.move()), Causes.describe(failure));
+        migrations.fail(MigrationState.group(fetched, to), Causes.describe(failure));
       }
     }
     if (journal.hasCommitted()) {

@@ -9,10 +9,14 @@ import dev.dedalus.operator.decide.PlanSelector;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.decide.ReconcileAction.Commit.Kind;
 import dev.dedalus.operator.fetch.Fetched;
+import dev.dedalus.operator.migrate.Cutover;
+import dev.dedalus.operator.migrate.FencedCutover;
 import dev.dedalus.operator.migrate.Migration;
 import dev.dedalus.operator.migrate.MigrationFinalizer;
 import dev.dedalus.operator.migrate.MigrationProgress;
+import dev.dedalus.operator.migrate.MigrationState;
 import dev.dedalus.operator.migrate.MigrationTasks;
+import dev.dedalus.operator.migrate.compat.RouterStopCutover;
 import dev.dedalus.operator.plan.AsyncPlanner;
 import dev.dedalus.operator.plan.OperatorSettings;
 import dev.dedalus.operator.plan.PlanDrafts;
@@ -20,6 +24,7 @@ import dev.dedalus.operator.plan.PlanSearch;
 import dev.dedalus.operator.plan.PlanStore;
 import dev.dedalus.operator.scale.Autoscaler;
 import dev.dedalus.operator.scale.ScaledSpec;
+import dev.dedalus.operator.validate.CheckedPrograms;
 import dev.dedalus.operator.validate.LibraryUpdates;
 import dev.dedalus.operator.validate.OpenAccessRefusal;
 import dev.dedalus.operator.validate.Validated;
@@ -40,7 +45,8 @@ record Decider(
     Autoscaler autoscaler,
     MigrationTasks migrations,
     InterruptionNotice notice,
-    LibraryUpdates libraryUpdates) {
+    LibraryUpdates libraryUpdates,
+    CheckedPrograms programs) {
   Decision decide(Observation observed) {
     Fetched fetched = observed.fetched();
     ProtocolResource protocol = observed.protocol();
@@ -71,7 +77,8 @@ record Decider(
   private Validated validate(Observation observed) {
     Fetched fetched = observed.fetched();
     Validated validated =
-        Validation.of(fetched, observed.volumes().initialRevision(fetched), libraryUpdates);
+        Validation.of(
+            fetched, observed.volumes().initialRevision(fetched), libraryUpdates, programs);
     return settings.refusesOpenProtocols()
         ? OpenAccessRefusal.apply(validated, fetched)
         : validated;
@@ -99,9 +106,17 @@ record Decider(
       return migrate;
     }
     Blueprint to = blueprints.apply(migrate.to());
+    MigrationState state =
+        new MigrationState(observed.fetched(), migrations, blueprints.apply(migrate.from()), to);
+    Cutover cutover =
+        migrations
+            .transfer()
+            .unfencedCopy(to)
+            .<Cutover>map(copy ->
+                new RouterStopCutover(state, copy, observed.stoppedRouters(), observed.pods()))
+            .orElseGet(() -> new FencedCutover(state));
     MigrationProgress progress =
-        new Migration(observed.fetched(), migrations, blueprints.apply(migrate.from()), to)
-            .next(observed.stoppedRouters(), observed.pods(), drafts.configMap(to.planName()));
+        new Migration(state, cutover).next(observed.pods(), drafts.configMap(to.planName()));
     return progress instanceof MigrationProgress.Transferred(boolean fences)
         ? new ReconcileAction.Commit(
             Optional.of(migrate.from()),

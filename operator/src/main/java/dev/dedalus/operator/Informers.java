@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Creates the informers for the operator's objects and maps each object to its protocol. */
 final class Informers {
@@ -39,16 +41,28 @@ final class Informers {
     return sources;
   }
 
-  /** EndpointSlices inherit the labels of their Service. Only a change of zones is an event. */
+  /**
+   * EndpointSlices inherit the labels of their Service. Only a change of zones or addresses is an
+   * event.
+   */
   private static InformerEventSource<EndpointSlice, ProtocolResource> slices(
       EventSourceContext<ProtocolResource> context) {
     return new InformerEventSource<>(
         configuration(EndpointSlice.class, ObjectLabels.SELECTOR)
-            .withOnAddFilter(slice -> !zones(slice).isEmpty())
-            .withOnUpdateFilter((slice, before) -> !zones(slice).equals(zones(before)))
+            .withOnAddFilter(slice -> !addresses(slice).isEmpty())
+            .withOnUpdateFilter((slice, before) ->
+                !zones(slice).equals(zones(before))
+                    || !addresses(before).containsAll(addresses(slice)))
             .withOnDeleteFilter((slice, _) -> !zones(slice).isEmpty())
             .build(),
         context);
+  }
+
+  private static Set<String> addresses(EndpointSlice slice) {
+    return Stream.ofNullable(slice.getEndpoints())
+        .flatMap(List::stream)
+        .flatMap(endpoint -> endpoint.getAddresses().stream())
+        .collect(Collectors.toSet());
   }
 
   private static Map<String, String> zones(EndpointSlice slice) {

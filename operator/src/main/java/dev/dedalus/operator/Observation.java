@@ -4,7 +4,7 @@ import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.operator.fetch.Fetch;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.Orphan;
-import dev.dedalus.operator.migrate.Migration;
+import dev.dedalus.operator.migrate.compat.RouterStopCutover;
 import dev.dedalus.operator.poll.MetricsSample;
 import dev.dedalus.operator.poll.PodAnswers;
 import dev.dedalus.operator.poll.PodPoller;
@@ -23,7 +23,7 @@ import java.util.Optional;
  * Stage 1: everything that a decision depends on, as one immutable value.
  *
  * @param configMaps those with the protocol's labels, which include the full plans
- * @param stoppedRouters see {@link Migration#readStoppedRouters}
+ * @param stoppedRouters see {@link RouterStopCutover#readStoppedRouters}
  * @param metrics the latest sample, if the spec asks for autoscaling
  */
 record Observation(
@@ -43,7 +43,7 @@ record Observation(
     Fetched fetched = Fetch.of(protocol, context);
     List<ConfigMap> configMaps = List.copyOf(context.getSecondaryResources(ConfigMap.class));
     // The commit of a migration relies on the order of these two reads.
-    List<StatefulSet> stoppedRouters = Migration.readStoppedRouters(fetched, client);
+    List<StatefulSet> stoppedRouters = RouterStopCutover.readStoppedRouters(fetched, client);
     List<Pod> pods = Fetch.pods(client, id);
     boolean isAutoscaled =
         protocol.getSpec() != null && protocol.getSpec().path("goals").has("autoscale");

@@ -74,8 +74,8 @@ final class ProgressProblems {
   private static Optional<PodProblem> fence(String pod, ProgressStatus status, Fetched fetched) {
     PodProblem problem =
         new PodProblem(pod, Optional.of(Reason.NodeFenced), pod + " " + status.message());
-    return Optional.ofNullable(fetched.protocol().getStatus().activePlan())
-        .flatMap(fetched::plan)
+    return fetched
+        .activePlan()
         .filter(plan -> fetched.setsOf(plan).stream().anyMatch(problem::isOf))
         .map(_ -> problem);
   }

@@ -123,6 +123,9 @@ enum ProtocolGauge {
     for (Condition one : status.conditions()) {
       values.put(CONDITION.series(one.type(), one.status(), one.reason()), 1);
     }
+    status
+        .readiness()
+        .ifPresent(one -> values.put(CONDITION.series(one.type(), one.status(), one.reason()), 1));
     active.ifPresent(plan -> addPods(new PlanSets(plan, sets), values));
     if (status.shards() != null) {
       values.put(SHARDS.series(), status.shards());

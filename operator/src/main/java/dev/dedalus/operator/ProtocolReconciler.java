@@ -13,12 +13,14 @@ import dev.dedalus.operator.migrate.MigrationTasks;
 import dev.dedalus.operator.plan.AsyncPlanner;
 import dev.dedalus.operator.plan.OperatorSettings;
 import dev.dedalus.operator.plan.PlanSearch;
+import dev.dedalus.operator.poll.AddressPublisher;
 import dev.dedalus.operator.poll.PodPoller;
 import dev.dedalus.operator.scale.Autoscaler;
 import dev.dedalus.operator.status.CutoverJournal;
 import dev.dedalus.operator.status.StaleStatusException;
 import dev.dedalus.operator.tls.ProtocolTls;
 import dev.dedalus.operator.tls.TlsServices;
+import dev.dedalus.operator.validate.CheckedPrograms;
 import dev.dedalus.operator.validate.LibraryUpdates;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -27,6 +29,7 @@ import io.javaoperatorsdk.operator.api.reconciler.ErrorStatusUpdateControl;
 import io.javaoperatorsdk.operator.api.reconciler.EventSourceContext;
 import io.javaoperatorsdk.operator.api.reconciler.Reconciler;
 import io.javaoperatorsdk.operator.api.reconciler.UpdateControl;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.EventSource;
 import io.javaoperatorsdk.operator.processing.event.source.inbound.SimpleInboundEventSource;
 import jakarta.inject.Singleton;
@@ -56,6 +59,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
   private final Committer committer;
   private final Reporter reporter;
   private final ReconcileMetrics metrics;
+  private final AddressPublisher addresses = new AddressPublisher();
   private final DecisionLog log = new DecisionLog();
   private final ActiveReconciles active = new ActiveReconciles();
 
@@ -74,7 +78,14 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     this.poller = poller;
     this.decider =
         new Decider(
-            settings, planner, search, autoscaler, migrations, notice, new LibraryUpdates());
+            settings,
+            planner,
+            search,
+            autoscaler,
+            migrations,
+            notice,
+            new LibraryUpdates(),
+            new CheckedPrograms());
     this.services =
         new Applier.Services(
             settings, migrations, certificates, new DriftRateLimiter(clock), clock);
@@ -125,6 +136,7 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
   private UpdateControl<ProtocolResource> runStages(
       ProtocolResource protocol, Context<ProtocolResource> context, ObjectWriter writer) {
     Observation observed = Observation.of(protocol, context, poller);
+    addresses.publish(context.getClient(), ResourceID.fromResource(protocol), observed.pods());
     if (Fetch.isStale(observed.fetched(), context.getClient())) {
       return skip(protocol, "the cache is behind the API server", SOON);
     }
@@ -147,7 +159,11 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     applier.storePlans();
     if (decision.action() instanceof ReconcileAction.Commit commit) {
       if (committer.commit(
-          protocol, context, commit, decision.blueprint(commit.to()), applier.volumes())) {
+          observed.fetched(),
+          context,
+          commit,
+          decision.blueprint(commit.to()),
+          applier.volumes())) {
         log.committed(protocol, commit.to());
       }
       return UpdateControl.<ProtocolResource>noUpdate().rescheduleAfter(SOON);

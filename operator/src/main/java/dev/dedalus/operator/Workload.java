@@ -1,8 +1,11 @@
 package dev.dedalus.operator;
 
+import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.apply.DesiredObject;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.DesiredObjects;
+import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.migrate.AddedNodes;
@@ -11,7 +14,9 @@ import dev.dedalus.operator.migrate.RouterSelector;
 import dev.dedalus.operator.tls.ProtocolTls;
 import dev.dedalus.operator.volumes.NodeTemplates;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
+import java.util.Optional;
 
 /** Stage 3: builds the complete objects of a protocol's workload, without I/O. */
 final class Workload {
@@ -33,9 +38,45 @@ final class Workload {
     NodeTemplates volumes = NodeTemplates.of(observed.volumes(), fetched, active);
     return objects.stream()
         .map(object ->
-            new DesiredObject(
-                tls.complete(volumes.complete(object), fetched), tls.obstacle(object)))
+            guard(
+                tls.complete(volumes.complete(object), fetched),
+                tls.obstacle(object),
+                observed,
+                decision))
         .toList();
+  }
+
+  /** Withholds the changes of a StatefulSet that would needlessly restart or overfill its pods. */
+  private static DesiredObject guard(
+      HasMetadata object,
+      Optional<Applied.Held> obstacle,
+      Observation observed,
+      Decision decision) {
+    if (!(object instanceof StatefulSet desired)) {
+      return new DesiredObject(object, obstacle, false, Optional.empty());
+    }
+    Fetched fetched = observed.fetched();
+    PlanResource active = decision.action().activePlan().orElseThrow();
+    MemoryGuard memory =
+        new MemoryGuard(
+            fetched.setsOf(active), observed.pods(), observed.answers(), fetched.problems());
+    if (!ObjectLabels.belongsTo(desired, active)) {
+      return new DesiredObject(
+          desired, obstacle.or(() -> memory.refusalOfTarget(desired)), false, Optional.empty());
+    }
+    if (decision.action() instanceof ReconcileAction.Migrate) {
+      return new DesiredObject(
+          memory.withoutReduction(desired),
+          obstacle,
+          OutgoingPods.canStay(fetched, desired),
+          Optional.empty());
+    }
+    Optional<Applied.Held> objection = memory.objection(desired);
+    return new DesiredObject(
+        objection.isPresent() ? memory.withoutReduction(desired) : desired,
+        obstacle,
+        false,
+        objection);
   }
 
   private static List<HasMetadata> during(

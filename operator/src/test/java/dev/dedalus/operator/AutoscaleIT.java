@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.operator.build.Blueprint;
+import dev.dedalus.operator.migrate.Fencing;
 import dev.dedalus.operator.migrate.StateTransfer;
 import dev.dedalus.operator.poll.MetricsSample;
 import dev.dedalus.operator.scale.Autoscaler;
@@ -53,7 +54,9 @@ class AutoscaleIT {
     public void abandon(ResourceID protocol) {}
 
     @Override
-    public void transferDelta(Blueprint to) {}
+    public Fencing fencing() {
+      return SimulatedFencing.SUCCEEDING;
+    }
 
     @Override
     public void release(KubernetesClient client, Blueprint to) {

@@ -2,19 +2,17 @@ package dev.dedalus.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.ObjectLabels;
+import dev.dedalus.operator.migrate.Fencing;
 import dev.dedalus.operator.migrate.StateTransfer;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -72,19 +70,14 @@ final class FailingStateTransfer implements StateTransfer {
   }
 
   @Override
-  public void transferDelta(Blueprint to) throws IOException {
-    String protocol = to.protocol();
-    assertNotEquals(to.planName(), active(fixture, protocol));
-    StatefulSet routers = Objects.requireNonNull(routers(protocol + "-router"));
-    assertEquals(0, routers.getSpec().getReplicas());
-    assertNull(
-        fixture
-            .client
-            .pods()
-            .inNamespace(fixture.namespace)
-            .withName(protocol + "-router-0")
-            .get());
-    assertEquals(Set.of(ObjectLabels.PROTOCOL, ObjectLabels.ROLE), service(protocol).keySet());
+  public Fencing fencing() {
+    return new SimulatedFencing(this::copyLastChanges);
+  }
+
+  private void copyLastChanges(Blueprint to) throws IOException {
+    assertNotEquals(to.planName(), active(fixture, to.protocol()));
+    assertTrue(
+        service(to.protocol()).containsKey(ObjectLabels.REVISION), "only the old routers serve");
     pass(to, Stage.HANDING, "hand");
   }
 
@@ -112,10 +105,6 @@ final class FailingStateTransfer implements StateTransfer {
   /** Which plan runs. */
   static String active(OperatorFixture fixture, String protocol) {
     return String.valueOf(fixture.protocol(protocol).getStatus().activePlan());
-  }
-
-  private StatefulSet routers(String name) {
-    return fixture.client.apps().statefulSets().inNamespace(fixture.namespace).withName(name).get();
   }
 
   /** By which labels the Service finds its routers. */

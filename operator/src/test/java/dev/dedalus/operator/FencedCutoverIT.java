@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.admin.cutover.CutoverAttempt.Journal;
 import dev.dedalus.admin.cutover.Timeline;
 import dev.dedalus.admin.health.ProgressStatus;
+import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.CutoverStatus;
 import dev.dedalus.crds.status.ProtocolStatus;
@@ -20,6 +21,7 @@ import dev.dedalus.operator.migrate.StateTransfer;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
@@ -28,14 +30,18 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -300,6 +306,101 @@ class FencedCutoverIT {
     hosts.await("the end of the fence", () -> calls.contains("lift 7"));
   }
 
+  @Test
+  @Tag("slow-operator")
+  void theOldRoutersOutliveTheirNodesForTheHandover() {
+    fixture.apply(
+        NAME,
+        STORE.formatted(9).replace("access: {", "access: {service: {handoverSeconds: 3000}, "));
+    hosts.await(
+        "the end of the old nodes", () -> oldPods().stream().allMatch(SimulatedHosts::isRouter));
+    assertEquals(2, oldPods().size());
+    assertTrue(
+        fixture
+            .await(NAME, ConditionType.Reconciling, Reason.Moving)
+            .message()
+            .contains("forward requests until"));
+
+    calls.clear();
+    fixture.client.pods().inNamespace(fixture.namespace).withName(OLD_ROUTER).delete();
+    hosts.await("the command for the restarted router", () -> calls.contains("forward"));
+    hours.set(1);
+    awaitNewPlan();
+  }
+
+  @Test
+  @Tag("slow-operator")
+  void morePodsWithLessMemoryRestartNoOldPod() {
+    Map<String, String> before = VolumeFixture.uids(oldPods());
+    List<Pod> atCutover = new CopyOnWriteArrayList<>();
+    attempts.add(journal -> {
+      atCutover.addAll(oldPods());
+      journal.commit();
+    });
+    fixture.apply(NAME, STORE.formatted(9) + memory("384Mi"));
+    awaitNewPlan();
+    assertEquals(before, VolumeFixture.uids(atCutover));
+    assertEquals(Set.of("384Mi"), replicaLimits());
+  }
+
+  @Test
+  @Tag("slow-operator")
+  void aMemoryLimitBelowTheDataIsRefusedAlsoAfterAHibernation() {
+    StorageStatus intact = new StorageStatus(StorageStatus.State.INTACT, Optional.empty(), "");
+    IntStream.range(0, 3)
+        .forEach(node ->
+            fixture.disks.put("store-replica-" + node + "-0", intact.withMemoryNeeded(392L << 20)));
+    fixture.apply(NAME, STORE.formatted(7) + "hibernated: true");
+    fixture.await(NAME, ConditionType.Hibernated, Reason.Hibernated);
+
+    fixture.apply(NAME, STORE.formatted(7) + memory("384Mi"));
+    assertEquals(
+        "the data of replica needs a memory limit of at least 392Mi, but the spec gives it 384Mi;"
+            + " raise the limit, or delete data",
+        fixture.await(NAME, ConditionType.Stalled, Reason.MemoryTooSmall).message());
+    assertEquals(Set.of("512Mi"), replicaLimits());
+
+    fixture.apply(NAME, STORE.formatted(9) + memory("128Mi"));
+    fixture.await(NAME, ConditionType.Stalled, Reason.MemoryTooSmall);
+    assertEquals(Set.of("512Mi"), replicaLimits());
+
+    fixture.apply(NAME, STORE.formatted(7) + memory("392Mi"));
+    hosts.await("the lower limit", () -> replicaLimits().equals(Set.of("392Mi")));
+  }
+
+  @Test
+  @Tag("slow-operator")
+  void aChangeThatIsRevertedAndAppliedAgainDoesNotWaitForItsEarlierFailure() {
+    attempts.add(_ -> {
+      throw new IOException("the new nodes are gone");
+    });
+    fixture.apply(NAME, STORE.formatted(9));
+    hosts.await("the failure", () -> calls.contains("lift 1"));
+    // With this clock, the failure never expires.
+    hours.set(-1);
+    fixture.apply(NAME, STORE.formatted(7));
+    hosts.await("the rollback", () -> hosts.pods().size() == 7);
+    fixture.apply(NAME, STORE.formatted(9));
+    awaitNewPlan();
+  }
+
+  private static String memory(String limit) {
+    return "components: {replica: {resources: {limits: {memory: " + limit + "}}}}";
+  }
+
+  private Set<String> replicaLimits() {
+    return hosts.pods().stream()
+        .filter(pod -> "replica".equals(pod.getMetadata().getLabels().get(ObjectLabels.COMPONENT)))
+        .map(pod ->
+            String.valueOf(
+                pod.getSpec().getContainers().getFirst().getResources().getLimits().get("memory")))
+        .collect(Collectors.toSet());
+  }
+
+  private List<Pod> oldPods() {
+    return hosts.pods().stream().filter(pod -> SimulatedHosts.move(pod) == null).toList();
+  }
+
   private List<String> recordedPlans() {
     return fixture
         .client
@@ -350,11 +451,6 @@ class FencedCutoverIT {
     }
 
     @Override
-    public void transferDelta(Blueprint to) {
-      throw new AssertionError("the old routers were stopped");
-    }
-
-    @Override
     public void release(KubernetesClient client, Blueprint to) {
       assertNotEquals(old, status().activePlan());
       calls.add("release");
@@ -367,13 +463,8 @@ class FencedCutoverIT {
     }
 
     @Override
-    public Optional<Fencing> fencing() {
-      return Optional.of(this);
-    }
-
-    @Override
-    public boolean isSupported(Blueprint to) {
-      return true;
+    public Fencing fencing() {
+      return this;
     }
 
     @Override

@@ -12,6 +12,7 @@ import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
+import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -141,6 +142,8 @@ class HibernationIT {
     FakeKubelet.release(operator, String.valueOf(operator.plan(next).getSpec().move()));
     assertEquals(next, operator.makeReady(NAME).getStatus().activePlan());
     volumes.await(StatefulSet.class, sets -> sets.size() == SMALL);
+    int mounted = volumes.mountedClaims().size();
+    volumes.await(PersistentVolumeClaim.class, claims -> claims.size() == mounted);
   }
 
   @Test

@@ -9,6 +9,8 @@ import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.ObjectLabels;
+import dev.dedalus.operator.migrate.Fencing;
+import dev.dedalus.operator.migrate.MigrationTasks;
 import dev.dedalus.operator.migrate.StateTransfer;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
@@ -16,6 +18,7 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -35,7 +38,7 @@ class MigrationIT {
 
   private OperatorFixture fixture;
 
-  /** Nodes that get the last rows late. */
+  /** Nodes of an image without fences, which get the last rows late. */
   private static final class BlockingTransfer implements StateTransfer {
     private final CountDownLatch handing = new CountDownLatch(1);
     private final CountDownLatch over = new CountDownLatch(1);
@@ -57,7 +60,16 @@ class MigrationIT {
     }
 
     @Override
-    public void transferDelta(Blueprint to) throws IOException {
+    public Fencing fencing() {
+      return SimulatedFencing.SUCCEEDING;
+    }
+
+    @Override
+    public Optional<MigrationTasks.Task> unfencedCopy(Blueprint to) {
+      return Optional.of(this::copyLastChanges);
+    }
+
+    private void copyLastChanges() throws IOException {
       handing.countDown();
       try {
         over.await();

@@ -108,6 +108,12 @@ class MigrationInterruptionsIT {
   @MethodSource("cases")
   void onePlanServes(Stage stage, Event event) {
     try (SimulatedHosts hosts = new SimulatedHosts(fixture, NAME, stage)) {
+      // With fences, these stages do not exist, and a lost router blocks nothing.
+      if (stage == Stage.STOPPING_ROUTERS
+          || stage == Stage.FINAL_COPY
+          || event == Event.OLD_ROUTER_LOST) {
+        hosts.useOldImage();
+      }
       hosts.start();
       restart(hosts);
       fixture.apply(NAME, STORE.formatted(OLD_PODS));

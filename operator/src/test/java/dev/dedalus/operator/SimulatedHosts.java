@@ -3,6 +3,8 @@ package dev.dedalus.operator;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.NodePod;
 import dev.dedalus.operator.build.ObjectLabels;
+import dev.dedalus.operator.migrate.Fencing;
+import dev.dedalus.operator.migrate.MigrationTasks;
 import dev.dedalus.operator.migrate.StateTransfer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -66,6 +69,7 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
   private final Set<String> released = ConcurrentHashMap.newKeySet();
   private final Set<String> finalCopies = ConcurrentHashMap.newKeySet();
   private final Map<String, Blueprint> sources = new ConcurrentHashMap<>();
+  private volatile boolean hasOldImage;
   private @Nullable SharedIndexInformer<Pod> informer;
 
   SimulatedHosts(OperatorFixture fixture, String protocol, Stage held) {
@@ -81,6 +85,11 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
   /** The transfer of one operator process. Its bulk copy is lost when that process stops. */
   StateTransfer transfer() {
     return new Transfer();
+  }
+
+  /** Lets the nodes have an image without fences. */
+  void useOldImage() {
+    hasOldImage = true;
   }
 
   /** Whether the operator has called the transfer for this stage. */
@@ -259,7 +268,20 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
     }
 
     @Override
-    public void transferDelta(Blueprint to) throws IOException {
+    public Fencing fencing() {
+      return new SimulatedFencing(to -> {
+        reach(source(to));
+        reach(to);
+        finalCopies.add(id(to));
+      });
+    }
+
+    @Override
+    public Optional<MigrationTasks.Task> unfencedCopy(Blueprint to) {
+      return hasOldImage ? Optional.of(() -> copyWithoutFences(to)) : Optional.empty();
+    }
+
+    private void copyWithoutFences(Blueprint to) throws IOException {
       String stop = stopOfOldRouters(to);
       pass(Stage.FINAL_COPY);
       reach(source(to));
@@ -275,7 +297,7 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
             "released a plan that is not active");
         String stop = stopOfOldRouters(to);
         require(
-            stop.equals(DELETED)
+            (!hasOldImage || stop.equals(DELETED))
                 ? finalCopies.stream().anyMatch(copy -> copy.startsWith(id(to)))
                 : !stop.isEmpty() && finalCopies.contains(stop),
             "an old router ran after the final copy had begun");

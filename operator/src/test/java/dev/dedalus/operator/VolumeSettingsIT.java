@@ -4,6 +4,7 @@ import static dev.dedalus.operator.VolumeFixture.NAME;
 import static dev.dedalus.operator.VolumeFixture.assertContains;
 import static dev.dedalus.operator.VolumeFixture.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.crds.status.ConditionType;
@@ -17,6 +18,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.storage.StorageClassBuilder;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
 import io.fabric8.kubernetes.client.dsl.base.PatchType;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -197,6 +199,8 @@ class VolumeSettingsIT {
     operator.apply(NAME, sized(6, "fsat", "1Gi"));
     assertContains(
         volumes.await(ConditionType.Degraded, Reason.VolumeUnbound), "data-", "\"fsat\" not found");
+    Instant created = Instant.parse(operator.protocol(NAME).getMetadata().getCreationTimestamp());
+    assertTrue(Instant.now().isAfter(created.plusSeconds(30)), "the provisioner may retry first");
 
     String corrected = storageClass(false);
     operator.apply(NAME, sized(6, corrected, "1Gi"));

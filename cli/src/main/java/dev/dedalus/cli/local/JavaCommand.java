@@ -1,7 +1,7 @@
 package dev.dedalus.cli.local;
 
 import dev.dedalus.process.ListenAddress;
-import dev.dedalus.transport.AddressFile;
+import dev.dedalus.transport.address.AddressFile;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.dedalus.cli.local;
 
 import dev.dedalus.admin.transfer.TransferSecret;
-import dev.dedalus.transport.AddressFile;
+import dev.dedalus.transport.address.AddressFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -14,7 +14,7 @@ import dev.dedalus.cli.process.PartitionedNetwork;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.process.PortAnnouncement;
-import dev.dedalus.transport.AddressFile;
+import dev.dedalus.transport.address.AddressFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

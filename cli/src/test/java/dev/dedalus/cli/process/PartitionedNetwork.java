@@ -5,7 +5,7 @@ import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireText;
 import dev.dedalus.process.PortAnnouncement;
-import dev.dedalus.transport.AddressFile;
+import dev.dedalus.transport.address.AddressFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.DataInputStream;

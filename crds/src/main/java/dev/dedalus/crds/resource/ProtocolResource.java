@@ -52,9 +52,7 @@ import org.jspecify.annotations.Nullable;
     name = "Shards",
     jsonPath = ".status.shards",
     type = AdditionalPrinterColumn.Type.INTEGER)
-@AdditionalPrinterColumn(
-    name = "Reason",
-    jsonPath = ".status.conditions[?(@.type==\"Ready\")].reason")
+@AdditionalPrinterColumn(name = "Reason", jsonPath = ".status.conditions[0].reason")
 public final class ProtocolResource extends CustomResource<JsonNode, ProtocolStatus>
     implements Namespaced {
   private static final long serialVersionUID = 1L;

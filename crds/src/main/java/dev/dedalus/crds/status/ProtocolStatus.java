@@ -164,6 +164,24 @@ public record ProtocolStatus(
     return committed(plan, null);
   }
 
+  /** Returns the condition {@code Ready}. A hibernated status omits it, which means false. */
+  public Optional<Condition> readiness() {
+    String ready = ConditionType.Ready.name();
+    return conditions.stream()
+        .filter(one -> one.type().equals(ready))
+        .findFirst()
+        .or(() ->
+            trueCondition(ConditionType.Hibernated)
+                .map(one ->
+                    new Condition(
+                        ready,
+                        "False",
+                        one.observedGeneration(),
+                        one.lastTransitionTime(),
+                        one.reason(),
+                        one.message())));
+  }
+
   /** Returns the condition {@code Hibernated}, which is present until the pods are ready again. */
   public Optional<Condition> hibernation() {
     return conditions.stream()

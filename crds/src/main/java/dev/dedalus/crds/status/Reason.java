@@ -119,6 +119,11 @@ public enum Reason {
           + " log entry.",
       "See [A service is blocked](../operate/troubleshooting.md#a-service-is-blocked)."
           + " `Degraded` has this reason too."),
+  MemoryTooSmall(
+      Stalled,
+      "The spec lowers the memory limit of nodes below what their data needs. The nodes keep their"
+          + " current resources.",
+      "Raise the limit to the size in the message or more, or delete data."),
   NodeImageTooOld(
       Stalled,
       "The node image cannot read a new plan, so the operator has removed that plan's nodes"
@@ -278,7 +283,7 @@ public enum Reason {
           + " host](../operate/failures.md#host-failure)."),
   Hibernated(
       ConditionType.Hibernated,
-      "The protocol has no pods and takes no backups. `Ready` is false with this reason too.",
+      "The protocol has no pods and takes no backups. It has no condition `Ready`.",
       "Set `spec.hibernated: false` to [wake it](../operate/hibernation.md)."),
   Waking(
       ConditionType.Hibernated,

@@ -1,5 +1,6 @@
 package dev.dedalus.operator.apply;
 
+import dev.dedalus.crds.Durability;
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.ObjectKey;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Brings a protocol's objects to their desired state, writing only those that differ. */
@@ -59,19 +61,21 @@ public final class ObjectApplier {
    */
   public Applied run(List<DesiredObject> workload, boolean wasComplete) {
     List<HasMetadata> desired = workload.stream().map(DesiredObject::object).toList();
-    Map<ObjectKey, Applied.Held> obstacles = new HashMap<>();
-    workload.forEach(
-        one -> one.obstacle().ifPresent(why -> obstacles.put(ObjectKey.of(one.object()), why)));
+    Map<ObjectKey, DesiredObject> byKey = new HashMap<>();
+    workload.forEach(one -> byKey.put(ObjectKey.of(one.object()), one));
     HostReservation reservation = new HostReservation(desired, actual.values());
     List<HasMetadata> possible = reservation.limit(desired);
     Rollout rollout = new Rollout(plan, sets(actual.values()), sets(possible), problems);
     for (HasMetadata object : possible) {
       ObjectKey key = ObjectKey.of(object);
-      Optional<Applied.Held> obstacle = Optional.ofNullable(obstacles.get(key));
+      DesiredObject wanted = Objects.requireNonNull(byKey.get(key));
+      Optional<Applied.Held> obstacle = wanted.obstacle();
       try {
         if (obstacle.isPresent()) {
           complete &= actual.containsKey(key);
           hold(obstacle.get().reason(), obstacle.get().message());
+        } else if (wanted.keepsPods() && actual.get(key) instanceof StatefulSet set) {
+          updateRetention(set, (StatefulSet) object);
         } else {
           one(key, writer.stamp(object), wasComplete, rollout);
         }
@@ -86,6 +90,7 @@ public final class ObjectApplier {
       hold(
           Reason.Applying, "creating one pod of each logical node first, to reserve a host for it");
     }
+    workload.forEach(one -> held = held.or(one::deferred));
     actual.forEach(this::surplus);
     return new Applied(written, corrected, conflicts, held, complete);
   }
@@ -117,6 +122,16 @@ public final class ObjectApplier {
       if (!writer.matches(now, possible)) {
         change(key, now, possible, rollout);
       }
+    }
+  }
+
+  private void updateRetention(StatefulSet now, StatefulSet desired) {
+    var policy = desired.getSpec().getPersistentVolumeClaimRetentionPolicy();
+    var before = now.getSpec().getPersistentVolumeClaimRetentionPolicy();
+    if (policy != null
+        && before != null
+        && !policy.getWhenDeleted().equals(before.getWhenDeleted())) {
+      writer.setClaimRetention(now, Durability.WhenDeleted.valueOf(policy.getWhenDeleted()));
     }
   }
 

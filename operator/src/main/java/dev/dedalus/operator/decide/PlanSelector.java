@@ -52,8 +52,7 @@ public final class PlanSelector {
 
   /** Chooses the action, and starts a background search if the spec has no plan yet. */
   public ReconcileAction select(Fetched fetched, Validated validated) {
-    Optional<PlanResource> running =
-        Optional.ofNullable(fetched.protocol().getStatus().activePlan()).flatMap(fetched::plan);
+    Optional<PlanResource> running = fetched.activePlan();
     return switch (validated) {
       case Validated.Paused _ -> hold(new Verdict.Paused(), running);
       case Validated.Hibernated _ -> hold(hibernation(fetched, running), running);

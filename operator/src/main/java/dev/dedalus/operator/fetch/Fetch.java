@@ -84,8 +84,7 @@ public final class Fetch {
       return fetched;
     }
     ProtocolResource protocol = fetched.protocol();
-    Optional<PlanResource> active =
-        Optional.ofNullable(protocol.getStatus().activePlan()).flatMap(fetched::plan);
+    Optional<PlanResource> active = fetched.activePlan();
     return fetched.withProblems(PodProblems.of(client, protocol, sets, pods, active));
   }
 

@@ -65,6 +65,11 @@ public record Fetched(
     return planConfigMaps.contains(plan.getMetadata().getName());
   }
 
+  /** The plan that the status names as active. */
+  public Optional<PlanResource> activePlan() {
+    return Optional.ofNullable(protocol.getStatus().activePlan()).flatMap(this::plan);
+  }
+
   /** The plan of this name. */
   public Optional<PlanResource> plan(String name) {
     return plans.stream().filter(plan -> plan.getMetadata().getName().equals(name)).findFirst();

@@ -8,9 +8,6 @@ import java.io.IOException;
 
 /** The cutover that fences the old nodes while the old routers keep their clients. */
 public interface Fencing {
-  /** Whether the node images of both plans may support it. The bulk copy finds out for sure. */
-  boolean isSupported(Blueprint to);
-
   /**
    * Copies the latest changes, and connects to the old pods, while clients are still served.
    *

@@ -37,7 +37,7 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
    * Releases the new nodes until all are ready. Then marks the previous plan's volumes for deletion
    * with their pods, whatever the spec says, because their state is outdated.
    *
-   * @return the reason if releasing the nodes failed
+   * @return what the migration still waits for, other than pods
    */
   public Optional<String> complete(
       KubernetesClient client,
@@ -46,24 +46,15 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
       MigrationTasks tasks,
       Blueprint blueprint) {
     store.recordStateTransferred(fetched, plan, blueprint);
-    if (RouterSelector.otherRouters(fetched, blueprint.routerSet()).stream()
-        .anyMatch(this::isOfPreviousPlan)) {
-      tasks
-          .transfer()
-          .fencing()
-          .ifPresent(fencing ->
-              tasks.startUrgent(
-                  protocol(),
-                  "forward/" + blueprint.move(),
-                  () -> fencing.forward(client, blueprint)));
-    }
+    Optional<String> handover = handOver(client, writer, tasks, blueprint);
     String release = "release/" + blueprint.move();
     if (!isReady() && !tasks.hasSucceeded(release)) {
       tasks.startUrgent(protocol(), release, () -> tasks.transfer().release(client, blueprint));
       return tasks
           .failure(release)
           .map(cause ->
-              "retrying to start the nodes of plan " + blueprint.planName() + " (" + cause + ")");
+              "retrying to start the nodes of plan " + blueprint.planName() + " (" + cause + ")")
+          .or(() -> handover);
     }
     tasks.transfer().abandon(protocol());
     if (hasTakenOver()) {
@@ -71,7 +62,32 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
           .filter(set -> isOfPreviousPlan(set) && !deletesItsVolumes(set))
           .forEach(set -> writer.setClaimRetention(set, Durability.WhenDeleted.Delete));
     }
-    return Optional.empty();
+    return handover;
+  }
+
+  /** Lets the old routers forward their requests, and returns until when if the spec keeps them. */
+  private Optional<String> handOver(
+      KubernetesClient client, ObjectWriter writer, MigrationTasks tasks, Blueprint blueprint) {
+    Optional<String> awaited = Optional.empty();
+    for (StatefulSet set : RouterSelector.routers(fetched)) {
+      if (isOfPreviousPlan(set)) {
+        // A router that restarts needs the command again, and changes the version of its set.
+        String key =
+            "forward/"
+                + blueprint.move()
+                + (isHandingOver(set) ? "/" + set.getMetadata().getResourceVersion() : "");
+        tasks.startUrgent(
+            protocol(), key, () -> tasks.transfer().fencing().forward(client, blueprint));
+        if (isHandingOver(set)) {
+          awaited = new RouterHandover(fetched, set).advance(writer, tasks.now());
+        }
+      }
+    }
+    return awaited;
+  }
+
+  private boolean isHandingOver(StatefulSet set) {
+    return isOfPreviousPlan(set) && new RouterHandover(fetched, set).isWanted();
   }
 
   /** Lets the plan's nodes run again if the latest cutover has been aborted. */
@@ -81,12 +97,10 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
         && last.is(CutoverStatus.State.Aborted)
         && last.sourcePlan().equals(blueprint.planName())) {
       String key = "lift/" + fetched.protocol().getMetadata().getUid() + "/" + last.attempt();
-      tasks
-          .transfer()
-          .fencing()
-          .ifPresent(fencing ->
-              tasks.startUrgent(
-                  protocol(), key, () -> fencing.lift(client, blueprint, last.attempt())));
+      tasks.startUrgent(
+          protocol(),
+          key,
+          () -> tasks.transfer().fencing().lift(client, blueprint, last.attempt()));
     }
   }
 
@@ -124,7 +138,9 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
     }
     if (!plan.getSpec().wasMigrated() || isReady()) {
       tasks.transfer().abandon(protocol());
-      return Applied.NOTHING;
+      return handOver(client, writer, tasks, blueprint)
+          .map(awaited -> Applied.held(Reason.Moving, awaited))
+          .orElse(Applied.NOTHING);
     }
     Optional<String> failure = complete(client, writer, store, tasks, blueprint);
     if (hasBudgetOfPreviousPlan()) {
@@ -178,7 +194,10 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
             !(object instanceof StatefulSet set)
                 || !isOfPreviousPlan(set)
                 || isRetiredRouters(set)
-                || (hasTakenOver() && deletesItsVolumes(set) && StatefulSetState.of(set).isSeen()))
+                || (hasTakenOver()
+                    && !isHandingOver(set)
+                    && deletesItsVolumes(set)
+                    && StatefulSetState.of(set).isSeen()))
         .toList();
   }
 
@@ -189,6 +208,7 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
   private boolean isRetiredRouters(StatefulSet set) {
     return isOfPreviousPlan(set)
         && RouterSelector.routers(fetched).contains(set)
+        && !isHandingOver(set)
         && !RouterSelector.isNarrowed(fetched);
   }
 

@@ -6,8 +6,6 @@ import dev.dedalus.operator.fetch.PodProblems;
 import dev.dedalus.value.Sha256;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -18,9 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** The pods of both plans of a migration, as the API server has them. */
 record MigrationPods(List<Pod> pods, Blueprint from, Blueprint to) {
   private static final int ID_BYTES = 6;
-
-  /** How long a pod may outlast its grace period before its host counts as unreachable. */
-  static final Duration TERMINATION_MARGIN = Duration.ofSeconds(15);
 
   /**
    * A hash that identifies the node processes of both plans. It is empty until all new nodes have
@@ -56,28 +51,6 @@ record MigrationPods(List<Pod> pods, Blueprint from, Blueprint to) {
         .anyMatch(status -> status.getRestartCount() > 1 && PodProblems.rejectedItsInput(status));
   }
 
-  /** Whether any old router has a pod, even a terminating one. */
-  boolean hasOldRouters() {
-    return of(from, "router").findAny().isPresent();
-  }
-
-  /** Whether an old router is terminating, or is on a host that has stopped reporting. */
-  boolean hasUnstableOldRouter() {
-    return of(from, "router").anyMatch(pod -> pod.isMarkedForDeletion() || isUnreachable(pod));
-  }
-
-  /** The name of an old router that should have terminated by now. */
-  Optional<String> stuckOldRouter(Instant now) {
-    return of(from, "router")
-        .filter(Pod::isMarkedForDeletion)
-        .map(Pod::getMetadata)
-        // The deletion timestamp is the end of the grace period.
-        .filter(
-            pod -> now.isAfter(Instant.parse(pod.getDeletionTimestamp()).plus(TERMINATION_MARGIN)))
-        .map(pod -> pod.getName())
-        .findFirst();
-  }
-
   private Stream<Pod> of(Blueprint plan, String role) {
     return pods.stream()
         .filter(pod -> role.equals(label(pod, ObjectLabels.ROLE)))
@@ -101,15 +74,5 @@ record MigrationPods(List<Pod> pods, Blueprint from, Blueprint to) {
         && "Running".equals(pod.getStatus().getPhase())
         && pod.getStatus().getContainerStatuses().stream()
             .allMatch(status -> Boolean.TRUE.equals(status.getStarted()));
-  }
-
-  /** The node controller marks the pods of a silent host unready, but not their containers. */
-  private static boolean isUnreachable(Pod pod) {
-    return hasCondition(pod, "Ready", "False") && hasCondition(pod, "ContainersReady", "True");
-  }
-
-  private static boolean hasCondition(Pod pod, String type, String status) {
-    return pod.getStatus().getConditions().stream()
-        .anyMatch(one -> type.equals(one.getType()) && status.equals(one.getStatus()));
   }
 }

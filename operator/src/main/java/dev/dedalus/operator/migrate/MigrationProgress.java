@@ -33,11 +33,13 @@ public sealed interface MigrationProgress {
       MigrationStatus status,
       Consumer<KubernetesClient> task)
       implements MigrationProgress {
-    Step(MigrationStage stage, String revision, String message, MigrationStatus status) {
+    /** Creates a step without a task. */
+    public Step(MigrationStage stage, String revision, String message, MigrationStatus status) {
       this(stage, revision, message, status, _ -> {});
     }
 
-    Step withTask(Consumer<KubernetesClient> other) {
+    /** Returns this step with another task. */
+    public Step withTask(Consumer<KubernetesClient> other) {
       return new Step(stage, revision, message, status, other);
     }
 

@@ -34,7 +34,7 @@ public final class MigrationTasks {
 
   /** A blocking step of a migration. */
   @FunctionalInterface
-  interface Task {
+  public interface Task {
     /** Runs the step to completion. */
     void run() throws IOException;
   }
@@ -90,7 +90,7 @@ public final class MigrationTasks {
   }
 
   /** Whether the task with this key succeeded at most {@link #FRESH} ago. */
-  synchronized boolean hasSucceededRecently(String key) {
+  public synchronized boolean hasSucceededRecently(String key) {
     Work work = works.get(key);
     return work != null && hasSucceeded(key) && !clock.instant().isAfter(work.ended.plus(FRESH));
   }
@@ -155,7 +155,7 @@ public final class MigrationTasks {
   }
 
   /** Like {@link #startOnce}, but repeats a task that succeeded more than {@link #FRESH} ago. */
-  synchronized void startUnlessRecent(ResourceID asker, String move, String key, Task task) {
+  public synchronized void startUnlessRecent(ResourceID asker, String move, String key, Task task) {
     if (hasSucceeded(key) && !hasSucceededRecently(key)) {
       works.remove(key);
     }
@@ -163,12 +163,12 @@ public final class MigrationTasks {
   }
 
   /** Whether a task of this migration is running. */
-  synchronized boolean isBusy(String move) {
+  public synchronized boolean isBusy(String move) {
     return works.values().stream().anyMatch(work -> work.move.equals(move) && !work.isOver);
   }
 
   /** The message of a task of this migration that failed less than {@link #PAUSE} ago. */
-  synchronized Optional<String> failure(String move) {
+  public synchronized Optional<String> failure(String move) {
     return works.values().stream()
         .filter(work -> work.move.equals(move) && !work.failure.isEmpty())
         .filter(work -> work.retried.isAfter(clock.instant()))

@@ -16,6 +16,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +27,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Reaches the control ports of a protocol's pods through port forwards of the API server. */
 record PodControls(KubernetesClient client) {
+  /** Longer than a cluster's DNS usually caches a missing name. */
+  private static final Duration CONNECT_MAX = Duration.ofSeconds(45);
+
+  private static final Duration CONNECT_PAUSE = Duration.ofSeconds(1);
+
   /** Whether the image of a plan has a control port. A single answer proves that. */
   boolean exist(Blueprint plan) {
     try (ControlGroup nodes = ControlGroup.connect(nodes(plan), Scheduler.SYSTEM)) {
@@ -39,8 +45,21 @@ record PodControls(KubernetesClient client) {
     ControlGroup.warmUp(pods, Scheduler.SYSTEM);
   }
 
+  /** Retries, because old routers that ignore {@code hosts} find the new ones only through DNS. */
   CutoverAttempt connect(Blueprint from, Blueprint to) throws IOException {
-    return CutoverAttempt.connect(nodes(from), oldRouters(to), successors(to), Scheduler.SYSTEM);
+    long start = System.nanoTime();
+    while (true) {
+      try {
+        return CutoverAttempt.connect(
+            nodes(from), oldRouters(to), successors(to), Scheduler.SYSTEM);
+      } catch (IOException failed) {
+        if (System.nanoTime() - start > CONNECT_MAX.toNanos()
+            || Thread.currentThread().isInterrupted()) {
+          throw failed;
+        }
+        Scheduler.SYSTEM.sleep(CONNECT_PAUSE.toNanos());
+      }
+    }
   }
 
   void lift(Blueprint plan, long attempt) throws IOException {

@@ -46,7 +46,7 @@ public final class RouterSelector {
   }
 
   /** Whether the selector matches only some routers. Earlier operators narrowed by migration id. */
-  static boolean isNarrowed(Fetched fetched) {
+  public static boolean isNarrowed(Fetched fetched) {
     Map<String, String> selector = selector(fetched);
     return selector.containsKey(ObjectLabels.REVISION) || selector.containsKey(ObjectLabels.MOVE);
   }

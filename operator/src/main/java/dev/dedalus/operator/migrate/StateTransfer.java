@@ -22,13 +22,6 @@ public interface StateTransfer {
   boolean isPrepared(Blueprint to, String processes);
 
   /**
-   * Sends the changes made since the copy. The receiving nodes do not start processing yet.
-   *
-   * @throws IOException if the transfer failed; the nodes must then be prepared again
-   */
-  void transferDelta(Blueprint to) throws IOException;
-
-  /**
    * Tells the nodes to start processing with the state that they received.
    *
    * @throws IOException if a node cannot be reached; it can be retried
@@ -40,8 +33,14 @@ public interface StateTransfer {
     return Optional.empty();
   }
 
-  /** Returns the cutover with fences; empty if the old routers must stop instead. */
-  default Optional<Fencing> fencing() {
+  /** Returns the cutover that follows a copy. */
+  Fencing fencing();
+
+  /**
+   * Returns the task that copies the last changes without a fence. It is present only if the bulk
+   * copy has shown that a node image has no fences.
+   */
+  default Optional<MigrationTasks.Task> unfencedCopy(Blueprint to) {
     return Optional.empty();
   }
 

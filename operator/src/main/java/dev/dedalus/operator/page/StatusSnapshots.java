@@ -10,7 +10,6 @@ import dev.dedalus.admin.watch.StatusSnapshot;
 import dev.dedalus.admin.watch.StatusSnapshotJson;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.Condition;
-import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.operator.poll.HttpPodProbe;
 import dev.dedalus.operator.poll.MetricsSample;
 import dev.dedalus.operator.poll.PodPoller;
@@ -179,10 +178,7 @@ public final class StatusSnapshots {
     ArrayNode protocolsJson = json.putArray("protocols");
     List<ProtocolResource> shown = new ArrayList<>(known);
     for (ProtocolResource protocol : shown) {
-      Optional<Condition> ready =
-          protocol.getStatus().conditions().stream()
-              .filter(one -> one.type().equals(ConditionType.Ready.name()))
-              .findFirst();
+      Optional<Condition> ready = protocol.getStatus().readiness();
       Optional<Watching> one = Optional.ofNullable(watched.get(ResourceID.fromResource(protocol)));
       protocolsJson
           .addObject()

@@ -130,8 +130,7 @@ public final class PodPoller {
     return last;
   }
 
-  private static <T> T remember(
-      Map<ResourceID, T> protocols, ResourceID protocol, Supplier<T> first) {
+  static <T> T remember(Map<ResourceID, T> protocols, ResourceID protocol, Supplier<T> first) {
     T known = protocols.computeIfAbsent(protocol, _ -> first.get());
     if (protocols.size() > PROTOCOLS_MAX) {
       protocols.remove(protocols.keySet().iterator().next());

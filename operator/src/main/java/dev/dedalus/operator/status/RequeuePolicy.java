@@ -30,6 +30,7 @@ public final class RequeuePolicy {
           Reason.NameTaken.name(),
           Reason.WriteRefused.name(),
           Reason.NodeImageTooOld.name(),
+          Reason.MemoryTooSmall.name(),
           Reason.VolumeConflict.name(),
           Reason.ServiceBlocked.name(),
           Reason.DataLost.name());

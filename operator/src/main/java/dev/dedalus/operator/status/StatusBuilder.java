@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
  */
 public final class StatusBuilder {
   private static final Set<Reason> FINAL =
-      Set.of(Reason.NameTaken, Reason.WriteRefused, Reason.NodeImageTooOld);
+      Set.of(Reason.NameTaken, Reason.WriteRefused, Reason.NodeImageTooOld, Reason.MemoryTooSmall);
 
   /** Reasons that wait for pods, so their messages include the pods' problems. */
   private static final Set<Reason> OF_PODS =
@@ -176,7 +176,8 @@ public final class StatusBuilder {
         stopping
             .map(Applied.Held::message)
             .orElse("spec.hibernated is true, so no pod runs; the volumes are retained");
-    conditions.add(ConditionType.Ready, false, reason, message);
+    // With a false Ready, Flux and Helm would wait for a state that the spec does not ask for.
+    stopping.ifPresent(_ -> conditions.add(ConditionType.Ready, false, reason, message));
     conditions.add(ConditionType.Reconciling, stopping.isPresent(), reason, message);
     conditions.add(
         ConditionType.Stalled, false, Reason.NotStalled, "no problem blocks the operator");

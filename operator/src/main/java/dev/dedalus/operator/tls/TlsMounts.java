@@ -4,6 +4,7 @@ import dev.dedalus.admin.access.AccessFile;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.admin.plan.PeerIdentity;
 import dev.dedalus.crds.ClientTls;
+import dev.dedalus.operator.fetch.ClientChecks;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.KeyToPath;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
  * variables, which an image that predates them ignores.
  */
 final class TlsMounts {
-  static final String CLIENT_VARIABLE = "DEDALUS_CLIENT_TLS_DIR";
+  static final String CLIENT_VARIABLE = ClientChecks.TLS_VARIABLE;
   static final String ACCESS_FILE = "access.json";
   static final String AUTHORITIES = "ca.crt";
 

@@ -13,6 +13,7 @@ import dev.dedalus.inputs.ConfigMapProgram;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.build.PlanObject;
 import dev.dedalus.value.Sha256;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -50,6 +51,21 @@ final class InputsHash {
     if (spec.durability().mode() == Durability.Mode.Log) {
       inputs.put("durability", Durability.Mode.Log);
     }
+    return hash(inputs);
+  }
+
+  /** Returns the hash of everything that the check of the program depends on. */
+  static String ofProgram(
+      ProtocolSpec spec, Optional<ConfigMapProgram> configMap, LibraryRevision revision) {
+    return hash(
+        List.of(
+            spec.program(),
+            configMap.map(InputsHash::texts).orElse(""),
+            spec.parameters(),
+            revision.number()));
+  }
+
+  private static String hash(Object inputs) {
     try {
       return Sha256.hex(MAPPER.writeValueAsString(inputs), BYTES);
     } catch (JsonProcessingException e) {

@@ -33,11 +33,12 @@ public final class Validation {
 
   /** Validates without a cache, and with the latest library revision as the initial one. */
   public static Validated of(Fetched fetched) {
-    return of(fetched, LibraryRevision.LATEST, new LibraryUpdates());
+    return of(fetched, LibraryRevision.LATEST, new LibraryUpdates(), new CheckedPrograms());
   }
 
   /** Validates with the library revision that applies if neither spec nor active plan has one. */
-  public static Validated of(Fetched fetched, LibraryRevision initial, LibraryUpdates updates) {
+  public static Validated of(
+      Fetched fetched, LibraryRevision initial, LibraryUpdates updates, CheckedPrograms programs) {
     ProtocolResource resource = fetched.protocol();
     JsonNode spec = resource.getSpec();
     if (spec != null && spec.path("paused").asBoolean()) {
@@ -55,15 +56,11 @@ public final class Validation {
     if (!affinities.isEmpty()) {
       return new Validated.Invalid(Reason.SpecInvalid, problems(affinities));
     }
-    LibraryRevision running =
-        Optional.ofNullable(resource.getStatus().activePlan())
-            .flatMap(fetched::plan)
-            .map(InputsHash::revision)
-            .orElse(initial);
+    LibraryRevision running = fetched.activePlan().map(InputsHash::revision).orElse(initial);
     return switch (fetched.program()) {
-      case ProgramText.InSpec _ -> check(manifest, Optional.empty(), running, updates);
+      case ProgramText.InSpec _ -> check(manifest, Optional.empty(), running, updates, programs);
       case ProgramText.Found(ConfigMapProgram program) ->
-          check(manifest, Optional.of(program), running, updates);
+          check(manifest, Optional.of(program), running, updates, programs);
       case ProgramText.Missing(String message) -> new Validated.Incomplete(message);
     };
   }
@@ -96,13 +93,14 @@ public final class Validation {
       Manifest manifest,
       Optional<ConfigMapProgram> configMap,
       LibraryRevision running,
-      LibraryUpdates updates) {
+      LibraryUpdates updates,
+      CheckedPrograms programs) {
     LibraryRevision revision = ManifestInputs.revision(manifest, running);
-    ReadResult reading = ManifestInputs.of(manifest, configMap, revision);
+    ReadResult reading = read(manifest, configMap, revision, programs);
     ProtocolSpec spec = manifest.protocol().spec();
     String hash = InputsHash.withRevision(InputsHash.of(spec, configMap), revision);
     Supplier<Update> comparison =
-        () -> compare(reading, ManifestInputs.of(manifest, configMap, LibraryRevision.LATEST));
+        () -> compare(reading, read(manifest, configMap, LibraryRevision.LATEST, programs));
     Update update;
     if (!revision.isKnown() || revision.equals(LibraryRevision.LATEST)) {
       update = Update.NONE;
@@ -118,6 +116,15 @@ public final class Validation {
     return new Validated.Invalid(
         reason(findings),
         FindingMessage.of(findings) + library.announcement().map(hint -> "\n" + hint).orElse(""));
+  }
+
+  private static ReadResult read(
+      Manifest manifest,
+      Optional<ConfigMapProgram> configMap,
+      LibraryRevision revision,
+      CheckedPrograms programs) {
+    String hash = InputsHash.ofProgram(manifest.protocol().spec(), configMap, revision);
+    return ManifestInputs.of(manifest, configMap, revision, check -> programs.of(hash, check));
   }
 
   private static Update compare(ReadResult current, ReadResult latest) {

@@ -66,8 +66,8 @@ public final class ObservedVolumes {
   }
 
   private boolean isSteady(Fetched fetched) {
-    return Optional.ofNullable(fetched.protocol().getStatus().activePlan())
-            .flatMap(fetched::plan)
+    return fetched
+            .activePlan()
             .filter(plan -> fetched.hasConfigMap(plan) && !fetched.setsOf(plan).isEmpty())
             .isPresent()
         && claims.stream()

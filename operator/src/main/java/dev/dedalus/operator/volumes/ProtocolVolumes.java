@@ -124,7 +124,7 @@ public final class ProtocolVolumes {
     DiskReports reports = new DiskReports(api.claims(), pods, answers, volumes);
     List<PodProblem> problems = new ArrayList<>(recordDisks(reports, record.get(), allReady));
     problems.addAll(reports.exceededQuotas());
-    problems.addAll(UnboundClaims.of(api, fetched));
+    problems.addAll(UnboundClaims.of(api, fetched, answers.now()));
     problems.addAll(new ClaimExpansion(api, volumes, keeper.spec().durability()).run(mayWrite));
     if (mayWrite) {
       boolean isIdle =

@@ -8,8 +8,10 @@ import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.operator.apply.ApiErrors;
 import dev.dedalus.operator.apply.ProtocolEvent;
+import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.build.Owners;
 import dev.dedalus.operator.fetch.Fetched;
+import dev.dedalus.operator.fetch.StatefulSetState;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.OwnerReference;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -148,6 +150,7 @@ record RecordKeeper(
         }
       }
     }
+    ownStoppedClaims();
     retired.forEach(record -> api.deleteRecord(record.name()));
     return left.isEmpty()
         ? List.of()
@@ -159,9 +162,35 @@ record RecordKeeper(
                     + " any more; delete them when you no longer need their data"));
   }
 
+  /**
+   * The controller applies a retention policy only to the claims of existing pods. After a
+   * hibernation, the previous plan has none, so its claims would outlive their StatefulSets.
+   */
+  private void ownStoppedClaims() {
+    for (StatefulSet set : fetched.ownSets()) {
+      var policy = set.getSpec().getPersistentVolumeClaimRetentionPolicy();
+      if (plan.getSpec().wasMigrated()
+          && !ObjectLabels.belongsTo(set, plan)
+          && StatefulSetState.of(set).wanted() == 0
+          && policy != null
+          && Durability.WhenDeleted.Delete.name().equals(policy.getWhenDeleted())) {
+        api.claims().stream()
+            .filter(claim ->
+                claim.isUsedBy(set)
+                    && claim.resource().getMetadata().getOwnerReferences().isEmpty())
+            .forEach(claim ->
+                patch(claim, List.of(Owners.reference(set)), "metadata", "ownerReferences"));
+      }
+    }
+  }
+
   private void mark(Claim claim, @Nullable String value) {
+    patch(claim, value, "metadata", "annotations", Claim.ABANDONED);
+  }
+
+  private void patch(Claim claim, @Nullable Object value, String... path) {
     try {
-      api.writer().patch(claim.resource(), value, "metadata", "annotations", Claim.ABANDONED);
+      api.writer().patch(claim.resource(), value, path);
     } catch (KubernetesClientException refusal) {
       if (!ApiErrors.isGone(refusal)) {
         throw refusal;

@@ -6,6 +6,8 @@ import dev.dedalus.operator.fetch.PodProblem;
 import dev.dedalus.operator.fetch.StatefulSetState;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +17,13 @@ import java.util.TreeMap;
 
 /** Explains why claims have no volume, from the events of the volume controller. */
 final class UnboundClaims {
+  /** How long a provisioner may retry a failure before the status reports it. */
+  private static final Duration GRACE = Duration.ofSeconds(30);
+
   private UnboundClaims() {}
 
   /** Returns a problem for each pod that waits for a claim whose provisioning has failed. */
-  static List<PodProblem> of(VolumeApi api, Fetched fetched) {
+  static List<PodProblem> of(VolumeApi api, Fetched fetched, Instant now) {
     boolean hasUnschedulablePod = fetched.problems().stream().anyMatch(PodProblem::noHost);
     Map<String, Claim> byPod = new TreeMap<>();
     for (StatefulSet set : fetched.ownSets()) {
@@ -26,7 +31,7 @@ final class UnboundClaims {
         if (!StatefulSetState.of(set).isSettled()
             && !claim.isBound()
             && claim.isUsedBy(set)
-            && (claim.storageClass() != null || hasUnschedulablePod)) {
+            && ((claim.storageClass() != null && isOverdue(claim, now)) || hasUnschedulablePod)) {
           int prefix = NodeTemplates.template(set).getMetadata().getName().length() + 1;
           byPod.put(claim.name().substring(prefix), claim);
         }
@@ -43,6 +48,11 @@ final class UnboundClaims {
             .findFirst()
             .ifPresent(event -> problems.add(problem(pod, claim, event))));
     return problems;
+  }
+
+  private static boolean isOverdue(Claim claim, Instant now) {
+    return now.isAfter(
+        Instant.parse(claim.resource().getMetadata().getCreationTimestamp()).plus(GRACE));
   }
 
   private static PodProblem problem(String pod, Claim claim, Event event) {

@@ -29,4 +29,16 @@ class MeshPolicyTest {
         Map.of("kubernetes.io/metadata.name", "linkerd"),
         egress.getLast().getTo().getFirst().getNamespaceSelector().getMatchLabels());
   }
+
+  @Test
+  void theProbesOfIstiosAmbientModeReachOnlyTheHealthPort() {
+    NetworkPolicy plain = NetworkPolicies.of(FrozenPlans.blueprint("durable")).getFirst();
+    var probes =
+        MeshPolicy.extend(plain, new Mesh("istio-system", List.of(15_008)))
+            .getSpec()
+            .getIngress()
+            .getLast();
+    assertEquals(List.of(NetworkPolicies.port("TCP", Ports.HEALTH)), probes.getPorts());
+    assertEquals("169.254.7.127/32", probes.getFrom().getFirst().getIpBlock().getCidr());
+  }
 }

@@ -165,6 +165,18 @@ class StatusBuilderTest {
   }
 
   @Test
+  void aHibernatedProtocolIsCurrentButNotReady() {
+    ProtocolStatus status =
+        status(
+            inputs(
+                ProtocolStatus.NONE, new Verdict.Hibernated(), Applied.NOTHING, sets(0), List.of()),
+            START);
+    assertEquals("Current", Kstatus.of(status, GENERATION));
+    assertEquals("False", status.readiness().orElseThrow().status());
+    assertEquals("Hibernated", status.conditions().getFirst().reason(), "the column REASON");
+  }
+
+  @Test
   void aHibernatedProtocolIsSuspendedAndNotDegradedUntilItIsReadyAgain() throws IOException {
     ProtocolStatus status = status(ready(ProtocolStatus.NONE), START);
     Verdict hibernated = new Verdict.Hibernated();

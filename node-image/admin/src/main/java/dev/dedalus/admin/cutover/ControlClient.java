@@ -62,7 +62,20 @@ final class ControlClient implements AutoCloseable {
    * @throws IOException if the command has failed, or the answer did not arrive in time
    */
   String call(String command, Duration timeout) throws IOException {
-    String word = command.split("[ \n]", 2)[0];
+    String answer = ask(command, timeout);
+    String done = ControlProtocol.DONE + word(command);
+    if (!answer.equals(done) && !answer.startsWith(done + " ")) {
+      throw new IOException(name + " answered: " + answer);
+    }
+    return answer;
+  }
+
+  private static String word(String command) {
+    return command.split("[ \n]", 2)[0];
+  }
+
+  /** Like {@link #call}, but also returns an answer that reports a failure. */
+  String ask(String command, Duration timeout) throws IOException {
     String answer = "";
     try {
       connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));
@@ -72,12 +85,9 @@ final class ControlClient implements AutoCloseable {
       }
     } catch (IOException silent) {
       throw new IOException(
-          "%s did not answer the command \"%s\": %s".formatted(name, word, Causes.describe(silent)),
+          "%s did not answer the command \"%s\": %s"
+              .formatted(name, word(command), Causes.describe(silent)),
           silent);
-    }
-    String done = ControlProtocol.DONE + word;
-    if (!answer.equals(done) && !answer.startsWith(done + " ")) {
-      throw new IOException(name + " answered: " + answer);
     }
     return answer;
   }

@@ -62,6 +62,21 @@ public final class ControlGroup implements AutoCloseable {
     }
   }
 
+  /**
+   * Tells a process the IP addresses of host names.
+   *
+   * @throws IOException if the process is unreachable. One that answers but lacks the command is no
+   *     error, because DNS serves it later.
+   */
+  public static void sendHosts(String name, Endpoint process, Map<String, String> hosts)
+      throws IOException {
+    StringBuilder command = new StringBuilder(ControlProtocol.HOSTS + " " + hosts.size());
+    hosts.forEach((host, address) -> command.append('\n').append(host).append(' ').append(address));
+    try (ControlClient client = ControlClient.connect(name, process)) {
+      var _ = client.ask(command.toString(), COMMAND_TIMEOUT);
+    }
+  }
+
   /** Throws the reason why a process was left out, if any was. */
   public void requireAll() throws IOException {
     throwFirst(unreachable);

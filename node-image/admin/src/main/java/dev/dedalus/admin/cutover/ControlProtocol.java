@@ -15,6 +15,12 @@ public final class ControlProtocol {
   /** Both: run the network's code until it is compiled, unless that has happened. */
   public static final String WARM = "warm";
 
+  /** Both: prefer IP addresses to DNS for a while. The number of lines {@code HOST IP} follows. */
+  public static final String HOSTS = "hosts";
+
+  /** The limit of the lines of {@link #HOSTS}. */
+  public static final int HOSTS_MAX = 8_192;
+
   /** Node: run no further step, also after a restart. A {@link FenceId} follows. */
   public static final String FENCE = "fence";
 

@@ -23,6 +23,12 @@ public final class CutoverAttempt implements AutoCloseable {
   /** The longest time from the hold to the commit, after which the attempt is rolled back. */
   public static final Duration PAUSE_MAX = Duration.ofSeconds(15);
 
+  /** The times from the start of an attempt by which it must hold, decide and end. */
+  private static final Duration HOLD_LATEST = Duration.ofSeconds(10);
+
+  private static final Duration DECISION_LATEST = Duration.ofSeconds(20);
+  private static final Duration END_LATEST = Duration.ofSeconds(28);
+
   /** How long the replicas may disagree. It is below the default timeout of a request. */
   static final Duration AGREEMENT_MAX = Duration.ofSeconds(8);
 
@@ -41,6 +47,12 @@ public final class CutoverAttempt implements AutoCloseable {
 
   /** Set by whichever comes first: the decision to commit, or the decision never to commit. */
   private final AtomicBoolean isDecided = new AtomicBoolean();
+
+  private volatile boolean isOver;
+  private long startNanos;
+
+  /** The time from the start at which the attempt is rolled back unless it has been decided. */
+  private volatile long decisionNanos = DECISION_LATEST.toNanos();
 
   /** The durable record of the attempts, which decides which plan is the active one. */
   public interface Journal {
@@ -122,39 +134,52 @@ public final class CutoverAttempt implements AutoCloseable {
    */
   public void run(long attempt, PreCopyTransfer transfer, Journal journal, Timeline timeline)
       throws IOException {
+    startNanos = scheduler.nanos();
     journal.begin(attempt);
-    transfer.transferDelta();
-    timeline.end(Stage.CatchingUp);
-    long holdMillis = PAUSE_MAX.plus(ROUTER_TIMEOUT).toMillis();
-    var _ = routers.send(ControlProtocol.HOLD + " " + holdMillis, HOLD_TIMEOUT);
-    timeline.end(Stage.Holding);
     ControlGroup.throwFirst(
         scheduler.failures(
             List.of(
                 () -> watch(attempt, transfer),
-                () -> complete(attempt, transfer, journal, timeline))));
+                () -> {
+                  try {
+                    return complete(attempt, transfer, journal, timeline);
+                  } finally {
+                    isOver = true;
+                  }
+                })));
   }
 
-  /** Rolls back a copy that hangs, for example because the host of a new node has failed. */
+  private long elapsedNanos() {
+    return scheduler.nanos() - startNanos;
+  }
+
+  /** Ends a copy or a release that hangs, for example because the host of a new node has failed. */
   private boolean watch(long attempt, PreCopyTransfer transfer) throws IOException {
-    long from = scheduler.nanos();
-    while (!isDecided.get() && scheduler.nanos() - from < PAUSE_MAX.toNanos()) {
+    while (!isDecided.get() && elapsedNanos() < decisionNanos) {
       scheduler.sleep(WATCH_INTERVAL.toNanos());
     }
-    if (isDecided.getAndSet(true)) {
-      return false;
+    if (!isDecided.getAndSet(true)) {
+      IOException late =
+          new IOException(
+              "the last changes were not copied within " + PAUSE_MAX.toSeconds() + " s");
+      rollBack(attempt, late);
+      transfer.close();
+      throw late;
     }
-    IOException late =
-        new IOException("the last changes were not copied within " + PAUSE_MAX.toSeconds() + " s");
-    rollBack(attempt, late);
-    transfer.close();
-    throw late;
+    while (!isOver && elapsedNanos() < END_LATEST.toNanos()) {
+      scheduler.sleep(WATCH_INTERVAL.toNanos());
+    }
+    if (!isOver) {
+      transfer.close();
+    }
+    return true;
   }
 
   private boolean complete(
       long attempt, PreCopyTransfer transfer, Journal journal, Timeline timeline)
       throws IOException {
     try {
+      hold(transfer, timeline);
       copyFenced(attempt, transfer, timeline);
     } catch (IOException | RuntimeException failed) {
       if (!isDecided.getAndSet(true)) {
@@ -169,6 +194,22 @@ public final class CutoverAttempt implements AutoCloseable {
     timeline.end(Stage.Committing);
     release(transfer, timeline);
     return true;
+  }
+
+  /** Copies one more round while clients are served, and then holds their requests. */
+  private void hold(PreCopyTransfer transfer, Timeline timeline) throws IOException {
+    transfer.transferDelta();
+    timeline.end(Stage.CatchingUp);
+    if (elapsedNanos() > HOLD_LATEST.toNanos()) {
+      throw new IOException(
+          "a round of changes took more than "
+              + HOLD_LATEST.toSeconds()
+              + " s, which is too long to hold requests");
+    }
+    long holdMillis = PAUSE_MAX.plus(ROUTER_TIMEOUT).toMillis();
+    var _ = routers.send(ControlProtocol.HOLD + " " + holdMillis, HOLD_TIMEOUT);
+    timeline.end(Stage.Holding);
+    decisionNanos = Math.min(DECISION_LATEST.toNanos(), elapsedNanos() + PAUSE_MAX.toNanos());
   }
 
   /** Repeats the fence and the copy until the fenced copies allow the change. */
@@ -218,10 +259,15 @@ public final class CutoverAttempt implements AutoCloseable {
                   timeline.end(Stage.Releasing);
                   return true;
                 },
-                () -> routers.send(ControlProtocol.FORWARD, ROUTER_TIMEOUT)));
+                () -> routers.send(ControlProtocol.FORWARD, routerTimeout())));
     ControlGroup.throwFirst(failures);
-    var _ = routers.send(ControlProtocol.AWAIT, ROUTER_TIMEOUT);
+    var _ = routers.send(ControlProtocol.AWAIT, routerTimeout());
     timeline.end(Stage.Answering);
+  }
+
+  private Duration routerTimeout() {
+    long left = END_LATEST.toNanos() - elapsedNanos();
+    return Duration.ofNanos(Math.clamp(left, HOLD_TIMEOUT.toNanos(), ROUTER_TIMEOUT.toNanos()));
   }
 
   /** Uses new connections to the nodes, because a command may hang on the open ones. */

@@ -17,9 +17,15 @@ import java.util.regex.Pattern;
  * @param loss present exactly in the states {@code LOST} and {@code RECOVERING}
  * @param message an explanation for people
  * @param quotaExceeded describes the storage quotas that are exceeded, if any
+ * @param memoryNeededBytes the smallest memory limit of a pod whose quota admits the node's state,
+ *     or 0 if that is unknown
  */
 public record StorageStatus(
-    State state, Optional<Loss> loss, String message, Optional<String> quotaExceeded) {
+    State state,
+    Optional<Loss> loss,
+    String message,
+    Optional<String> quotaExceeded,
+    long memoryNeededBytes) {
   /** The path on the health port. */
   public static final String PATH = "/storage";
 
@@ -85,12 +91,17 @@ public record StorageStatus(
 
   /** Creates the status of a node that is within its quota. */
   public StorageStatus(State state, Optional<Loss> loss, String message) {
-    this(state, loss, message, Optional.empty());
+    this(state, loss, message, Optional.empty(), 0);
   }
 
   /** Returns a copy with the description of the exceeded quotas. */
   public StorageStatus withQuotaExceeded(Optional<String> description) {
-    return new StorageStatus(state, loss, message, description);
+    return new StorageStatus(state, loss, message, description, memoryNeededBytes);
+  }
+
+  /** Returns a copy with the memory limit that the state needs. */
+  public StorageStatus withMemoryNeeded(long bytes) {
+    return new StorageStatus(state, loss, message, quotaExceeded, bytes);
   }
 
   /** Whether the node has had a WAL, so that its first start must be recorded. */
@@ -123,7 +134,8 @@ public record StorageStatus(
                   state,
                   loss,
                   json.path("message").asText(),
-                  Optional.ofNullable(json.path("quotaExceeded").textValue())));
+                  Optional.ofNullable(json.path("quotaExceeded").textValue()),
+                  json.path("memoryNeededBytes").asLong()));
     } catch (JsonProcessingException | IllegalArgumentException invalid) {
       return Optional.empty();
     }
@@ -134,6 +146,9 @@ public record StorageStatus(
     ObjectNode json = JsonNodeFactory.instance.objectNode().put("state", textOf(state));
     loss.ifPresent(lost -> json.put("cause", lost.cause().text()).put("lossId", lost.id()));
     quotaExceeded.ifPresent(description -> json.put("quotaExceeded", description));
+    if (memoryNeededBytes > 0) {
+      json.put("memoryNeededBytes", memoryNeededBytes);
+    }
     return json.put("message", message).toString();
   }
 

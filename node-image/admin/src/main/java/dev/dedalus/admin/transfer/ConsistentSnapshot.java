@@ -197,6 +197,10 @@ public final class ConsistentSnapshot implements SnapshotSource, Closeable {
     return copies.values().stream().mapToLong(SnapshotClient::relayedBytes).sum();
   }
 
+  boolean hasVersion1Node() {
+    return copies.values().stream().anyMatch(SnapshotClient::hasVersion1);
+  }
+
   @Override
   public boolean offersLinks(String node) {
     return copy(node).offersLinks();

@@ -156,6 +156,12 @@ public final class PreCopyTransfer implements Closeable {
     return guard.flatMap(ResizeGuard::obstacle).or(positions::obstacle);
   }
 
+  /** Whether a node has declined version 2 of the copy protocol, as releases without fences do. */
+  public boolean hasVersion1Node() {
+    return copies.filter(ConsistentSnapshot::hasVersion1Node).isPresent()
+        || parts.stream().anyMatch(RestoreTargets::hasVersion1Node);
+  }
+
   /** Returns the progress. Any thread may call this method. */
   public Progress progress() {
     return new Progress(

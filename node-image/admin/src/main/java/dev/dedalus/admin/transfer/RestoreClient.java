@@ -218,4 +218,8 @@ final class RestoreClient implements Closeable {
       connection.writeLine(TransferProtocol.BYE);
     }
   }
+
+  boolean hasVersion1() {
+    return !greeting.hasWindows();
+  }
 }

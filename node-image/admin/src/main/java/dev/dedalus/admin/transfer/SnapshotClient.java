@@ -378,4 +378,8 @@ public final class SnapshotClient implements Closeable {
       // Only closes the resources.
     }
   }
+
+  boolean hasVersion1() {
+    return !greeting.hasWindows();
+  }
 }

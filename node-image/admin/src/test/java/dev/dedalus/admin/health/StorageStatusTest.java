@@ -14,7 +14,8 @@ class StorageStatusTest {
   @Test
   void anExceededQuotaIsAnAdditionalField() {
     String json = "{\"state\":\"intact\",\"quotaExceeded\":\"full\",\"message\":\"\"}";
-    StorageStatus full = new StorageStatus(State.INTACT, Optional.empty(), "", Optional.of("full"));
+    StorageStatus full =
+        new StorageStatus(State.INTACT, Optional.empty(), "", Optional.of("full"), 5L << 30);
     assertEquals(json, full.toJson());
     assertEquals(Optional.of(full), StorageStatus.parse(json));
   }

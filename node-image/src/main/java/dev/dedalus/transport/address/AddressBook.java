@@ -1,4 +1,4 @@
-package dev.dedalus.transport;
+package dev.dedalus.transport.address;
 
 import java.util.Optional;
 
@@ -7,6 +7,14 @@ import java.util.Optional;
 public interface AddressBook {
   /** The address of a process by its physical name; empty if it is not known. */
   Optional<Address> find(String name);
+
+  /** Replaces a host name by its IP address, if that is known better than from DNS. */
+  default Address locate(Address address) {
+    return address;
+  }
+
+  /** Sets the one action that runs, on any thread, when addresses are known to have changed. */
+  default void onChange(Runnable action) {}
 
   /** A host name or IP address, and a port. */
   record Address(String host, int port) {

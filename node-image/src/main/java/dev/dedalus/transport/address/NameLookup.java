@@ -1,4 +1,4 @@
-package dev.dedalus.transport;
+package dev.dedalus.transport.address;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -18,7 +18,7 @@ public final class NameLookup {
   }
 
   /** Resolves a host name. May block on a DNS server. */
-  static InetAddress now(String host) throws UnknownHostException {
+  public static InetAddress now(String host) throws UnknownHostException {
     return InetAddress.getByName(host);
   }
 }

@@ -1,4 +1,4 @@
-package dev.dedalus.transport;
+package dev.dedalus.transport.address;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.encoding.Json;
@@ -24,10 +24,17 @@ public final class AddressFile implements AddressBook {
   private static final int USUAL_SECONDS_MAX = 30;
 
   private final Path file;
+  private final HostHints hints;
 
   /** Creates an address book for a file, which need not exist yet. */
   public AddressFile(Path file) {
+    this(file, new HostHints());
+  }
+
+  /** Creates an address book that prefers hints to the host names in its file. */
+  public AddressFile(Path file, HostHints hints) {
     this.file = file;
+    this.hints = hints;
   }
 
   /** How long this process waits for the file. */
@@ -64,9 +71,19 @@ public final class AddressFile implements AddressBook {
       JsonNode address = Json.MAPPER.readTree(file.toFile()).get(name);
       return address == null || !address.isTextual()
           ? Optional.empty()
-          : Optional.of(Address.parse(address.textValue()));
+          : Optional.of(locate(Address.parse(address.textValue())));
     } catch (IOException | IllegalArgumentException unreadable) {
       return Optional.empty();
     }
+  }
+
+  @Override
+  public Address locate(Address address) {
+    return hints.apply(address);
+  }
+
+  @Override
+  public void onChange(Runnable action) {
+    hints.onChange(action);
   }
 }

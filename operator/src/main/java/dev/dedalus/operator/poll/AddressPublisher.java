@@ -1,0 +1,137 @@
+package dev.dedalus.operator.poll;
+
+import dev.dedalus.admin.cutover.ControlGroup;
+import dev.dedalus.admin.cutover.ControlProtocol;
+import dev.dedalus.crds.resource.PodEndpoint;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.client.KubernetesClient;
+import io.fabric8.kubernetes.client.readiness.Readiness;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import org.jboss.logging.Logger;
+
+/**
+ * Tells the pods of a protocol each other's IP addresses whenever a pod starts, so that none waits
+ * for a DNS cache (decision 72). It is only a shortcut: a pod that gets no addresses uses DNS.
+ */
+public final class AddressPublisher {
+  /** The attempts to reach a process that is starting. Their pauses add up to about 25 s. */
+  static final int ATTEMPTS_MAX = 20;
+
+  private static final Duration PAUSE_STEP = Duration.ofMillis(125);
+  private static final int CONNECTIONS_MAX = 16;
+  private static final Logger LOG = Logger.getLogger(AddressPublisher.class);
+
+  private final Executor threads;
+  private final Consumer<Duration> sleep;
+  private final Semaphore connections = new Semaphore(CONNECTIONS_MAX, true);
+  private final Map<ResourceID, Known> protocols = new LinkedHashMap<>(16, 0.75f, true);
+
+  /** Sends IP addresses by host name to a pod. */
+  interface Sender {
+    void send(String pod, Map<String, String> hosts) throws IOException;
+  }
+
+  private static final class Known {
+    private Map<String, String> hosts = Map.of();
+    private Set<String> processes = Set.of();
+
+    /** The processes that lack the latest addresses. Each has one thread, which keeps the order. */
+    private final Set<String> pending = new HashSet<>();
+  }
+
+  /** Creates a publisher that knows no protocol yet. */
+  public AddressPublisher() {
+    this(Thread::startVirtualThread, pause -> LockSupport.parkNanos(pause.toNanos()));
+  }
+
+  AddressPublisher(Executor threads, Consumer<Duration> sleep) {
+    this.threads = threads;
+    this.sleep = sleep;
+  }
+
+  /** Starts to send the addresses to the pods that may lack one. It does not block. */
+  public void publish(KubernetesClient client, ResourceID protocol, List<Pod> pods) {
+    String namespace = protocol.getNamespace().orElseThrow();
+    publish(
+        protocol,
+        pods,
+        (pod, hosts) ->
+            ControlGroup.sendHosts(
+                pod, new PodEndpoint(client, namespace, pod, ControlProtocol.POD_PORT), hosts));
+  }
+
+  synchronized void publish(ResourceID protocol, List<Pod> pods, Sender sender) {
+    Map<String, String> hosts = new TreeMap<>();
+    Map<String, String> podByProcess = new TreeMap<>();
+    for (Pod pod : pods) {
+      if (pod.getStatus().getPodIP() != null
+          && pod.getSpec().getSubdomain() != null
+          && !pod.isMarkedForDeletion()) {
+        String name = pod.getMetadata().getName();
+        hosts.put(name + "." + pod.getSpec().getSubdomain(), pod.getStatus().getPodIP());
+        podByProcess.put(PodAnswers.process(pod), name);
+      }
+    }
+    // An operator that starts leaves the protocols alone whose pods have found each other.
+    boolean isSettled =
+        !protocols.containsKey(protocol) && pods.stream().allMatch(Readiness::isPodReady);
+    Known known = PodPoller.remember(protocols, protocol, Known::new);
+    boolean hasNewAddress = !known.hosts.entrySet().containsAll(hosts.entrySet());
+    podByProcess.forEach((process, pod) -> {
+      if (!isSettled
+          && (hasNewAddress || !known.processes.contains(process))
+          && known.pending.add(process)) {
+        threads.execute(() -> deliver(known, process, pod, sender));
+      }
+    });
+    known.hosts = hosts;
+    known.processes = podByProcess.keySet();
+  }
+
+  private void deliver(Known known, String process, String pod, Sender sender) {
+    Map<String, String> delivered = Map.of();
+    int failures = 0;
+    while (true) {
+      Map<String, String> hosts;
+      synchronized (this) {
+        hosts = known.hosts;
+        if (hosts.equals(delivered)
+            || failures == ATTEMPTS_MAX
+            || !known.processes.contains(process)) {
+          known.pending.remove(process);
+          return;
+        }
+      }
+      if (trySend(pod, hosts, sender)) {
+        delivered = hosts;
+      } else {
+        sleep.accept(PAUSE_STEP.multipliedBy(++failures));
+      }
+    }
+  }
+
+  private boolean trySend(String pod, Map<String, String> hosts, Sender sender) {
+    connections.acquireUninterruptibly();
+    try {
+      sender.send(pod, hosts);
+      return true;
+    } catch (IOException | RuntimeException unreachable) {
+      LOG.debugf("cannot send the addresses to %s: %s", pod, unreachable);
+      return false;
+    } finally {
+      connections.release();
+    }
+  }
+}

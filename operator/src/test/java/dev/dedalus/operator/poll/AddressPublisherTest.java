@@ -1,0 +1,84 @@
+package dev.dedalus.operator.poll;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class AddressPublisherTest {
+  private final Deque<Runnable> threads = new ArrayDeque<>();
+  private final AddressPublisher publisher = new AddressPublisher(threads::add, _ -> {});
+  private final List<String> sent = new ArrayList<>();
+
+  private static Pod pod(String name, String address, int restarts, String ready) {
+    return new PodBuilder()
+        .withNewMetadata()
+        .withName(name)
+        .withUid(name + address)
+        .endMetadata()
+        .withNewSpec()
+        .withSubdomain("peers")
+        .endSpec()
+        .withNewStatus()
+        .withPodIP(address)
+        .addNewContainerStatus()
+        .withRestartCount(restarts)
+        .endContainerStatus()
+        .addNewCondition()
+        .withType("Ready")
+        .withStatus(ready)
+        .endCondition()
+        .endStatus()
+        .build();
+  }
+
+  private void publish(Pod... pods) {
+    publisher.publish(
+        new ResourceID("store", "shop"),
+        List.of(pods),
+        (pod, hosts) -> {
+          sent.add(pod + " " + hosts);
+          if (pod.equals("down")) {
+            throw new IOException("refused");
+          }
+        });
+  }
+
+  private List<String> deliver() {
+    sent.clear();
+    while (!threads.isEmpty()) {
+      threads.remove().run();
+    }
+    return sent;
+  }
+
+  @Test
+  void allPodsGetANewAddressAndOnlyARestartedProcessGetsKnownOnes() {
+    Pod first = pod("a", "1", 0, "True");
+    publish(first, pod("b", "2", 0, "True"));
+    publish(first);
+    assertEquals(List.of(), deliver());
+
+    publish(first, pod("b", "3", 0, "False"));
+    publish(first, pod("b", "4", 0, "False"));
+    assertEquals(List.of("a {a.peers=1, b.peers=4}", "b {a.peers=1, b.peers=4}"), deliver());
+
+    publish(first, pod("b", "4", 1, "False"));
+    assertEquals(List.of("b {a.peers=1, b.peers=4}"), deliver());
+  }
+
+  @Test
+  void theAttemptsToReachAPodAreLimited() {
+    publish(pod("down", "1", 0, "False"));
+    assertEquals(AddressPublisher.ATTEMPTS_MAX, deliver().size());
+    publish(pod("down", "1", 0, "False"));
+    assertEquals(List.of(), deliver());
+  }
+}
