@@ -15,7 +15,6 @@ import dev.dedalus.testcluster.Capability;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,8 +46,6 @@ class CutoverE2E {
   private static final String SECURED =
       ", tls: {}, rules: [{serviceAccounts: [" + NAMESPACE + "/default], requests: ['*']}]";
 
-  private static final String POLICIES =
-      "validatingadmissionpolicybindings,validatingadmissionpolicies";
   private static final int CLIENTS = 2;
   private static final int KEYS = 5;
   private static final int ANSWERS = 40;
@@ -79,7 +76,7 @@ class CutoverE2E {
 
   @AfterEach
   void deleteAll() {
-    cluster.kubectl("delete", POLICIES, "--selector=test=cutover");
+    policies().allowAll();
     Namespaces.delete(cluster, NAMESPACE);
   }
 
@@ -137,12 +134,8 @@ class CutoverE2E {
   @Test
   void theHistoryIsLinearizableWhateverFailsDuringTheCutover() throws Exception {
     String cutOff = NAME + "-router-1";
-    deny("cut-off-router", "pods/portforward", "request.name != '" + cutOff + "'");
-    deny(
-        "undecided-cutover",
-        "dedalusprotocols/status",
-        "!has(oldObject.status) || !has(oldObject.status.cutover)"
-            + " || object.status.cutover.state == 'Running'");
+    policies().deny("cut-off-router", "pods/portforward", "request.name != '" + cutOff + "'");
+    policies().denyDecisions();
     store.run(NAME, STORE.formatted(5, ""));
     String plan = store.activePlan(NAME);
     try (RetryingClient service = retryingClient(protocol.serviceAddress());
@@ -164,7 +157,7 @@ class CutoverE2E {
       assertEquals(plan, store.activePlan(NAME));
 
       long killedNanos = System.nanoTime();
-      cluster.kubectl("delete", POLICIES, "undecided-cutover");
+      policies().allowDecisions();
       clients.awaitAnswers(1);
       System.err.println(
           "the next operator lifted the fences after "
@@ -179,26 +172,8 @@ class CutoverE2E {
     checkHistory();
   }
 
-  /** Adds an admission policy, which lets the test stop the operator at an exact point. */
-  private void deny(String name, String resource, String unless) throws IOException {
-    String policy =
-        """
-        apiVersion: admissionregistration.k8s.io/v1
-        kind: ValidatingAdmissionPolicy
-        metadata: {name: %s, labels: {test: cutover}}
-        spec:
-          matchConstraints:
-            resourceRules: [{apiGroups: ['*'], apiVersions: ['*'], operations: ['*'], resources: [%s]}]
-          validations: [{expression: "request.namespace != 'cutover' || %s"}]
-        ---
-        apiVersion: admissionregistration.k8s.io/v1
-        kind: ValidatingAdmissionPolicyBinding
-        metadata: {name: %1$s, labels: {test: cutover}}
-        spec: {policyName: %1$s, validationActions: [Deny]}
-        """
-            .formatted(name, resource, unless);
-    Path file = Files.writeString(folder.resolve(name), policy);
-    cluster.kubectl("apply", "--filename", file.toString());
+  private AdmissionPolicies policies() {
+    return new AdmissionPolicies(cluster, NAMESPACE, folder);
   }
 
   private void awaitFence(String pod) throws Exception {

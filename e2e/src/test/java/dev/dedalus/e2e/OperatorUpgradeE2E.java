@@ -20,10 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * This operator replaces that of release 3 while a sharded store serves clients over TLS and is
- * backed up every minute.
- */
+/** This operator replaces that of an earlier release while a store serves clients. */
 @Tag("slow-cluster-security")
 @NeedsCluster(nodes = 3)
 class OperatorUpgradeE2E {
@@ -83,11 +80,43 @@ class OperatorUpgradeE2E {
     }
   }
 
+  /** The routers of release 4 find those of the next plan only through DNS. */
+  @Test
+  void aStoreOfRelease4KeepsItsPodsAndThenMigratesWithoutAFailure(@TempDir Path directory)
+      throws Exception {
+    Release.FOURTH.require();
+    install(Release.FOURTH);
+    String raft = "program: {library: raft}\n  access: {tls: {}}\n  goals: {maxPods: %d}";
+    store.run(NAME, raft.formatted(4));
+    protocol.awaitTlsReason("MutualTls");
+    String before = planAndPods();
+    try (RetryingClient http = client(directory.resolve("ca.crt"));
+        Load writers = new Load(CLIENTS, 0, (_, _) -> keys.write(http))) {
+      writers.awaitAnswers(KEYS_PER_STAGE);
+      Charts charts = new Charts(cluster);
+      charts.installResources();
+      charts.installOperator();
+      // Only the new operator knows of a later library revision.
+      protocol.await(
+          "the new operator",
+          () -> !protocol.status("effective.availableLibraryRevision").isBlank());
+      writers.awaitAnswers(KEYS_PER_STAGE);
+      assertEquals(before, planAndPods());
+
+      store.run(NAME, raft.formatted(7));
+      assertEquals("1", protocol.status("cutover.attempt").strip());
+      writers.awaitAnswers(KEYS_PER_STAGE);
+      writers.stop();
+      keys.requireAll(http, CLIENTS);
+      assertEquals(List.of(), http.failures());
+    }
+  }
+
   /** Nodes of release 3 have no fence, and send their state only through the operator. */
   @Test
   void aStoreOnTheNodeImageOfRelease3Migrates() throws Exception {
     Release.THIRD.require();
-    installRelease3();
+    install(Release.THIRD);
     String raft = "program: {library: raft}\n  goals: {maxPods: %d}";
     store.run(NAME, raft.formatted(4));
     store.fill(NAME);
@@ -103,16 +132,16 @@ class OperatorUpgradeE2E {
     store.requireAll(NAME);
   }
 
-  private void installRelease3() {
+  private void install(Release release) {
     Images.load(cluster);
     new Charts(cluster).installResources();
-    Release.THIRD.installOperator(cluster);
-    Release.THIRD.installResources(cluster);
+    release.installOperator(cluster);
+    release.installResources(cluster);
     Namespaces.create(cluster, NAMESPACE);
   }
 
   private void startUnderRelease3(S3Server server) throws Exception {
-    installRelease3();
+    install(Release.THIRD);
     Map<String, String> credentials = server.environment();
     store.kubectl(
         "create",

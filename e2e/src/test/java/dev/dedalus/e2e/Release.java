@@ -17,6 +17,8 @@ record Release(String tag, String images) {
   static final Release FIRST = new Release("first-release", "images/target");
   static final Release THIRD = new Release("third-release", "dist/images/target");
 
+  static final Release FOURTH = new Release("fourth-release", "dist/images/target");
+
   /** Skips the current test unless the release is built. */
   void require() {
     assumeTrue(
