@@ -89,7 +89,8 @@ record MemoryGuard(
       return Optional.empty();
     }
     String message =
-        "the data of %s needs a memory limit of at least %dMi, but the spec gives it %dMi; raise the limit, or delete data"
+        ("the data of %s needs a memory limit of at least %dMi, but the spec gives it %dMi;"
+                + " raise the limit, or delete data")
             .formatted(
                 labels(desired).get(ObjectLabels.PART),
                 Math.ceilDiv(neededBytes, MIB),
