@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StorageStatusTest {
   @Test
   void anExceededQuotaIsAnAdditionalField() {
-    String json = "{\"state\":\"intact\",\"quotaExceeded\":\"full\",\"message\":\"\"}";
+    String json =
+        "{\"state\":\"intact\",\"quotaExceeded\":\"full\",\"memoryNeededBytes\":5368709120,\"message\":\"\"}";
     StorageStatus full =
         new StorageStatus(State.INTACT, Optional.empty(), "", Optional.of("full"), 5L << 30);
     assertEquals(json, full.toJson());
