@@ -13,6 +13,7 @@ import dev.dedalus.testcluster.TestCluster;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -126,9 +127,10 @@ goals: {maxPods: 2}
         Load writer = new Load(1, 0, (_, _) -> write(curl, url))) {
       int before = acknowledged.size();
       protocol.await("a write", () -> acknowledged.size() > before);
+      ProcessHandle operator = operatorProcess();
       migrateUntil(spec, stage);
       if (!hasOperator) {
-        killOperator();
+        kill(operator);
       }
       if (deletes) {
         store.kubectl("delete", PROTOCOL);
@@ -174,9 +176,34 @@ goals: {maxPods: 2}
   }
 
   /** Deletes the lease too, so that the next operator need not wait for it. */
-  private void killOperator() {
+  private void kill(ProcessHandle operator) {
+    assertTrue(operator.destroyForcibly());
     scaleOperator(0);
     cluster.kubectl("delete", "pods,leases", "--all", OPERATOR_NAMESPACE, "--force");
+  }
+
+  /**
+   * Kubernetes has no way to stop a pod without SIGTERM, on which the operator finishes its work.
+   */
+  private ProcessHandle operatorProcess() {
+    String pod =
+        cluster
+            .kubectl(
+                "get", "pods", OPERATOR_NAMESPACE, "--output=jsonpath={.items[0].metadata.name}")
+            .strip();
+    return ProcessHandle.allProcesses()
+        .filter(process ->
+            process.info().command().orElse("").endsWith("/java") && hostName(process).equals(pod))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  private static String hostName(ProcessHandle process) {
+    try {
+      return Files.readString(Path.of("/proc/" + process.pid() + "/root/etc/hostname")).strip();
+    } catch (IOException exited) {
+      return "";
+    }
   }
 
   private void scaleOperator(int pods) {

@@ -1,19 +1,16 @@
 package dev.dedalus.operator;
 
 import dev.dedalus.admin.health.StorageStatus;
+import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.build.ObjectLabels;
-import dev.dedalus.operator.fetch.PodProblem;
 import dev.dedalus.operator.poll.PodAnswer;
-import dev.dedalus.operator.poll.PodAnswers;
-import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -22,11 +19,8 @@ import java.util.stream.Stream;
 /**
  * Keeps the memory limit of nodes from falling below what their data needs
  * (docs/operate/memory.md#lower-the-memory-limit).
- *
- * @param active the StatefulSets of the active plan
  */
-record MemoryGuard(
-    List<StatefulSet> active, List<Pod> pods, PodAnswers answers, List<PodProblem> problems) {
+record MemoryGuard(Observation observed, PlanResource active) {
   /** How long a node's report can allow a lower limit. It exceeds the delay of a requeue. */
   private static final Duration REPORT_AGE_MAX = Duration.ofSeconds(15);
 
@@ -35,7 +29,7 @@ record MemoryGuard(
   /** Returns why a StatefulSet of the active plan must keep its memory limit for now. */
   Optional<Applied.Held> objection(StatefulSet desired) {
     return larger(desired)
-        .flatMap(actual -> refusal(desired, neededBytes(actual)).or(() -> doubt(actual)));
+        .flatMap(actual -> refusal(desired, neededBytes(actual)).or(() -> waitForReport(actual)));
   }
 
   /**
@@ -74,7 +68,7 @@ record MemoryGuard(
 
   /** Returns the active StatefulSet of the same node, if it has data and a higher limit. */
   private Optional<StatefulSet> larger(StatefulSet desired) {
-    return active.stream()
+    return observed.fetched().setsOf(active).stream()
         .filter(set ->
             !set.getSpec().getVolumeClaimTemplates().isEmpty()
                 && !desired.getSpec().getVolumeClaimTemplates().isEmpty())
@@ -99,14 +93,14 @@ record MemoryGuard(
   }
 
   /** A node that is ready without naming a size has an earlier image, and never names one. */
-  private Optional<Applied.Held> doubt(StatefulSet actual) {
+  private Optional<Applied.Held> waitForReport(StatefulSet actual) {
     boolean hasReported =
         reports(actual)
-            .filter(report -> !answers.now().isAfter(report.time().plus(REPORT_AGE_MAX)))
+            .filter(report -> !observed.answers().now().isAfter(report.time().plus(REPORT_AGE_MAX)))
             .anyMatch(report -> report.wasReady() || neededBytes(report) > 0);
     // The higher limit may be the reason why no pod can run.
     boolean cannotStart =
-        problems.stream()
+        observed.fetched().problems().stream()
             .anyMatch(problem ->
                 (problem.noHost() && problem.isOf(actual))
                     || problem.pod().equals(actual.getMetadata().getName()));
@@ -122,14 +116,20 @@ record MemoryGuard(
 
   /** Takes all logical nodes of the part, because one that is down or behind will catch up. */
   private Stream<PodAnswer> reports(StatefulSet set) {
-    return pods.stream()
+    return observed.pods().stream()
         .filter(pod ->
             agree(pod.getMetadata().getLabels(), labels(set), ObjectLabels.PART, ObjectLabels.MOVE))
-        .flatMap(pod -> answers.of(pod).stream());
+        .flatMap(pod -> observed.answers().of(pod).stream());
   }
 
   private long neededBytes(StatefulSet set) {
-    return reports(set).mapToLong(MemoryGuard::neededBytes).max().orElse(0);
+    String part = labels(set).getOrDefault(ObjectLabels.PART, "");
+    return reports(set)
+        .mapToLong(MemoryGuard::neededBytes)
+        .filter(bytes -> bytes > 0)
+        .max()
+        .orElseGet(
+            () -> observed.volumes().memoryNeededBytes(active.getMetadata().getName(), part));
   }
 
   private static long neededBytes(PodAnswer report) {

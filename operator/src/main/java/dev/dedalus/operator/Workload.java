@@ -57,9 +57,7 @@ final class Workload {
     }
     Fetched fetched = observed.fetched();
     PlanResource active = decision.action().activePlan().orElseThrow();
-    MemoryGuard memory =
-        new MemoryGuard(
-            fetched.setsOf(active), observed.pods(), observed.answers(), fetched.problems());
+    MemoryGuard memory = new MemoryGuard(observed, active);
     if (!ObjectLabels.belongsTo(desired, active)) {
       return new DesiredObject(
           desired, obstacle.or(() -> memory.refusalOfTarget(desired)), false, Optional.empty());

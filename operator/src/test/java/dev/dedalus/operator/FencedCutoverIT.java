@@ -364,6 +364,13 @@ class FencedCutoverIT {
     fixture.await(NAME, ConditionType.Stalled, Reason.MemoryTooSmall);
     assertEquals(Set.of("512Mi"), replicaLimits());
 
+    // Without a report, the recorded size decides.
+    fixture.apply(NAME, STORE.formatted(7) + "hibernated: true");
+    fixture.await(NAME, ConditionType.Hibernated, Reason.Hibernated);
+    fixture.disks.replaceAll((_, _) -> intact);
+    fixture.apply(NAME, STORE.formatted(7) + memory("384Mi"));
+    fixture.await(NAME, ConditionType.Stalled, Reason.MemoryTooSmall);
+
     fixture.apply(NAME, STORE.formatted(7) + memory("392Mi"));
     hosts.await("the lower limit", () -> replicaLimits().equals(Set.of("392Mi")));
   }

@@ -27,11 +27,11 @@ record RouterHandover(Fetched fetched, StatefulSet set) {
         && RouterSelector.routers(fetched).contains(set)
         && StatefulSetState.of(set).wanted() > 0
         && !set.isMarkedForDeletion()
-        && checksLikeTheOthers();
+        && hasCurrentClientChecks();
   }
 
   /** Old routers are not updated, so they would bypass access rules that are added meanwhile. */
-  private boolean checksLikeTheOthers() {
+  private boolean hasCurrentClientChecks() {
     return RouterSelector.routers(fetched).stream()
         .map(ClientChecks::of)
         .allMatch(ClientChecks.of(set)::equals);

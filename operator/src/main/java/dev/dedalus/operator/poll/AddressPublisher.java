@@ -9,6 +9,8 @@ import io.fabric8.kubernetes.client.readiness.Readiness;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +18,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jboss.logging.Logger;
@@ -30,12 +31,19 @@ public final class AddressPublisher {
   static final int ATTEMPTS_MAX = 20;
 
   private static final Duration PAUSE_STEP = Duration.ofMillis(125);
-  private static final int CONNECTIONS_MAX = 16;
+  private static final int CONNECTIONS_MAX = 32;
+
+  /** The share of one Kubernetes node, so that a dead one does not delay the others. */
+  static final int HOST_CONNECTIONS_MAX = 8;
+
   private static final Logger LOG = Logger.getLogger(AddressPublisher.class);
 
   private final Executor threads;
   private final Consumer<Duration> sleep;
-  private final Semaphore connections = new Semaphore(CONNECTIONS_MAX, true);
+
+  /** The Kubernetes node of each open connection. */
+  private final List<String> connections = new ArrayList<>();
+
   private final Map<ResourceID, Known> protocols = new LinkedHashMap<>(16, 0.75f, true);
 
   /** Sends IP addresses by host name to a pod. */
@@ -74,14 +82,14 @@ public final class AddressPublisher {
 
   synchronized void publish(ResourceID protocol, List<Pod> pods, Sender sender) {
     Map<String, String> hosts = new TreeMap<>();
-    Map<String, String> podByProcess = new TreeMap<>();
+    Map<String, Pod> podByProcess = new TreeMap<>();
     for (Pod pod : pods) {
       if (pod.getStatus().getPodIP() != null
           && pod.getSpec().getSubdomain() != null
           && !pod.isMarkedForDeletion()) {
         String name = pod.getMetadata().getName();
         hosts.put(name + "." + pod.getSpec().getSubdomain(), pod.getStatus().getPodIP());
-        podByProcess.put(PodAnswers.process(pod), name);
+        podByProcess.put(PodAnswers.process(pod), pod);
       }
     }
     // An operator that starts leaves the protocols alone whose pods have found each other.
@@ -100,7 +108,7 @@ public final class AddressPublisher {
     known.processes = podByProcess.keySet();
   }
 
-  private void deliver(Known known, String process, String pod, Sender sender) {
+  private void deliver(Known known, String process, Pod pod, Sender sender) {
     Map<String, String> delivered = Map.of();
     int failures = 0;
     while (true) {
@@ -122,16 +130,36 @@ public final class AddressPublisher {
     }
   }
 
-  private boolean trySend(String pod, Map<String, String> hosts, Sender sender) {
-    connections.acquireUninterruptibly();
+  private boolean trySend(Pod pod, Map<String, String> hosts, Sender sender) {
+    String name = pod.getMetadata().getName();
+    String node = String.valueOf(pod.getSpec().getNodeName());
     try {
-      sender.send(pod, hosts);
+      acquire(node);
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+      return false;
+    }
+    try {
+      sender.send(name, hosts);
       return true;
     } catch (IOException | RuntimeException unreachable) {
-      LOG.debugf("cannot send the addresses to %s: %s", pod, unreachable);
+      LOG.debugf("cannot send the addresses to %s: %s", name, unreachable);
       return false;
     } finally {
-      connections.release();
+      release(node);
     }
+  }
+
+  private synchronized void acquire(String node) throws InterruptedException {
+    while (connections.size() == CONNECTIONS_MAX
+        || Collections.frequency(connections, node) == HOST_CONNECTIONS_MAX) {
+      wait();
+    }
+    connections.add(node);
+  }
+
+  private synchronized void release(String node) {
+    connections.remove(node);
+    notifyAll();
   }
 }

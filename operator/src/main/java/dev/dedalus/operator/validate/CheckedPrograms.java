@@ -8,9 +8,9 @@ import java.util.SequencedMap;
 import java.util.function.Supplier;
 
 /**
- * Caches the results of checking programs, which would otherwise take most of each reconcile. It
- * retains the latest result, and earlier ones up to {@value #CHARACTERS_MAX} characters of expanded
- * programs. The garbage collector may take any of them.
+ * Caches the results of checking programs, so that a reconcile does not check an unchanged one
+ * again. It retains the latest result, and earlier ones up to {@value #CHARACTERS_MAX} characters
+ * of expanded programs. The garbage collector may take any of them.
  */
 public final class CheckedPrograms {
   static final int CHARACTERS_MAX = 1_000_000;

@@ -2,6 +2,7 @@ package dev.dedalus.operator.volumes;
 
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.fetch.PodProblem;
 import dev.dedalus.operator.poll.PodAnswer;
 import dev.dedalus.operator.poll.PodAnswers;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -19,6 +21,9 @@ import java.util.stream.Collectors;
 
 /** Interprets what the active plan's nodes have reported about their disks. */
 record DiskReports(List<Claim> claims, List<Pod> pods, PodAnswers answers, VolumeSet volumes) {
+  /** The smallest change of the needed memory that is worth a write of the record. */
+  private static final long MEMORY_STEP_BYTES = 16L << 20;
+
   /**
    * Returns the nodes that are not ready, or about which the record may be out of date.
    *
@@ -75,6 +80,30 @@ record DiskReports(List<Claim> claims, List<Pod> pods, PodAnswers answers, Volum
               problems.add(new PodProblem(name, Optional.of(Reason.QuotaExceeded), message)));
     }
     return problems;
+  }
+
+  /** Records the memory that each part needs, for a time when none of its nodes can report it. */
+  VolumeRecord withMemoryNeeded(VolumeRecord record) {
+    Map<String, Pod> byClaim = podsByClaim();
+    byClaim.keySet().retainAll(Set.copyOf(volumes.claimNames()));
+    Map<String, Long> needed = new TreeMap<>();
+    for (Pod pod : byClaim.values()) {
+      String part = pod.getMetadata().getLabels().getOrDefault(ObjectLabels.PART, "");
+      answers
+          .of(pod)
+          .flatMap(PodAnswer::storage)
+          .map(StorageStatus::memoryNeededBytes)
+          .filter(bytes -> bytes > 0)
+          .ifPresent(bytes -> needed.merge(VolumeRecord.memoryNeeded(part), bytes, Math::max));
+    }
+    VolumeRecord updated = record;
+    for (var entry : needed.entrySet()) {
+      if (Math.abs(entry.getValue() - record.number(entry.getKey()).orElse(0L))
+          >= MEMORY_STEP_BYTES) {
+        updated = updated.with(entry.getKey(), entry.getValue().toString());
+      }
+    }
+    return updated;
   }
 
   /** Pods of different plans can have the same name, so the claim identifies a node's pod. */

@@ -117,10 +117,19 @@ public final class ObservedVolumes {
 
   /** The latest cutover attempt that may have fenced the nodes of a plan. */
   public Optional<Long> cutoverAttempt(String plan) {
+    return number(plan, VolumeRecord.CUTOVER_ATTEMPT);
+  }
+
+  /** The memory limit that the data of a part needed when a node last reported it, or 0. */
+  public long memoryNeededBytes(String plan, String part) {
+    return number(plan, VolumeRecord.memoryNeeded(part)).orElse(0L);
+  }
+
+  private Optional<Long> number(String plan, String key) {
     return records().stream()
         .filter(record -> record.has(VolumeRecord.PLAN, plan))
         .findFirst()
-        .flatMap(record -> record.number(VolumeRecord.CUTOVER_ATTEMPT));
+        .flatMap(record -> record.number(key));
   }
 
   /**

@@ -127,6 +127,7 @@ public final class ProtocolVolumes {
     problems.addAll(UnboundClaims.of(api, fetched, answers.now()));
     problems.addAll(new ClaimExpansion(api, volumes, keeper.spec().durability()).run(mayWrite));
     if (mayWrite) {
+      api.update(volumes, reports::withMemoryNeeded);
       boolean isIdle =
           action instanceof ReconcileAction.Apply
               && allReady

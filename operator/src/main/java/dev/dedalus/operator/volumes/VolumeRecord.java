@@ -58,6 +58,11 @@ record VolumeRecord(String name, Map<String, String> data, Map<String, String> b
     binaryData = Collections.unmodifiableMap(new TreeMap<>(binaryData));
   }
 
+  /** The entry with the memory limit, in bytes, that the data of a part last needed. */
+  static String memoryNeeded(String part) {
+    return "memory-needed." + part;
+  }
+
   static String name(String protocol, String volumeSet) {
     return protocol + "-" + volumeSet;
   }

@@ -10,7 +10,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 class AddressPublisherTest {
   private final Deque<Runnable> threads = new ArrayDeque<>();
@@ -80,5 +83,35 @@ class AddressPublisherTest {
     assertEquals(AddressPublisher.ATTEMPTS_MAX, deliver().size());
     publish(pod("down", "1", 0, "False"));
     assertEquals(List.of(), deliver());
+  }
+
+  @Test
+  @Timeout(60)
+  void aDeadHostDelaysNoOtherHost() throws InterruptedException {
+    List<Pod> pods = new ArrayList<>();
+    for (int index = 0; index < 100; index++) {
+      pods.add(pod("silent" + index, "1", 0, "False"));
+      pods.getLast().getSpec().setNodeName("dead");
+    }
+    pods.add(pod("up", "2", 0, "False"));
+    CountDownLatch tried = new CountDownLatch(AddressPublisher.HOST_CONNECTIONS_MAX);
+    CompletableFuture<Boolean> end = new CompletableFuture<>();
+    publisher.publish(
+        new ResourceID("store", "shop"),
+        pods,
+        (pod, _) -> {
+          if (pod.equals("up")) {
+            sent.add(pod);
+          } else {
+            tried.countDown();
+            end.join();
+          }
+        });
+    Runnable toLiveHost = threads.removeLast();
+    threads.forEach(Thread::startVirtualThread);
+    tried.await();
+    toLiveHost.run();
+    end.complete(true);
+    assertEquals(List.of("up"), sent);
   }
 }

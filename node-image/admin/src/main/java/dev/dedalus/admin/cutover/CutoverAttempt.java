@@ -161,7 +161,9 @@ public final class CutoverAttempt implements AutoCloseable {
     if (!isDecided.getAndSet(true)) {
       IOException late =
           new IOException(
-              "the last changes were not copied within " + PAUSE_MAX.toSeconds() + " s");
+              "the last changes were not copied within "
+                  + Duration.ofNanos(decisionNanos).toSeconds()
+                  + " s of the start of the cutover");
       rollBack(attempt, late);
       transfer.close();
       throw late;
