@@ -8,16 +8,16 @@ spec:
       // A customer holds a seat for ten minutes, unless the seat is already held.
       program tickets;
 
-      request hold(id: int, seat: string, customer: string) sharded by seat -> held, taken;
-      reply held(id: int);
-      reply taken(id: int, customer: string);
+      request hold(seat: string, customer: string) sharded by seat -> held, taken;
+      reply held();
+      reply taken(customer: string);
 
-      component office replicated survives 1 {
+      service office survives 1 {
         table holds(seat: string, customer: string, end: int) key (seat) expires at end sharded by seat;
 
-        holds(seat, who, t + 600000) :+ hold(_, _, seat, who), !holds(seat, _, _), now(t).
-        held@c(id)                   :~ hold(c, id, seat, _), !holds(seat, _, _).
-        taken@c(id, who)             :~ hold(c, id, seat, _), holds(seat, who, _).
+        holds{seat, customer, end: t + 600000} :+ hold{seat, customer}, !holds{seat}, now(t).
+        held{}                                 :~ hold{seat}, !holds{seat}.
+        taken{customer}                        :~ hold{seat}, holds{seat, customer}.
       }
   goals: {maxPods: 8}
   # On Kubernetes, only pods in the protocol's namespace may connect.

@@ -9,6 +9,7 @@ import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.client.ClientOptions;
 import dev.dedalus.client.DedalusClient;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.Reply;
 import dev.dedalus.client.RequestException;
 import dev.dedalus.client.RequestForm;
@@ -129,7 +130,7 @@ final class CallCommand implements Callable<Integer> {
     } catch (NoSuchElementException e) {
       throw CommandException.usage(name + " has " + e.getMessage());
     }
-    RequestArguments fields = new RequestArguments(form);
+    RequestArguments fields = new RequestArguments(form, client.details(request));
     Value[] values = json.isPresent() ? fields.readJson(json.get()) : fields.read(words);
     if (!form.answered()) {
       if (client.forbiddenRequests().contains(request)) {
@@ -150,10 +151,14 @@ final class CallCommand implements Callable<Integer> {
       }
       throw e;
     }
-    List<String> rowColumns = ReplyText.rowColumns(reply, protocol.reach().plan());
+    FieldDetails declared = client.details(reply.relation());
+    FieldDetails details =
+        declared.types().isEmpty()
+            ? ReplyText.detailsInPlan(reply, protocol.reach().plan())
+            : declared;
     switch (output) {
-      case text -> terminal.print(ReplyText.text(reply, rowColumns));
-      case json -> terminal.print(ReplyText.json(reply, rowColumns));
+      case text -> terminal.print(ReplyText.text(reply, details));
+      case json -> terminal.print(ReplyText.json(reply, details));
     }
   }
 }

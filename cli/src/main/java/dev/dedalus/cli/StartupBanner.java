@@ -7,6 +7,7 @@ import dev.dedalus.cli.running.Examples;
 import dev.dedalus.cli.running.LocalProtocol;
 import dev.dedalus.cli.running.RouterAccess;
 import dev.dedalus.client.Catalogue;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Workload;
@@ -53,9 +54,13 @@ final class StartupBanner {
     Catalogue catalogue = ProgramCatalogue.of(inputs.program());
     for (Workload.RequestLoad load : inputs.workload().requests()) {
       RequestForm form = catalogue.request(load.name());
+      FieldDetails details =
+          ProgramCatalogue.details(inputs.program()).getOrDefault(load.name(), FieldDetails.NONE);
       Map<String, IntRange> ranges = inputs.program().request(load.name()).ranges();
-      text.append("  ").append(Examples.curl(form, ranges, router)).append('\n');
-      text.append("  ").append(Examples.call(command, inputs.name(), form, ranges)).append('\n');
+      text.append("  ").append(Examples.curl(form, details, ranges, router)).append('\n');
+      text.append("  ")
+          .append(Examples.call(command, inputs.name(), form, details, ranges))
+          .append('\n');
     }
     if (files.tls().isPresent()) {
       text.append("The routers use TLS. Add --cacert FILE to these commands.\n");

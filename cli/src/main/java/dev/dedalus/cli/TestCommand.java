@@ -200,10 +200,16 @@ final class TestCommand implements Callable<Integer> {
             .map(inputs -> new Tested(Placement.asWritten(inputs.program()), Optional.empty()));
   }
 
-  /** A plain run of a service's own tests includes the generated test only if it is named. */
+  /**
+   * A plain run of a replicated component's own tests includes the generated test only if it is
+   * named.
+   */
   private List<ScriptedTest> available(CheckedProgram program) {
     List<ScriptedTest> own = Checker.tests(program);
-    return own.isEmpty() || search.isExplore() || !names.isEmpty()
+    return own.isEmpty()
+            || GeneratedTest.alwaysRuns(program)
+            || search.isExplore()
+            || !names.isEmpty()
         ? GeneratedTest.addedTo(program, own)
         : own;
   }

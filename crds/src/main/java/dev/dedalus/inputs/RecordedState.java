@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The durable schema of a plan, as a DedalusPlan records it. */
@@ -77,8 +78,9 @@ public final class RecordedState {
   }
 
   /**
-   * Returns a warning if rules change in replicas whose positions are unknown. If the running plan
-   * has no hashes of its rules, any change of the program counts.
+   * Returns a warning if rules change in replicas whose positions are unknown, or if the schema
+   * change has one. If the running plan has no hashes of its rules, any change of the program
+   * counts.
    */
   public static Optional<String> ruleWarning(PlanContent running, PlanContent wanted) {
     if (haveSameProgram(running, wanted) || wanted.replication() == null) {
@@ -92,7 +94,10 @@ public final class RecordedState {
     } else {
       before.putAll(running.replication().unpositioned());
     }
-    return RuleChange.warning(before, wanted.replication().unpositioned());
+    return Stream.concat(
+            RuleChange.warning(before, wanted.replication().unpositioned()).stream(),
+            change(running, wanted).stream().flatMap(change -> change.warnings().stream()))
+        .reduce((first, second) -> first + "; " + second);
   }
 
   /** Returns the plan's number of shards, which is a lower bound for later plans of its data. */

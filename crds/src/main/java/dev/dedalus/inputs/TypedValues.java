@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.dedalus.encoding.Json;
 import dev.dedalus.encoding.JsonValues;
+import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.BytesValue;
@@ -38,6 +39,23 @@ public final class TypedValues {
       return read(MAPPER.readTree(word), type);
     } catch (JsonProcessingException e) {
       throw new IllegalArgumentException("expected " + describe(type), e);
+    }
+  }
+
+  /**
+   * The same for a declared type. The word for an optional value is the value itself, and records
+   * and lists are JSON.
+   */
+  public static Value parse(String word, DeclaredType type) {
+    if (type.kind() == DeclaredType.Kind.OPTIONAL) {
+      return type.join(List.of(parse(word, type.part(0))));
+    }
+    try {
+      return type.isPlain()
+          ? parse(word, type.stored())
+          : JsonValues.read(MAPPER.readTree(word), type, TypedValues::read);
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException("expected " + type + " as JSON", e);
     }
   }
 

@@ -96,6 +96,12 @@ class SamplesE2E {
                 new Call("append", "{\"entry\":\"aGk=\"}", "\"appended\""),
                 new Call("read", "{\"offset\":0}", "aGk="))),
         new Sample(
+            "ledger",
+            List.of(
+                new Call("open", "{\"book\":1,\"account\":1}", "\"ok\""),
+                new Call("lookup", "{\"book\":1,\"account\":1}", "\"balances\""))),
+        new Sample("users", List.of(new Call("in_city", "{\"city\":\"York\"}", "\"counted\""))),
+        new Sample(
             "tickets",
             List.of(
                 new Call("hold", "{\"seat\":\"A1\",\"customer\":\"ada\"}", "\"held\""),

@@ -266,7 +266,8 @@ public enum Metric {
       COUNTER,
       "dedalus.router.request.errors",
       "kind",
-      "Requests answered by an error. The kind is `quota`, `invalid`, `key-reused`, `failed`"
+      "Requests answered by an error. The kind is `quota`, `invalid`, `constraint`,"
+          + " `key-reused`, `failed`"
           + " or `reply-too-large`"),
   ROUTER_REQUESTS_TIMED_OUT(
       ROUTER, COUNTER, "dedalus.router.requests.timed.out", "Requests that timed out (HTTP 504)"),

@@ -65,7 +65,11 @@ final class CompiledExecutor implements RuleExecutor {
         result.unsent(),
         result.batches(),
         new StepCounts(
-            result.ticks(), result.rows(), new LinkedHashMap<>(), steps.budget().abandoned()));
+            result.ticks(),
+            result.rows(),
+            new LinkedHashMap<>(),
+            List.of(),
+            steps.budget().abandoned()));
   }
 
   private void count() {

@@ -20,6 +20,7 @@ final class RouterMetrics {
       List.of(
           RefusalReason.QUOTA,
           RefusalReason.INVALID,
+          RefusalReason.CONSTRAINT,
           RefusalReason.KEY_REUSED,
           RefusalReason.FAILED,
           RefusalReason.REPLY_TOO_LARGE);

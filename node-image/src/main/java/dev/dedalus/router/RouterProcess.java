@@ -127,13 +127,19 @@ final class RouterProcess
     this.forwarder = new RequestForwarder(settings.router(), tracker, replies, peers, limits);
     this.forwarded = new ForwardedRequests(tracker, entries, peers);
     RouterChannels channels = new RouterChannels(network);
+    Opened greeting =
+        new Opened(
+            ClientValue.NOBODY,
+            limits.payloadBytes(),
+            catalogue,
+            List.of(),
+            false,
+            ProgramCatalogue.details(settings.placement().program()));
     this.successors =
-        new Successors(
-            settings.name(), loop, channels, pass, catalogue, replies, tracker.cutover());
+        new Successors(settings.name(), loop, channels, pass, greeting, replies, tracker.cutover());
     ClientCounters counters = new ClientCounters();
     registerMetrics(registry, counters);
     RequestSink sink = new RoutingRequestSink(tracker, numbers, forwarder);
-    Opened greeting = new Opened(ClientValue.NOBODY, limits.payloadBytes(), catalogue);
     this.predecessors =
         () -> new PredecessorConnection(greeting, entries, sink, pass, tracker.memory().unread());
     network.listen();
@@ -144,7 +150,7 @@ final class RouterProcess
             settings.clientPort(),
             settings.origins(),
             new HttpApi(title, catalogue, entries, replies, sink, limits),
-            new BinaryApi(catalogue, entries, tracker, numbers, sink, limits, counters),
+            new BinaryApi(greeting, entries, tracker, numbers, sink, limits, counters),
             pass,
             settings.security());
     // No client knows a port that the router has chosen, so it needs no protection.

@@ -41,6 +41,6 @@ final class KeyShards {
   }
 
   private int compute(SnapshotFile rows, RowConversion conversion, int column) throws IOException {
-    return Shard.ofKey(conversion.apply(rows.row()).get(column), count).index();
+    return Shard.ofKey(conversion.column(rows.row(), column), count).index();
   }
 }

@@ -34,6 +34,7 @@ public final class RowAssignment {
   private final String plan;
   private final boolean allowsResize;
   private final WalSchema kept;
+  private final ServiceRows serviceRows;
   private final Set<SegmentHeader.DurableRelation> keptByAny = new LinkedHashSet<>();
 
   /**
@@ -50,6 +51,7 @@ public final class RowAssignment {
     this.allowsResize = allowsResize;
     this.placement = placement;
     this.node = node;
+    this.serviceRows = new ServiceRows(placement.program(), node.component());
     this.kept = WalSchema.of(placement, node, plan);
     for (PhysicalNode part : placement.nodes()) {
       if (part.logical().equals(node.logical()) && part.partition() == 0) {
@@ -79,6 +81,10 @@ public final class RowAssignment {
   /** Returns whether the sources may have other numbers of logical nodes. */
   boolean allowsResize() {
     return allowsResize;
+  }
+
+  ServiceRows serviceRows() {
+    return serviceRows;
   }
 
   /** Returns the node's component. */

@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -20,9 +19,15 @@ import java.util.stream.IntStream;
  * @param target the relation that the rows belong to afterwards
  * @param change empty if their values stay the same
  * @param isManyToOne whether different rows can become the same row
+ * @param copied for each new column, the source column with the same value, or -1; empty if that is
+ *     not known
  */
 record RowConversion(
-    DurableRelation target, Optional<UnaryOperator<Row>> change, boolean isManyToOne) {
+    DurableRelation target, Optional<Change> change, boolean isManyToOne, List<Integer> copied) {
+  /** Computes a new row, or refuses the source row. */
+  interface Change {
+    Row apply(Row row) throws IOException;
+  }
 
   /**
    * Returns the conversion of a relation.
@@ -35,10 +40,14 @@ record RowConversion(
         conversion.tables().get(DurableSchema.name(assignment.component(), source.name()));
     RowConversion rows =
         table == null
-            ? new RowConversion(source, Optional.empty(), false)
+            ? new RowConversion(
+                source,
+                Optional.empty(),
+                false,
+                IntStream.range(0, source.columns().size()).boxed().toList())
             : assignment
                 .relation(table.name())
-                .flatMap(relation -> into(relation, source, table))
+                .flatMap(relation -> into(relation, source, table, assignment.serviceRows()))
                 .filter(found -> assignment.isKeptByAny(found.target()))
                 .orElseThrow(() ->
                     new IOException(
@@ -48,20 +57,40 @@ record RowConversion(
     boolean mayNameRemoved =
         conversion.cloned().isPresent()
             && source.columns().stream().anyMatch(type -> type.contains("node"));
-    return mayNameRemoved ? rows.withoutRemovedNodes(assignment) : rows;
+    return (mayNameRemoved ? rows.withoutRemovedNodes(assignment) : rows).withChecks(assignment);
+  }
+
+  private RowConversion withChecks(RowAssignment assignment) {
+    ServiceRows service = assignment.serviceRows();
+    return assignment
+        .relation(target.name())
+        .filter(service::hasChecks)
+        .map(table ->
+            new RowConversion(
+                target,
+                Optional.of(row -> service.checked(table, apply(row))),
+                isManyToOne,
+                copied))
+        .orElse(this);
   }
 
   private static Optional<RowConversion> into(
-      Relation relation, DurableRelation source, Conversion.Table table) {
+      Relation relation, DurableRelation source, Conversion.Table table, ServiceRows service) {
     List<String> types = relation.columns().stream().map(one -> one.type().toString()).toList();
     DurableRelation target = new DurableRelation(relation.name(), types);
     TableMigration declared = TableMigration.of(relation);
     if (table.columns().isEmpty()) {
       return declared
           .replacement()
-          .map(row -> new RowConversion(target, Optional.of(_ -> row), true));
+          .map(row -> new RowConversion(target, Optional.of(_ -> row), true, List.of()));
     }
     List<Integer> columns = table.columns().get();
+    if (table.statement().isPresent()) {
+      // The key and the added columns are copied, so different rows stay different.
+      return service
+          .conversion(relation, table.statement().getAsInt(), source.columns(), columns)
+          .map(change -> new RowConversion(target, Optional.of(change), false, columns));
+    }
     List<Integer> all = IntStream.range(0, source.columns().size()).boxed().toList();
     if (columns.size() != types.size()
         || !columns.stream().filter(index -> index >= 0).toList().equals(all)) {
@@ -82,7 +111,8 @@ record RowConversion(
             defaults.isEmpty()
                 ? Optional.empty()
                 : Optional.of(row -> widened(row, columns, defaults)),
-            false));
+            false,
+            columns));
   }
 
   private static Row widened(Row row, List<Integer> columns, List<Value> defaults) {
@@ -96,9 +126,9 @@ record RowConversion(
 
   /** The node could not decode the address of a removed node, but must retain its row. */
   private RowConversion withoutRemovedNodes(RowAssignment assignment) {
-    UnaryOperator<Row> rewrite =
+    Change rewrite =
         row -> Row.of(apply(row).values().stream().map(one -> erased(one, assignment)).toList());
-    return new RowConversion(target, Optional.of(rewrite), true);
+    return new RowConversion(target, Optional.of(rewrite), true, List.of());
   }
 
   private static Value erased(Value value, RowAssignment assignment) {
@@ -111,7 +141,17 @@ record RowConversion(
   }
 
   /** Returns the row that a source row becomes. */
-  Row apply(Row row) {
+  Row apply(Row row) throws IOException {
     return change.isPresent() ? change.get().apply(row) : row;
+  }
+
+  /**
+   * Returns one column of that row. A copied one needs no conversion, which may refuse a row that
+   * the node drops anyway.
+   */
+  Value column(Row row, int column) throws IOException {
+    return copied.isEmpty() || copied.get(column) < 0
+        ? apply(row).get(column)
+        : row.get(copied.get(column));
   }
 }

@@ -75,4 +75,26 @@ class TableScansTest {
             "%d %s %s %s".formatted(scan.rule().line(), scan.requests(), scan.kind(), scan.table()))
         .toList();
   }
+
+  @Test
+  void namesAHelperThatHidesATopN() {
+    assertEquals(
+        List.of("9 [ask] NUMBERS_GROUP entry"),
+        scans(
+            """
+            program pages;
+            request put(n: int, account: int) -> page;
+            request ask(account: int) -> page;
+            reply page(| n: int);
+            service db {
+              table entry(n: int, account: int) key (n);
+              entry{n, account}   :+ put{n, account}.
+              direct(-n, index()) :- ask{account}, entry{n, account}.
+              mine(n)             :- ask{account}, entry{n, account}.
+              helped(-n, index()) :- mine(n).
+              page{| n}           :~ direct(n, i), i < 10.
+              page{| n}           :~ helped(n, i), i < 10.
+            }
+            """));
+  }
 }

@@ -13,6 +13,7 @@ import dev.dedalus.evaluate.StepResult;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
@@ -59,13 +60,14 @@ final class TwinNode {
     return Placement.asWritten(checked.program().orElseThrow(() -> new AssertionError(checked)));
   }
 
-  /** Returns a request whose columns are integers, booleans and strings. */
+  /** Returns a request whose columns are values, integers, booleans and strings. */
   static Fact request(String name, Object... columns) {
     List<Value> values = new ArrayList<>(List.of(new Value.ClientValue(1, 1)));
     for (Object column : columns) {
       values.add(
           switch (column) {
             case Number number -> Value.of(number.longValue());
+            case Value value -> value;
             case Boolean flag -> Value.of(flag);
             default -> Value.of((String) column);
           });
@@ -80,11 +82,16 @@ final class TwinNode {
 
   /** Runs a step, and returns the sorted replies. */
   List<String> step(List<Fact> arrivals) {
+    return text(sends(arrivals));
+  }
+
+  /** Runs a step, and returns its messages. */
+  List<Message> sends(List<Fact> arrivals) {
     StepResult expected = function.step(state, arrivals);
     state = expected.state();
     List<String> replies = text(expected.sends());
     assertEquals(replies, text(compiled.step(arrivals, StepBatch.EMPTY).sends()));
-    return replies;
+    return expected.sends();
   }
 
   /** Runs a step that must fail in both engines with the same message. */
@@ -103,6 +110,10 @@ final class TwinNode {
     compiled = CompiledNode.of(placement, node, settings);
     log.start(compiled);
     step(List.of());
+  }
+
+  CheckedProgram program() {
+    return placement.program();
   }
 
   CompiledNode compiled() {

@@ -2,6 +2,7 @@ package dev.dedalus.router;
 
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
+import dev.dedalus.client.Opened;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.router.access.ClientPortSecurity;
 import dev.dedalus.router.binary.BinaryApi;
@@ -91,7 +92,15 @@ final class EchoRouter implements AutoCloseable {
     RequestSink sink = new RoutingRequestSink(tracker, numbers, forwarder);
     FlushPass pass = new FlushPass(loop);
     HttpApi http = new HttpApi("sample", catalogue, entries, SampleProgram.replies(), sink, limits);
-    BinaryApi binary = new BinaryApi(catalogue, entries, tracker, numbers, sink, limits, counters);
+    BinaryApi binary =
+        new BinaryApi(
+            new Opened(ClientValue.NOBODY, 0, catalogue),
+            entries,
+            tracker,
+            numbers,
+            sink,
+            limits,
+            counters);
     port = new ClientServer(group, 0, ORIGINS, http, binary, pass, security);
     port.listenNow();
   }

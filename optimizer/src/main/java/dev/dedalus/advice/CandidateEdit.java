@@ -67,7 +67,7 @@ record CandidateEdit(
 
   /** Returns the text that the author can edit, which is not the expansion of a service. */
   ParsedProgram source() {
-    return program.service().map(ReplicatedService::source).orElse(program.source());
+    return program.service().map(ReplicatedService::written).orElse(program.source());
   }
 
   /** Returns a copy that is marked as changing what timers wait for. */

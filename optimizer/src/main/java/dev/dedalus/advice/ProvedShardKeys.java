@@ -20,7 +20,7 @@ final class ProvedShardKeys {
     }
     return CandidateEdit.of(program)
         .with(
-            sharded(service.source().declarations(), keys),
+            sharded(service.written().declarations(), keys),
             "declare " + keys.clauses(),
             List.of(
                 "It is proved that every request uses only the rows of its own key. Each shard has"

@@ -110,6 +110,7 @@ final class ShardKeys {
         Optional.of(new Declaration.ColumnName(column, request.span())),
         request.target(),
         request.replies(),
+        request.otherwise(),
         request.exemptFromQuota(),
         request.span());
   }
@@ -125,6 +126,7 @@ final class ShardKeys {
         Optional.of(new Declaration.ColumnName(column, table.span())),
         table.storesAnswers(),
         table.expiresAt(),
+        table.checks(),
         table.span());
   }
 }

@@ -136,6 +136,7 @@ public record ChannelSplit(ChannelRules rules, List<CheckedRule> others) {
           Term.Call _,
           Term.Aggregate _ ->
           Optional.empty();
+      case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
 }

@@ -98,6 +98,7 @@ public record NeededColumns(ChannelRules rules, SortedMap<Integer, Violation> ne
                 Term.Call _,
                 Term.Aggregate _ ->
                 false;
+            case Term.Sugar sugar -> throw sugar.unchecked();
           };
       if (!plain) {
         String message =
@@ -140,6 +141,7 @@ public record NeededColumns(ChannelRules rules, SortedMap<Integer, Violation> ne
           Term.Call _,
           Term.Aggregate _ ->
           true;
+      case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
 }

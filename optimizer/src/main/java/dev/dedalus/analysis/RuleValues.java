@@ -106,6 +106,7 @@ final class RuleValues {
       case Term.Extremum(var max, var left, var right, var _) ->
           values.value(new Selected(max), List.of(value(left), value(right)));
       case Term.Call call -> values.value(new Called(call.function()), values(call.arguments()));
+      case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
 

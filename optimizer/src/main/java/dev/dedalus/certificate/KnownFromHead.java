@@ -75,6 +75,7 @@ final class KnownFromHead {
               case Term.Arithmetic _ -> true;
               case Term.Extremum _ -> true;
               case Term.Call _ -> true;
+              case Term.Sugar sugar -> throw sugar.unchecked();
             });
   }
 

@@ -186,6 +186,7 @@ record RuleHalves(List<Boolean> second, List<Relation.Column> columns) {
       case Term.Extremum _ -> {}
       case Term.Call _ -> {}
       case Term.Aggregate _ -> {}
+      case Term.Sugar sugar -> throw sugar.unchecked();
     }
   }
 

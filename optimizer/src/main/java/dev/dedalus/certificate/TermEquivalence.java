@@ -131,6 +131,7 @@ final class TermEquivalence {
       case Term.Extremum _ -> false;
       case Term.Call _ -> false;
       case Term.Aggregate _ -> false;
+      case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
 
@@ -217,6 +218,7 @@ final class TermEquivalence {
               case Term.Call call -> follow(call.arguments(), others, depth);
               case Term.Wildcard _ -> false;
               case Term.Aggregate _ -> false;
+              case Term.Sugar sugar -> throw sugar.unchecked();
             });
   }
 

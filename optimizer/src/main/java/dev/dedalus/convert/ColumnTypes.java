@@ -139,6 +139,7 @@ final class ColumnTypes {
       case Term.Tuple ignored -> {}
       case Term.Extremum ignored -> {}
       case Term.Call ignored -> {}
+      case Term.Sugar sugar -> throw sugar.unchecked();
     }
   }
 

@@ -2,19 +2,21 @@ package dev.dedalus.encoding;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Values as JSON: int a number, bool, string, bytes a base64 string, node a string {@code
  * "acceptor[1]"}, client a string {@code "client:<32 hex digits>"} (both {@code "nobody"} for
- * nobody), tuples and sets arrays.
+ * nobody), tuples, sets and lists arrays, records objects, and an absent value null.
  */
 public final class JsonValues {
   private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -37,17 +39,22 @@ public final class JsonValues {
     };
   }
 
-  /** Returns the rows of a reply as an array of objects with these keys, in the order of values. */
-  public static JsonNode writeRows(Value rows, List<String> columns) {
-    var array = NODES.arrayNode();
-    for (Value row : ((Value.SetValue) rows).elements()) {
-      List<Value> values = columns.size() == 1 ? List.of(row) : ((Value.TupleValue) row).elements();
-      var object = array.addObject();
-      for (int i = 0; i < columns.size(); i++) {
-        object.set(columns.get(i), write(values.get(i)));
-      }
+  /** A value of a declared type as JSON. */
+  public static JsonNode write(Value value, DeclaredType type) {
+    if (type.isPlain()) {
+      return write(value);
     }
-    return array;
+    List<JsonNode> parts = new ArrayList<>();
+    type.split(value).forEach(part -> parts.add(write(part, type.part(parts.size()))));
+    return switch (type.kind()) {
+      case OPTIONAL -> parts.isEmpty() ? NODES.nullNode() : parts.getFirst();
+      case RECORD -> {
+        var object = NODES.objectNode();
+        type.names().forEach(name -> object.set(name, parts.get(object.size())));
+        yield object;
+      }
+      default -> NODES.arrayNode().addAll(parts);
+    };
   }
 
   /**
@@ -77,6 +84,53 @@ public final class JsonValues {
         yield new Value.SetValue(values);
       }
     };
+  }
+
+  /**
+   * Reads a value of a declared type.
+   *
+   * @param plain reads the parts that have no record, list or optional value
+   * @throws IllegalArgumentException if the JSON is not one; the message begins with the path to
+   *     the wrong part
+   */
+  public static Value read(
+      JsonNode json, DeclaredType type, BiFunction<JsonNode, Type, Value> plain) {
+    if (type.isPlain()) {
+      return plain.apply(json, type.stored());
+    }
+    List<Value> values = new ArrayList<>();
+    for (JsonNode part : parts(json, type)) {
+      int at = values.size();
+      try {
+        values.add(read(part, type.part(at), plain));
+      } catch (IllegalArgumentException wrong) {
+        String place =
+            type.kind() == DeclaredType.Kind.RECORD ? type.names().get(at) : "element " + at;
+        throw type.kind() == DeclaredType.Kind.OPTIONAL
+            ? wrong
+            : new IllegalArgumentException(
+                place + (part.isMissingNode() ? " is missing; " : ": ") + wrong.getMessage(),
+                wrong);
+      }
+    }
+    return type.join(values);
+  }
+
+  private static Iterable<JsonNode> parts(JsonNode json, DeclaredType type) {
+    if (type.kind() == DeclaredType.Kind.OPTIONAL) {
+      return json.isNull() || json.isMissingNode() ? List.of() : List.of(json);
+    }
+    if (type.kind() == DeclaredType.Kind.RECORD) {
+      if (!json.isObject()
+          || !json.propertyStream().allMatch(member -> type.names().contains(member.getKey()))) {
+        throw expected("an object with only the members of " + type);
+      }
+      return type.names().stream().map(json::path).toList();
+    }
+    if (!json.isArray() || (!type.isCollection() && json.size() != type.parts().size())) {
+      throw expected("an array for " + type);
+    }
+    return json;
   }
 
   private static Value readBasic(JsonNode json, Type.Basic type) {

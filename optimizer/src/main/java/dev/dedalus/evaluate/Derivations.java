@@ -3,6 +3,7 @@ package dev.dedalus.evaluate;
 import dev.dedalus.evaluate.ir.Catalog;
 import dev.dedalus.value.Row;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
@@ -13,6 +14,12 @@ final class Derivations {
   private final Catalog catalog;
   private final @Nullable Recursion[] recursions;
   private final long[] perRule;
+
+  /** The derivations of each rule in this tick, less its retractions. */
+  private final long[] net;
+
+  private final BitSet touched = new BitSet();
+  private final BitSet fired = new BitSet();
   private final LimitMeter meter;
   private long rows;
 
@@ -26,12 +33,15 @@ final class Derivations {
     this.catalog = catalog;
     this.recursions = recursions;
     this.perRule = new long[rules];
+    this.net = new long[rules];
   }
 
   /** Starts counting for a step. */
   void startStep() {
     rows = 0;
     Arrays.fill(perRule, 0);
+    endTick();
+    fired.clear();
   }
 
   /** Counts the values of a range. */
@@ -47,7 +57,36 @@ final class Derivations {
     meter.addDerivations(head, 1);
     if (rule >= 0) {
       perRule[rule]++;
+      net[rule]++;
+      touched.set(rule);
     }
+  }
+
+  /** Counts the retraction of a derivation. */
+  void retract(int rule) {
+    if (rule >= 0) {
+      net[rule]--;
+      touched.set(rule);
+    }
+  }
+
+  /**
+   * A row that is derived before a negated row arrives is retracted in the same tick, and its rule
+   * has not fired.
+   */
+  void endTick() {
+    for (int rule = touched.nextSetBit(0); rule >= 0; rule = touched.nextSetBit(rule + 1)) {
+      if (net[rule] > 0) {
+        fired.set(rule);
+      }
+      net[rule] = 0;
+    }
+    touched.clear();
+  }
+
+  /** Returns {@link StepCounts#fired}. */
+  List<String> fired(List<String> ids) {
+    return fired.stream().mapToObj(ids::get).toList();
   }
 
   /** A change of a relation that is computed together with what it is derived from. */

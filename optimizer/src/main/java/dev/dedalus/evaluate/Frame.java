@@ -34,6 +34,8 @@ final class Frame {
   void derive(Instruction.Emit rule, Row row) {
     if (sign > 0) {
       derivations.count(rule.rule(), rule.head());
+    } else {
+      derivations.retract(rule.rule());
     }
     if (rule.recursive()) {
       derivations.recursive(stores, rule.head(), row, sign);

@@ -113,7 +113,12 @@ final class ReferenceEvaluator {
   StepCounts evaluate(Collection<Fact> facts, StepLimits limits, TickListener ticksListener) {
     listener = ticksListener;
     evaluate(facts, limits);
-    return new StepCounts(1, derivations.rows(), derivations.perRule(rules.ruleIds()));
+    return new StepCounts(
+        1,
+        derivations.rows(),
+        derivations.perRule(rules.ruleIds()),
+        derivations.fired(rules.ruleIds()),
+        List.of());
   }
 
   /** The rules that this evaluator runs. */
@@ -171,7 +176,11 @@ final class ReferenceEvaluator {
       end();
     }
     return new StepCounts(
-        ticks, derivations.rows(), derivations.perRule(rules.ruleIds()), signals.abandonments());
+        ticks,
+        derivations.rows(),
+        derivations.perRule(rules.ruleIds()),
+        derivations.fired(rules.ruleIds()),
+        signals.abandonments());
   }
 
   private void start() {
@@ -325,6 +334,7 @@ final class ReferenceEvaluator {
     }
     add(signalled, -1);
     signals.endTick(work);
+    derivations.endTick();
     work.endTick();
     meter.endTick();
     listener.tickEnded();

@@ -27,6 +27,10 @@ public final class FunctionRegistry {
   /** The qualifier of a function that returns whether an installed function fails. */
   public static final String THROWS = "self::throws::";
 
+  /** The full names of the functions that only generated rules call. */
+  public static final List<String> INTERNAL =
+      StandardFunctions.internal().stream().map(one -> SELF + one.name()).toList();
+
   /** The functions of the language and those of the class path, found once. */
   public static final FunctionRegistry INSTALLED = in(FunctionRegistry.class.getClassLoader());
 
@@ -60,6 +64,7 @@ public final class FunctionRegistry {
         found.addFirst(each);
       }
     }
+    StandardFunctions.internal().forEach(each -> standard.put(each.name(), each));
     named.forEach((name, found) -> {
       if (found.size() == 1) {
         functions.put(name, found.getFirst());
@@ -117,6 +122,16 @@ public final class FunctionRegistry {
   /** Whether a name means an installed function whose failure fails the step. */
   public boolean isCustom(String name) {
     return find(name).filter(Guarded.class::isInstance).isPresent();
+  }
+
+  /** Whether a function can have no value for arguments of the right types. */
+  public boolean isPartial(String name) {
+    return switch (find(name).orElse(null)) {
+      case Guarded _, Attempt _, Sealing _, Unpack _ -> true;
+      case TextFunction text -> text.kind() == TextFunction.Kind.CONCAT;
+      case StringFunction string -> string.kind() == StringFunction.Kind.TO_INT;
+      case null, default -> false;
+    };
   }
 
   /** All functions by name. */

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A function of the language that works on several types. The checker infers or verifies the types
- * of each call, and the compiled engine calls it without making values.
+ * A function of the language for which the checker infers or verifies the types of each call. Most
+ * work on several types.
  */
 public sealed interface GenericFunction extends ProgramFunction
-    permits Pack, SetFunction, TextFunction, Unpack {
+    permits Pack, SetFunction, SetInsertion, StringFunction, TextFunction, Unpack {
   /** Returns the type of the result, or empty if the function does not take these arguments. */
   Optional<Type> result(List<Type> arguments);
 

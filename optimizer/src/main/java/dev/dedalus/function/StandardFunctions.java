@@ -3,6 +3,7 @@ package dev.dedalus.function;
 import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.value.Type;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** All functions of the language on one page. */
 final class StandardFunctions {
@@ -26,6 +27,20 @@ final class StandardFunctions {
         new TextFunction(TextFunction.Kind.LENGTH),
         new TextFunction(TextFunction.Kind.STARTS_WITH),
         new TextFunction(TextFunction.Kind.CONCAT),
-        new TextFunction(TextFunction.Kind.PREFIX_END));
+        new TextFunction(TextFunction.Kind.PREFIX_END),
+        new StringFunction(StringFunction.Kind.LOWER),
+        new StringFunction(StringFunction.Kind.TRIM),
+        new StringFunction(StringFunction.Kind.SUBSTRING),
+        new StringFunction(StringFunction.Kind.INDEX_OF),
+        new StringFunction(StringFunction.Kind.TO_STRING),
+        new StringFunction(StringFunction.Kind.TO_INT));
+  }
+
+  /** The functions of generated rules, which have only their names with {@code self::}. */
+  static List<ProgramFunction> internal() {
+    return Stream.<ProgramFunction>concat(
+            Stream.of(new SetInsertion()),
+            Stream.of(ArithmeticFailure.Kind.values()).map(ArithmeticFailure::new))
+        .toList();
   }
 }

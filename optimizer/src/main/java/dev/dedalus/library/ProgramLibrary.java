@@ -65,8 +65,10 @@ public final class ProgramLibrary {
           "lib/raft/service.ded",
           "lib/raft/snapshots.ded",
           "lib/raft/starting.ded",
+          "lib/raft/strict-reads.ded",
           "lib/raft/time.ded",
           "lib/raft/timed.ded",
+          "lib/raft/transactions.ded",
           "lib/raft/unkeyed.ded",
           "lib/raft/untimed.ded");
 
@@ -81,13 +83,24 @@ public final class ProgramLibrary {
   /** The revision that added each file that is newer than its folder. */
   private static final Map<String, Integer> FILE_ADDED_IN =
       Map.of(
-          "lib/raft/containment.ded", 5,
-          "lib/raft/pacing.ded", 5,
-          "lib/raft/reads.ded", 5,
-          "lib/raft/repair.ded", 5,
-          "lib/raft/service.ded", 5,
-          "lib/raft/timed.ded", 5,
-          "lib/raft/untimed.ded", 5);
+          "lib/raft/containment.ded",
+          5,
+          "lib/raft/pacing.ded",
+          5,
+          "lib/raft/reads.ded",
+          5,
+          "lib/raft/repair.ded",
+          5,
+          "lib/raft/service.ded",
+          5,
+          "lib/raft/strict-reads.ded",
+          5,
+          "lib/raft/timed.ded",
+          5,
+          "lib/raft/transactions.ded",
+          5,
+          "lib/raft/untimed.ded",
+          5);
 
   private ProgramLibrary() {}
 

@@ -3,6 +3,7 @@ package dev.dedalus.plan;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,10 +28,17 @@ public record Conversion(
    * @param name its name within the component
    * @param columns for each of its columns, the index in the old rows, or -1 for its default; empty
    *     if the row of its {@code renames} statement replaces the old rows
+   * @param statement the number of the table's {@code converts} statement that computes the columns
+   *     with -1 instead
    */
-  public record Table(String name, Optional<List<Integer>> columns) {
+  public record Table(String name, Optional<List<Integer>> columns, OptionalInt statement) {
     public Table {
       columns = columns.map(List::copyOf);
+    }
+
+    /** Creates a table that no {@code converts} statement fills. */
+    public Table(String name, Optional<List<Integer>> columns) {
+      this(name, columns, OptionalInt.empty());
     }
   }
 

@@ -1,10 +1,13 @@
 package dev.dedalus.plan;
 
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.RowRules;
 import dev.dedalus.semantics.TableMigration;
+import dev.dedalus.value.DeclaredType;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -20,6 +23,7 @@ import java.util.stream.Collectors;
  * @param keep a register's clause, such as {@code max(v)}
  * @param replacesRows whether the {@code renames} statement has a row after {@code with}
  * @param isResizable whether {@code log resizable} names the relation
+ * @param service present for the table of a service, unless release 4 has recorded it
  */
 record DurableDeclaration(
     List<Column> columns,
@@ -27,15 +31,19 @@ record DurableDeclaration(
     Optional<String> keep,
     Optional<String> formerName,
     boolean replacesRows,
-    boolean isResizable) {
+    boolean isResizable,
+    Optional<ServiceTable> service) {
   private static final String DEFAULT = " default";
+  private static final String SERVICE = "; service ";
   private static final Pattern TEXT =
       Pattern.compile(
           "\\((?<columns>.*?)\\)(?: key \\((?<key>[^()]*)\\)(?: keep (?<keep>\\S+))?)?"
               + "(?: renames (?<former>\\S+)(?<row> with a row)?)?(?<resizable> resizable)?");
 
-  /** A comma between columns. Unlike one within a type, it precedes a name and a colon. */
-  private static final Pattern BETWEEN_COLUMNS = Pattern.compile(", (?=[^ ,]+: )");
+  /**
+   * A comma between columns or members. Unlike one within a tuple, it precedes a name and a colon.
+   */
+  private static final Pattern BETWEEN_COLUMNS = Pattern.compile(", (?=[^ ,{]+: )");
 
   private static final Pattern ADDRESS = Pattern.compile("\\bnode\\b");
 
@@ -56,7 +64,11 @@ record DurableDeclaration(
     }
   }
 
-  static DurableDeclaration of(Relation relation, boolean isResizable) {
+  static DurableDeclaration of(
+      Relation relation,
+      Map<String, DeclaredType> declared,
+      boolean isResizable,
+      Optional<ServiceTable> service) {
     TableMigration migration = TableMigration.of(relation);
     List<String> names = relation.columns().stream().map(Relation.Column::name).toList();
     Optional<Relation.Register> register = relation.table().flatMap(Relation.Table::register);
@@ -65,7 +77,7 @@ record DurableDeclaration(
             .map(one ->
                 new Column(
                     one.name(),
-                    one.type().toString(),
+                    declared.getOrDefault(one.name(), DeclaredType.of(one.type())).toString(),
                     migration.defaults().containsKey(one.name())))
             .toList(),
         register
@@ -74,12 +86,14 @@ record DurableDeclaration(
         register.map(one -> (one.max() ? "max(" : "min(") + names.get(one.value()) + ")"),
         migration.formerName(),
         migration.replacement().isPresent(),
-        isResizable);
+        isResizable,
+        service);
   }
 
   /** Reads the output of {@link #text}. Any other text becomes the type of a nameless column. */
   static DurableDeclaration parse(String text) {
-    Matcher parts = TEXT.matcher(text);
+    String[] halves = text.split(SERVICE, 2);
+    Matcher parts = TEXT.matcher(halves[0]);
     if (!parts.matches()) {
       return new DurableDeclaration(
           List.of(new Column("", text, false)),
@@ -87,15 +101,27 @@ record DurableDeclaration(
           Optional.empty(),
           Optional.empty(),
           false,
-          false);
+          false,
+          Optional.empty());
     }
     return new DurableDeclaration(
-        split(BETWEEN_COLUMNS, parts.group("columns")).stream().map(Column::parse).toList(),
+        parseColumns(parts.group("columns")),
         Optional.ofNullable(parts.group("key")).map(key -> split(Pattern.compile(", "), key)),
         Optional.ofNullable(parts.group("keep")),
         Optional.ofNullable(parts.group("former")),
         parts.group("row") != null,
-        parts.group("resizable") != null);
+        parts.group("resizable") != null,
+        halves.length == 1 ? Optional.empty() : ServiceTable.parse(halves[1]));
+  }
+
+  private static List<Column> parseColumns(String text) {
+    List<String> columns = new ArrayList<>();
+    int openRecords = 0;
+    for (String piece : split(BETWEEN_COLUMNS, text)) {
+      columns.add(openRecords > 0 ? columns.removeLast() + ", " + piece : piece);
+      openRecords += piece.replace("}", "").length() - piece.replace("{", "").length();
+    }
+    return columns.stream().map(Column::parse).toList();
   }
 
   private static List<String> split(Pattern separator, String text) {
@@ -110,7 +136,8 @@ record DurableDeclaration(
         + clauses()
         + formerName.map(" renames "::concat).orElse("")
         + (replacesRows ? " with a row" : "")
-        + (isResizable ? " resizable" : "");
+        + (isResizable ? " resizable" : "")
+        + service.map(table -> SERVICE + table.json()).orElse("");
   }
 
   /** Describes the columns and the key. Relations with equal shapes can hold the same rows. */
@@ -133,12 +160,16 @@ record DurableDeclaration(
   boolean isSingleRow() {
     return keep.isPresent()
         && key.orElseThrow().isEmpty()
-        && columns.stream().noneMatch(column -> column.type().contains("set<"));
+        && columns.stream().noneMatch(column -> column.type().matches(".*[<?].*"));
   }
 
-  /** Whether it has a default, a former name or a {@code log key}. */
+  /**
+   * Whether it has a default, a former name, a {@code log key}, or a type that differs from the
+   * stored one.
+   */
   boolean declaresMigration() {
     return formerName.isPresent()
+        || columns.stream().anyMatch(column -> column.type().matches(".*([{?]|list<).*"))
         || (key.isPresent() && keep.isEmpty())
         || columns.stream().anyMatch(Column::hasDefault);
   }
@@ -173,7 +204,14 @@ record DurableDeclaration(
     return names().stream().map(before.names()::indexOf).toList();
   }
 
-  private List<String> names() {
+  /** Returns the columns that the author has declared. */
+  List<Column> ownColumns() {
+    return columns.stream()
+        .filter(column -> !RowRules.ADDED_COLUMNS.contains(column.name()))
+        .toList();
+  }
+
+  List<String> names() {
     return columns.stream().map(Column::name).toList();
   }
 }

@@ -4,11 +4,15 @@ import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
+import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.semantics.TableRoles;
 import dev.dedalus.syntax.Declaration;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -38,6 +42,7 @@ public record DurableSchema(
   /** The schema of a plan's nodes. A program without write-ahead logs has no durable relations. */
   public static DurableSchema of(Placement placement) {
     CheckedProgram program = placement.program();
+    DeclaredTypes types = new DeclaredTypes(program.source().declarations());
     SortedMap<String, Integer> instances = new TreeMap<>();
     SortedMap<String, String> relations = new TreeMap<>();
     SortedSet<String> consensus = new TreeSet<>();
@@ -47,6 +52,12 @@ public record DurableSchema(
       roles.consensusState().forEach(table -> consensus.add(name(component.name(), table)));
       instances.put(component.name(), component.instances());
       if (program.durable()) {
+        Map<String, ServiceTable> ofService = ServiceTable.of(program, component);
+        Map<String, List<Declaration.Column>> columns = new HashMap<>();
+        program
+            .source()
+            .statements(component.name(), Declaration.Table.class)
+            .forEach(table -> columns.put(table.name(), table.columns()));
         KeptRelations.carried(component.rules())
             .filter(component::keeps)
             .forEach(relation ->
@@ -54,7 +65,9 @@ public record DurableSchema(
                     name(component.name(), relation),
                     DurableDeclaration.of(
                             Objects.requireNonNull(component.relations().get(relation)),
-                            resizable.contains(relation))
+                            types.structured(columns.getOrDefault(relation, List.of())),
+                            resizable.contains(relation),
+                            Optional.ofNullable(ofService.get(relation)))
                         .text()));
       }
     }

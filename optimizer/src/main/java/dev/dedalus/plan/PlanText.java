@@ -162,7 +162,11 @@ public final class PlanText {
       case Declaration.Forget forget -> mentions(part, forget.relation());
       case Declaration.Delete deletion -> mentions(part, deletion.rows().relation());
       case Declaration.TableRole ignored -> false;
-      case Declaration.TableKey _, Declaration.Rename _ -> false;
+      case Declaration.TableKey _,
+          Declaration.Rename _,
+          Declaration.Update _,
+          Declaration.Convert _ ->
+          false;
       case Declaration.PeerRecovery ignored -> true;
       case Declaration.RuleStatement ignored -> false;
       case Declaration.Channel ignored -> false;

@@ -5,6 +5,7 @@ import dev.dedalus.function.GenericFunction;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
+import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
@@ -25,11 +26,16 @@ public final class RecentFeatures {
 
   private final SortedSet<String> found = new TreeSet<>();
 
-  private RecentFeatures() {}
+  private final DeclaredTypes types;
+
+  private RecentFeatures(DeclaredTypes types) {
+    this.types = types;
+  }
 
   /** Returns the names of the features in the text of a plan, in alphabetical order. */
   public static List<String> of(CheckedProgram program) {
-    RecentFeatures features = new RecentFeatures();
+    RecentFeatures features =
+        new RecentFeatures(new DeclaredTypes(program.source().declarations()));
     program.source().declarations().forEach(features::declaration);
     program.components().forEach(features::builtIns);
     program.functions().keySet().forEach(features::function);
@@ -45,10 +51,17 @@ public final class RecentFeatures {
   private void declaration(Declaration declaration) {
     switch (declaration) {
       case Declaration.Component component -> component.body().forEach(this::declaration);
-      case Declaration.Request request ->
-          addIf(request.columns().stream().anyMatch(one -> one.range().isPresent()), "ranges");
-      case Declaration.Channel channel -> addIf(channel.mayRepeat(), "may repeat");
-      case Declaration.Reply reply -> addIf(!reply.rows().isEmpty(), "replies with rows");
+      case Declaration.Request request -> columns(request.columns());
+      case Declaration.Channel channel -> {
+        columns(channel.columns());
+        columns(channel.rows());
+        addIf(channel.mayRepeat(), "may repeat");
+      }
+      case Declaration.Reply reply -> {
+        columns(reply.columns());
+        addIf(!reply.rows().isEmpty(), "replies with rows");
+        addIf(reply.status() != Declaration.Reply.OK, "statuses of replies");
+      }
       case Declaration.Table table -> table(table);
       case Declaration.TableRole role -> found.add(role.role().keywords());
       case Declaration.TableKey _ -> found.add("log key");
@@ -66,11 +79,16 @@ public final class RecentFeatures {
 
   private void table(Declaration.Table table) {
     addIf(table.storesAnswers(), "stores answers");
-    addIf(
-        table.columns().stream().anyMatch(column -> column.defaultValue().isPresent()),
-        "column defaults");
+    columns(table.columns());
     table.init().forEach(this::terms);
     table.until().ifPresent(this::item);
+  }
+
+  private void columns(List<Declaration.Column> columns) {
+    addIf(columns.stream().anyMatch(column -> column.range().isPresent()), "ranges");
+    addIf(
+        columns.stream().anyMatch(column -> column.defaultValue().isPresent()), "column defaults");
+    addIf(!types.structured(columns).isEmpty(), "records, lists and optional values");
   }
 
   private void item(BodyItem item) {
@@ -83,7 +101,9 @@ public final class RecentFeatures {
       if (term instanceof Term.Call call) {
         function(call.function());
       }
-      addIf(term instanceof Term.Constant(Value.SetValue _, _), "empty sets");
+      if (term instanceof Term.Constant(Value.SetValue set, _)) {
+        found.add(set.elements().isEmpty() ? "empty sets" : "set literals");
+      }
     }
   }
 

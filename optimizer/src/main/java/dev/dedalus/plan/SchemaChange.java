@@ -15,7 +15,8 @@ import java.util.stream.Collectors;
 /**
  * The effect on the durable state of nodes when they switch to another version of their program. A
  * relation retains its rows if its declaration differs at most in a declared rename and in new
- * columns with defaults. A new relation starts with its {@code init} rows.
+ * columns with defaults, or if a {@code converts} statement applies. A new relation starts with its
+ * {@code init} rows.
  *
  * @param obstacles one sentence for each reason that makes the switch impossible
  * @param losses a description of each relation whose rows would be lost, by its old name
@@ -23,6 +24,7 @@ import java.util.stream.Collectors;
  * @param consensus the tables of either version without whose rows the protocol is unsafe
  * @param resize a change of the numbers of logical nodes, which only a live migration can make
  * @param conversion what the new nodes do with the rows, provided that the losses are accepted
+ * @param warnings the effects that an author may not expect
  */
 public record SchemaChange(
     List<String> obstacles,
@@ -30,11 +32,18 @@ public record SchemaChange(
     Map<String, String> remedies,
     Set<String> consensus,
     Optional<PaxosResize> resize,
-    Conversion conversion) {
+    Conversion conversion,
+    List<String> warnings) {
   /** The change between equal schemas without consensus tables. */
   public static final SchemaChange NONE =
       new SchemaChange(
-          List.of(), new TreeMap<>(), Map.of(), Set.of(), Optional.empty(), Conversion.NONE);
+          List.of(),
+          new TreeMap<>(),
+          Map.of(),
+          Set.of(),
+          Optional.empty(),
+          Conversion.NONE,
+          List.of());
 
   public SchemaChange {
     obstacles = List.copyOf(obstacles);
@@ -76,7 +85,13 @@ public record SchemaChange(
     }
     Conversion conversion = new Conversion(lost, relations.tables(), cloned);
     return new SchemaChange(
-        obstacles, relations.losses(), relations.remedies(), consensus, resize, conversion);
+        obstacles,
+        relations.losses(),
+        relations.remedies(),
+        consensus,
+        resize,
+        conversion,
+        relations.warnings());
   }
 
   private static List<String> changedCounts(DurableSchema before, DurableSchema after) {
@@ -144,10 +159,11 @@ public record SchemaChange(
         : Optional.of(
             "the rows of "
                 + String.join("; ", lost.values())
-                + " would be lost; spec.plan.discard: ["
+                + " would be lost"
+                + remedies(lost.keySet())
+                + "; spec.plan.discard: ["
                 + String.join(", ", lost.keySet())
-                + "] allows the loss"
-                + remedies(lost.keySet()));
+                + "] allows the loss");
   }
 
   /** Returns the remedies for some losses, each after a semicolon. */

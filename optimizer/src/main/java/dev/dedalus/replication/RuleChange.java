@@ -56,7 +56,7 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
   }
 
   /** Returns the columns of {@code expires at}, which a plan has only in their expanded form. */
-  private static SortedSet<String> deadlines(CheckedProgram program) {
+  public static SortedSet<String> deadlines(CheckedProgram program) {
     SortedSet<String> columns = new TreeSet<>();
     for (Component component : program.components()) {
       List<BodyItem.Literal> tables =

@@ -29,6 +29,16 @@ public final class GeneratedNames {
 
   private GeneratedNames() {}
 
+  /** Returns the variable that stands for a member of a record. */
+  public static String member(String record, String member) {
+    return record + "::dot::" + member;
+  }
+
+  /** Returns a printed term or item with its members as the author wrote them. */
+  public static String withMembers(String printed) {
+    return printed.replace(member("", ""), ".");
+  }
+
   /** The relation that a name stands for, as the program writes it. */
   public static String shown(String name) {
     int mark = name.indexOf(MARK);

@@ -8,7 +8,6 @@ import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -22,13 +21,26 @@ import java.util.function.Predicate;
 public final class ImplicitFunctions {
   /** Their names, without the qualifier. */
   public static final List<String> NAMES =
-      List.of("concat", "contains", "length", "prefix_end", "size", "starts_with");
+      List.of(
+          "concat",
+          "contains",
+          "index_of",
+          "length",
+          "lower",
+          "prefix_end",
+          "size",
+          "starts_with",
+          "substring",
+          "to_int",
+          "to_string",
+          "trim",
+          "upper");
 
   private ImplicitFunctions() {}
 
   /** Whether a name, with or without {@code self::}, is that of such a function. */
   public static boolean isName(String name) {
-    return NAMES.contains(unqualified(name));
+    return NAMES.contains(unqualified(name)) || FunctionRegistry.INTERNAL.contains(name);
   }
 
   /**
@@ -37,7 +49,8 @@ public final class ImplicitFunctions {
    */
   public static Function declaration(String name) {
     ProgramFunction function = FunctionRegistry.INSTALLED.find(qualified(name)).orElseThrow();
-    List<Type> arguments = Collections.nCopies(function.arguments().size(), Type.Basic.STRING);
+    List<Type> arguments =
+        function.arguments().stream().map(type -> type.orElse(Type.Basic.STRING)).toList();
     return new Function(qualified(name), arguments, function.results());
   }
 

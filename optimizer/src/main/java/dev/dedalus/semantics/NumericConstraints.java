@@ -181,6 +181,7 @@ final class NumericConstraints {
       case Term.Call ignored -> Optional.empty();
       case Term.Aggregate ignored -> Optional.empty();
       case Term.Wildcard ignored -> Optional.empty();
+      case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
 

@@ -69,6 +69,8 @@ public final class RejectReply {
   public enum Kind {
     /** The request's fields are not acceptable. The request has no effect. */
     INVALID("invalid"),
+    /** The request conflicts with the stored data, and has no effect. */
+    CONSTRAINT("constraint"),
     /** The session and the id belong to a different request. This request has no effect. */
     KEY_REUSED("key-reused"),
     /** The program could not complete the request, which may have had an effect. */

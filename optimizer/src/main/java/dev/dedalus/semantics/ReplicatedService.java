@@ -1,6 +1,7 @@
 package dev.dedalus.semantics;
 
 import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
@@ -11,10 +12,11 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * A {@code replicated} component as its author wrote it: a service on one node that takes one
- * request in each tick (docs/write/replicated.md).
+ * A {@code service} or a {@code replicated} component as its author wrote it: a service on one node
+ * that takes one request in each tick (docs/write/replicated.md).
  *
- * @param source the program with its tests, and with the statements of its included files
+ * @param written the program with its tests, and with the statements of its included files
+ * @param source the same with its notation lowered
  * @param typed the same program as an ordinary one with a single node, without tests. It supplies
  *     the types of all relations, the facts and the functions, and does not have the service's
  *     meaning.
@@ -23,8 +25,10 @@ import java.util.Set;
  *     relations are views, which depend only on tables and facts.
  */
 public record ReplicatedService(
+    ParsedProgram written,
     ParsedProgram source,
     CheckedProgram typed,
+    RowRules rowRules,
     List<Table> tables,
     List<ServiceRule> rules,
     List<ServiceRequest> requests,
@@ -75,6 +79,11 @@ public record ReplicatedService(
       key = List.copyOf(key);
       init = List.copyOf(init);
     }
+
+    /** Whether two writes can have the same key, with no rule for which of them wins. */
+    public boolean canConflict() {
+      return register.isEmpty() && key.size() < columns.size();
+    }
   }
 
   /** What a rule does with its head. */
@@ -116,7 +125,11 @@ public record ReplicatedService(
    * @param caused the rules that can fire for this request, without those of views
    */
   public record ServiceRequest(
-      String name, List<String> replies, OptionalInt shardKey, List<ServiceRule> caused) {
+      String name,
+      List<String> replies,
+      Optional<String> otherwise,
+      OptionalInt shardKey,
+      List<ServiceRule> caused) {
 
     public ServiceRequest {
       replies = List.copyOf(replies);
@@ -137,6 +150,41 @@ public record ReplicatedService(
     public boolean reads(String relation) {
       return caused.stream().anyMatch(rule -> rule.reads(relation));
     }
+  }
+
+  /**
+   * A rule as the author wrote it.
+   *
+   * @param number its place among the rules of the component, from 1
+   */
+  public record Origin(int number, String head, Declaration statement) {}
+
+  /** Whether it has the form {@code service}, in which a request is a transaction. */
+  public boolean isStrict() {
+    return declaration().form() == Declaration.Form.SERVICE;
+  }
+
+  private Declaration.Component declaration() {
+    return written.declarations(Declaration.Component.class).getFirst();
+  }
+
+  /** Returns the author's rule from which the rule at a position was made. */
+  public Optional<Origin> origin(Span position) {
+    int number = 0;
+    for (Declaration statement : declaration().body()) {
+      String head =
+          switch (statement) {
+            case Declaration.RuleStatement(Rule rule) -> rule.head().relation();
+            case Declaration.Update(Rule rule) -> rule.head().relation();
+            case Declaration.Delete deletion -> deletion.rows().relation();
+            default -> "";
+          };
+      number += head.isEmpty() ? 0 : 1;
+      if (!head.isEmpty() && statement.span().hasSameStart(position)) {
+        return Optional.of(new Origin(number, head, statement));
+      }
+    }
+    return Optional.empty();
   }
 
   /** Returns the component, with the types of its relations. */

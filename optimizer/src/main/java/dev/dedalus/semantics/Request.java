@@ -3,6 +3,7 @@ package dev.dedalus.semantics;
 import dev.dedalus.value.Value;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -17,6 +18,7 @@ import java.util.TreeMap;
  * @param replies relations of which the first with the request's id answers it; empty: not answered
  * @param exemptFromQuota whether routers admit it while a node's storage quota is exceeded
  * @param ranges the declared ranges by column name; routers reject a value outside its range
+ * @param defaults the values of the fields that a client may omit
  */
 public record Request(
     String relation,
@@ -24,12 +26,14 @@ public record Request(
     Target target,
     List<String> replies,
     boolean exemptFromQuota,
-    SortedMap<String, IntRange> ranges) {
+    SortedMap<String, IntRange> ranges,
+    Map<String, Value> defaults) {
   /** The declared columns that clients and routers fill in. They never identify data. */
   public static final Set<String> AUTOMATIC_COLUMNS = Set.of("id", "low");
 
   public Request {
     replies = List.copyOf(replies);
+    defaults = Collections.unmodifiableMap(new TreeMap<>(defaults));
     ranges = Collections.unmodifiableSortedMap(new TreeMap<>(ranges));
   }
 
@@ -40,7 +44,7 @@ public record Request(
       Target target,
       List<String> replies,
       boolean exemptFromQuota) {
-    this(relation, component, target, replies, exemptFromQuota, new TreeMap<>());
+    this(relation, component, target, replies, exemptFromQuota, new TreeMap<>(), Map.of());
   }
 
   /** Creates a request without ranges that is subject to the storage quota. */

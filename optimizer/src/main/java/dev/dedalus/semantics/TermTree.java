@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SequencedMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Terms as trees: what they are made of, and the same tree with other leaves. */
 public final class TermTree {
@@ -23,6 +24,7 @@ public final class TermTree {
       case Term.Arithmetic arithmetic -> List.of(arithmetic.left(), arithmetic.right());
       case Term.Extremum extremum -> List.of(extremum.left(), extremum.right());
       case Term.Call call -> call.arguments();
+      case Term.Sugar sugar -> sugar.operands();
       case Term.Aggregate aggregate -> {
         List<Term> children = new ArrayList<>(aggregate.arguments());
         children.addAll(aggregate.keys());
@@ -86,6 +88,7 @@ public final class TermTree {
           Term.Constant _,
           Term.Wildcard _,
           Term.Tuple _,
+          Term.Sugar _,
           Term.Aggregate _ ->
           false;
     };
@@ -129,6 +132,16 @@ public final class TermTree {
     return terms;
   }
 
+  /** The outermost terms of some items. */
+  public static List<Term> of(List<BodyItem> body) {
+    return body.stream().flatMap(item -> of(item).stream()).toList();
+  }
+
+  /** The outermost terms of a rule, those of its body first. */
+  public static List<Term> of(Rule rule) {
+    return Stream.concat(of(rule.body()).stream(), of(rule.head()).stream()).toList();
+  }
+
   /** The same rule with other leaves (variables, constants, wildcards). */
   public static Rule map(Rule rule, UnaryOperator<Term> leaf) {
     return replace(rule, term -> map(term, leaf));
@@ -148,7 +161,12 @@ public final class TermTree {
   public static Term map(Term term, UnaryOperator<Term> leaf) {
     return switch (term) {
       case Term.Variable _, Term.Named _, Term.Wildcard _, Term.Constant _ -> leaf.apply(term);
-      case Term.Tuple _, Term.Arithmetic _, Term.Extremum _, Term.Call _, Term.Aggregate _ ->
+      case Term.Tuple _,
+          Term.Arithmetic _,
+          Term.Extremum _,
+          Term.Call _,
+          Term.Aggregate _,
+          Term.Sugar _ ->
           replaceChildren(term, child -> map(child, leaf));
     };
   }
@@ -199,6 +217,8 @@ public final class TermTree {
           new Term.Extremum(max, by.apply(left), by.apply(right), span);
       case Term.Call(var function, var arguments, var span) ->
           new Term.Call(function, replace(arguments, by), span);
+      case Term.Sugar(var kind, var names, var operands, var span) ->
+          new Term.Sugar(kind, names, replace(operands, by), span);
       case Term.Aggregate(var kind, var arguments, var keys, var span) ->
           new Term.Aggregate(kind, replace(arguments, by), replace(keys, by), span);
       case Term.Variable _, Term.Named _, Term.Wildcard _, Term.Constant _ -> term;

@@ -29,6 +29,21 @@ public sealed interface BodyItem {
       arguments = List.copyOf(arguments);
       rows = List.copyOf(rows);
     }
+
+    /** Returns a positive literal without rows. */
+    public static Literal of(String relation, List<Term> arguments, Span span) {
+      return new Literal(false, false, relation, arguments, List.of(), span);
+    }
+
+    /** Returns this literal with other terms. */
+    public Literal with(List<Term> columns, List<Term> afterBar) {
+      return new Literal(negated, fresh, relation, columns, afterBar, span);
+    }
+
+    /** Returns this literal after {@code !}. */
+    public Literal negation() {
+      return new Literal(true, fresh, relation, arguments, rows, span);
+    }
   }
 
   /** {@code left < right} and the like. */

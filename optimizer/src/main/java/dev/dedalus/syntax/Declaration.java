@@ -8,11 +8,20 @@ public sealed interface Declaration {
   /** Where it stands. */
   Span span();
 
+  /** Whether it counts towards {@link Limits#RULES}. */
+  default boolean countsAsRule() {
+    return this instanceof RuleStatement
+        || this instanceof Forget
+        || this instanceof Delete
+        || this instanceof Update
+        || this instanceof Convert;
+  }
+
   /**
    * A named, typed column: {@code id: int}.
    *
-   * @param defaultValue of a table's column, as in {@code version: int = 0}: the value for rows
-   *     that were stored before the table had the column
+   * @param defaultValue as in {@code version: int = 0}: the value where a head or a client omits
+   *     the column, and for rows that were stored before their table had it
    * @param range of a request's column, as in {@code seconds: int in 1..60}
    */
   record Column(
@@ -85,19 +94,41 @@ public sealed interface Declaration {
     }
   }
 
-  /** {@code request get(id: int, k: int) sharded by k to any store -> found exempt from quota;}. */
+  /**
+   * {@code request get(id: int, k: int) sharded by k to any store -> found exempt from quota;}.
+   *
+   * @param otherwise the one among the replies that a service gives if no rule replies
+   */
   record Request(
       String name,
       List<Column> columns,
       Optional<ColumnName> shardedBy,
       Optional<Target> target,
       List<String> replies,
+      Optional<String> otherwise,
       boolean exemptFromQuota,
       Span span)
       implements Declaration {
     public Request {
       columns = List.copyOf(columns);
       replies = List.copyOf(replies);
+    }
+
+    /** Creates a request without {@code otherwise}. */
+    public Request(
+        String name,
+        List<Column> columns,
+        Optional<ColumnName> shardedBy,
+        Optional<Target> target,
+        List<String> replies,
+        boolean exemptFromQuota,
+        Span span) {
+      this(name, columns, shardedBy, target, replies, Optional.empty(), exemptFromQuota, span);
+    }
+
+    /** Returns this request with other columns. */
+    public Request withColumns(List<Column> other) {
+      return new Request(name, other, shardedBy, target, replies, otherwise, exemptFromQuota, span);
     }
   }
 
@@ -112,10 +143,18 @@ public sealed interface Declaration {
    * @param rows the columns after {@code |}; empty if there are none
    */
   record Reply(
-      String name, List<Column> columns, List<Column> rows, List<ColumnName> perShard, Span span)
+      String name,
+      List<Column> columns,
+      List<Column> rows,
+      List<ColumnName> perShard,
+      int status,
+      Span span)
       implements Declaration {
     /** The name of the column that holds the rows. */
     public static final String ROWS = "rows";
+
+    /** The HTTP status of a reply that declares none. */
+    public static final int OK = 200;
 
     public Reply {
       perShard = List.copyOf(perShard);
@@ -125,7 +164,7 @@ public sealed interface Declaration {
 
     /** Creates a reply without rows. */
     public Reply(String name, List<Column> columns, List<ColumnName> perShard, Span span) {
-      this(name, columns, List.of(), perShard, span);
+      this(name, columns, List.of(), perShard, OK, span);
     }
 
     /** Returns the columns before {@code |}. */
@@ -152,12 +191,14 @@ public sealed interface Declaration {
       Optional<ColumnName> shardedBy,
       boolean storesAnswers,
       Optional<ColumnName> expiresAt,
+      List<Check> checks,
       Span span)
       implements Declaration {
     public Table {
       columns = List.copyOf(columns);
       init = List.copyOf(init);
       key = key.map(List::copyOf);
+      checks = List.copyOf(checks);
     }
 
     /** Creates a table that stores no answers, and whose rows do not expire. */
@@ -170,7 +211,33 @@ public sealed interface Declaration {
         Optional<Keep> keep,
         Optional<ColumnName> shardedBy,
         Span span) {
-      this(name, columns, until, init, key, keep, shardedBy, false, Optional.empty(), span);
+      this(
+          name,
+          columns,
+          until,
+          init,
+          key,
+          keep,
+          shardedBy,
+          false,
+          Optional.empty(),
+          List.of(),
+          span);
+    }
+
+    /** Returns this table with other {@code check} clauses. */
+    public Table withChecks(List<Check> other) {
+      return new Table(
+          name, columns, until, init, key, keep, shardedBy, storesAnswers, expiresAt, other, span);
+    }
+  }
+
+  /**
+   * {@code check cents >= 0}: a condition on each row of a table, whose columns are its variables.
+   */
+  record Check(List<BodyItem> condition, Span span) {
+    public Check {
+      condition = List.copyOf(condition);
     }
   }
 
@@ -219,6 +286,32 @@ public sealed interface Declaration {
 
     public Delete {
       body = List.copyOf(body);
+    }
+  }
+
+  /** {@code update accounts{account, cents: 0} :+ close{account}.}, in a service. */
+  record Update(Rule rule) implements Declaration {
+    @Override
+    public Span span() {
+      return rule.span();
+    }
+  }
+
+  /**
+   * {@code converts people(user: int, mail: string) to people{user, email: lower(mail)};}.
+   *
+   * @param columns those of the stored table
+   * @param rule computes the new row from variables with the names of these columns. Its body can
+   *     be empty.
+   */
+  record Convert(String former, List<Column> columns, Rule rule) implements Declaration {
+    public Convert {
+      columns = List.copyOf(columns);
+    }
+
+    @Override
+    public Span span() {
+      return rule.span();
     }
   }
 
@@ -320,7 +413,6 @@ public sealed interface Declaration {
    * {@code component proposer[f + 1] survives f keeps mine ready joined { .. }}.
    *
    * @param instances absent: one
-   * @param replicated whether the body describes one node, which the compiler replicates
    * @param survives absent: 0
    * @param keeps absent: everything; an empty list: {@code keeps nothing}
    * @param ready absent: a node is ready once it runs
@@ -329,7 +421,7 @@ public sealed interface Declaration {
   record Component(
       String name,
       Optional<Term> instances,
-      boolean replicated,
+      Form form,
       Optional<Term> survives,
       Optional<List<String>> keeps,
       Optional<Readiness> ready,
@@ -351,7 +443,12 @@ public sealed interface Declaration {
         List<Declaration> body,
         Span nameSpan,
         Span span) {
-      this(name, instances, false, survives, keeps, ready, body, nameSpan, span);
+      this(name, instances, Form.PROTOCOL, survives, keeps, ready, body, nameSpan, span);
+    }
+
+    /** Whether the body describes one node, which the compiler replicates. */
+    public boolean replicated() {
+      return form != Form.PROTOCOL;
     }
 
     /** Returns the statements of one kind, in order. */
@@ -361,11 +458,20 @@ public sealed interface Declaration {
 
     /** Returns this component with other statements. */
     public Component withBody(List<Declaration> other) {
-      return new Component(
-          name, instances, replicated, survives, keeps, ready, other, nameSpan, span);
+      return new Component(name, instances, form, survives, keeps, ready, other, nameSpan, span);
     }
   }
 
   /** {@code ready joined}: a node may count as one that serves once this relation has held. */
   record Readiness(String relation, Span span) {}
+
+  /**
+   * The keywords of a component: {@code component}, the same with {@code replicated}, or {@code
+   * service}.
+   */
+  enum Form {
+    PROTOCOL,
+    REPLICATED,
+    SERVICE
+  }
 }

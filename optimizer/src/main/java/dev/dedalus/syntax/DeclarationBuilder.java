@@ -6,11 +6,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.antlr.v4.runtime.RuleContext;
 import org.jspecify.annotations.Nullable;
 
 /** Statements other than rules, from what the grammar read. */
 final class DeclarationBuilder {
+  /** The statuses after which HTTP clients and proxies repeat a request, or which need a header. */
+  private static final Set<String> RESERVED_STATUSES =
+      Set.of("401", "405", "407", "408", "417", "421", "425", "426", "429");
+
   private final SyntaxErrors errors;
   private final Spans spans;
   private final TermBuilder terms;
@@ -51,6 +56,12 @@ final class DeclarationBuilder {
               rules.literal(false, false, deletion.atom(), spans.of(deletion.atom())),
               rules.body(deletion.body()),
               spans.of(deletion));
+      case DedalusParser.UpdateContext update -> new Declaration.Update(rules.update(update));
+      case DedalusParser.ConversionContext conversion ->
+          new Declaration.Convert(
+              conversion.relation().getText(),
+              columns(conversion.relation(), conversion.columns()),
+              rules.conversion(conversion));
       case DedalusParser.IncludeContext include -> include(include);
       case DedalusParser.TableRoleContext tables ->
           new Declaration.TableRole(
@@ -83,7 +94,9 @@ final class DeclarationBuilder {
     return new Declaration.Component(
         head.role.getText(),
         Optional.ofNullable(head.instances).map(terms::term),
-        head.REPLICATED() != null,
+        head.SERVICE() != null
+            ? Declaration.Form.SERVICE
+            : head.REPLICATED() != null ? Declaration.Form.REPLICATED : Declaration.Form.PROTOCOL,
         Optional.ofNullable(head.survives).map(terms::term),
         Optional.ofNullable(head.relations()).map(DeclarationBuilder::kept),
         Optional.ofNullable(head.ready)
@@ -176,7 +189,37 @@ final class DeclarationBuilder {
           new Declaration.Column(Declaration.Reply.ROWS, new TypeName.SetOf(row, span), span));
     }
     List<Declaration.ColumnName> perShard = reply.name().stream().map(this::columnName).toList();
-    return new Declaration.Reply(name, columns, rows, perShard, spans.of(reply));
+    return new Declaration.Reply(name, columns, rows, perShard, status(reply), spans.of(reply));
+  }
+
+  private int status(DedalusParser.ReplyContext reply) {
+    if (reply.INTEGER() == null) {
+      return Declaration.Reply.OK;
+    }
+    String status = reply.INTEGER().getText();
+    if (status.matches("20[01]|4[0-9][0-9]") && !RESERVED_STATUSES.contains(status)) {
+      return Integer.parseInt(status);
+    }
+    errors.add(
+        DiagnosticCode.OUT_OF_RANGE,
+        spans.of(reply.INTEGER().getSymbol()),
+        "a reply cannot have this status",
+        "use 200, 201, or a final error such as 400, 403, 404 or 409; other statuses tell clients to retry,"
+            + " leave the outcome open, or allow no body");
+    return Declaration.Reply.OK;
+  }
+
+  private Optional<String> otherwise(DedalusParser.RequestContext request) {
+    List<DedalusParser.AnswerContext> marked =
+        request.answer().stream().filter(answer -> answer.OTHERWISE() != null).toList();
+    if (marked.size() > 1) {
+      errors.add(
+          DiagnosticCode.SYNTAX,
+          spans.of(marked.get(1)),
+          "the request has more than one `otherwise`",
+          "send the other replies from rules");
+    }
+    return marked.stream().findFirst().map(answer -> answer.relation().getText());
   }
 
   private Declaration request(DedalusParser.RequestContext request) {
@@ -188,7 +231,8 @@ final class DeclarationBuilder {
             .map(target ->
                 new Declaration.Target(
                     target.ALL() != null, target.relation().getText(), spans.of(target))),
-        request.relations() == null ? List.of() : names(request.relations()),
+        request.answer().stream().map(answer -> answer.relation().getText()).toList(),
+        otherwise(request),
         request.EXEMPT_FROM_QUOTA() != null,
         spans.of(request));
   }
@@ -228,11 +272,13 @@ final class DeclarationBuilder {
   }
 
   private Declaration.Column column(DedalusParser.ColumnContext column, RuleContext declaration) {
-    if (column.value != null && !(declaration instanceof DedalusParser.TableContext)) {
+    if (column.value != null
+        && !(declaration instanceof DedalusParser.TableContext
+            || declaration instanceof DedalusParser.RequestContext)) {
       errors.add(
           DiagnosticCode.SYNTAX,
           spans.of(column.value),
-          "only a column of a table can have a default",
+          "only a column of a table or a request can have a default",
           "remove the `=` and the value");
     }
     if (column.low != null && !(declaration instanceof DedalusParser.RequestContext)) {

@@ -3,6 +3,7 @@ package dev.dedalus.syntax;
 import dev.dedalus.value.StringLiteral;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Statements as text, each ended by {@code ;} or, where it reads like a sentence, by a dot. */
 final class DeclarationPrinter {
@@ -47,6 +48,9 @@ final class DeclarationPrinter {
         RulePrinter.print(body, out);
         out.append('.');
       }
+      case Declaration.Update(Rule rule) ->
+          out.append("update ").append(Printer.print(rule)).append('.');
+      case Declaration.Convert conversion -> conversion(conversion);
       case Declaration.Include include -> include(include);
       case Declaration.TableRole(var role, var tables, _) ->
           out.append(role.keywords()).append(' ').append(String.join(", ", tables)).append(';');
@@ -68,6 +72,15 @@ final class DeclarationPrinter {
     TermPrinter.columns(columns, List.of(), out);
   }
 
+  private void conversion(Declaration.Convert conversion) {
+    out.append("converts ").append(conversion.former());
+    columns(conversion.columns(), List.of());
+    Rule rule = conversion.rule();
+    out.append(" to ")
+        .append(rule.body().isEmpty() ? Printer.print(rule.head()) : Printer.print(rule))
+        .append(';');
+  }
+
   private void channel(Declaration.Channel channel) {
     out.append("channel ").append(channel.name());
     columns(channel.columns(), channel.rows());
@@ -81,7 +94,8 @@ final class DeclarationPrinter {
       List<String> names = reply.perShard().stream().map(Declaration.ColumnName::name).toList();
       out.append(" per shard (").append(String.join(", ", names)).append(')');
     }
-    out.append(';');
+    out.append(reply.status() == Declaration.Reply.OK ? "" : " status " + reply.status())
+        .append(';');
   }
 
   private void shardKey(Declaration.ColumnName key) {
@@ -143,6 +157,12 @@ final class DeclarationPrinter {
         type(set.element());
         out.append('>');
       }
+      case TypeName.ListOf list ->
+          out.append("list<").append(Printer.print(list.element())).append('>');
+      case TypeName.OptionalOf optional ->
+          out.append(Printer.print(optional.element())).append('?');
+      case TypeName.RecordOf record ->
+          out.append('{').append(Printer.print(record.members())).append('}');
       case TypeName.Tuple tuple -> {
         out.append('(');
         for (int i = 0; i < tuple.elements().size(); i++) {
@@ -171,7 +191,11 @@ final class DeclarationPrinter {
         .ifPresent(target ->
             out.append(target.all() ? " to all " : " to any ").append(target.component()));
     if (!request.replies().isEmpty()) {
-      out.append(" -> ").append(String.join(", ", request.replies()));
+      out.append(
+          request.replies().stream()
+              .map(reply ->
+                  request.otherwise().equals(Optional.of(reply)) ? "otherwise " + reply : reply)
+              .collect(Collectors.joining(", ", " -> ", "")));
     }
     out.append(request.exemptFromQuota() ? " exempt from quota;" : ";");
   }
@@ -196,6 +220,7 @@ final class DeclarationPrinter {
             out.append(keep.max() ? " keep max(" : " keep min(").append(keep.column()).append(')'));
     table.expiresAt().ifPresent(column -> out.append(" expires at ").append(column.name()));
     table.shardedBy().ifPresent(this::shardKey);
+    table.checks().forEach(check -> RulePrinter.print(check.condition(), out.append(" check ")));
     out.append(table.storesAnswers() ? " stores answers;" : ";");
   }
 
@@ -215,7 +240,8 @@ final class DeclarationPrinter {
   }
 
   private void component(Declaration.Component component, String indentation) {
-    out.append("component ").append(component.name());
+    out.append(component.form() == Declaration.Form.SERVICE ? "service " : "component ")
+        .append(component.name());
     component
         .instances()
         .ifPresent(instances -> {
@@ -223,7 +249,7 @@ final class DeclarationPrinter {
           TermPrinter.print(instances, out);
           out.append(']');
         });
-    out.append(component.replicated() ? " replicated" : "");
+    out.append(component.form() == Declaration.Form.REPLICATED ? " replicated" : "");
     component
         .survives()
         .ifPresent(survives -> {

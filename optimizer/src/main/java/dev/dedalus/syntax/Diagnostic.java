@@ -17,6 +17,11 @@ public record Diagnostic(
     related = List.copyOf(related);
   }
 
+  /** Creates a diagnostic without other places. */
+  public Diagnostic(DiagnosticCode code, Span span, String message, String help) {
+    this(code, span, message, Optional.of(help), List.of());
+  }
+
   /** Another place that matters. */
   public record Related(Span span, String message) {}
 

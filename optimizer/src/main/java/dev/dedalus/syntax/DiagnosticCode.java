@@ -21,6 +21,7 @@ public enum DiagnosticCode {
   ARITY("DED-0108", Severity.ERROR, "wrong number of columns"),
   UNKNOWN_FILE("DED-0109", Severity.ERROR, "included file not found"),
 
+  UNKNOWN_COLUMN("DED-0110", Severity.ERROR, "unknown or missing column or member"),
   MISSING_PARAMETER("DED-0201", Severity.ERROR, "missing parameter value"),
   OUT_OF_RANGE("DED-0202", Severity.ERROR, "value out of range"),
   NOT_CONSTANT("DED-0203", Severity.ERROR, "expression is not constant"),
@@ -36,6 +37,7 @@ public enum DiagnosticCode {
   MISPLACED_WILDCARD("DED-0402", Severity.ERROR, "wildcard where a value is required"),
   MISPLACED_AGGREGATE("DED-0403", Severity.ERROR, "misplaced aggregate"),
 
+  COLLAPSED_VALUES("DED-0404", Severity.ERROR, "equal values count once in a service"),
   UNSTRATIFIABLE("DED-0501", Severity.ERROR, "cycle through negation or aggregation"),
   ENDLESS_CHANGE("DED-0502", Severity.ERROR, "non-terminating change across ticks"),
 
@@ -65,7 +67,7 @@ public enum DiagnosticCode {
   NOT_REPLICABLE("DED-0623", Severity.ERROR, "not allowed in a replicated component"),
   ONLY_REPLICATED("DED-0624", Severity.ERROR, "only allowed in a replicated component"),
   REQUEST_RANGE("DED-0625", Severity.ERROR, "invalid range of a request's column"),
-  TABLE_MIGRATION("DED-0627", Severity.ERROR, "invalid rename or default"),
+  TABLE_MIGRATION("DED-0627", Severity.ERROR, "invalid rename, conversion or default"),
   KEYS_SHARE_STATE("DED-0628", Severity.ERROR, "keys of a replicated component share state"),
   TEST_OUTCOME("DED-1101", Severity.ERROR, "test cannot fail"),
   FAULT_ORDER("DED-1102", Severity.ERROR, "fault events out of order"),
@@ -83,7 +85,10 @@ public enum DiagnosticCode {
   NOT_KEPT("DED-0909", Severity.WARNING, "keeps list omits consensus state"),
   ARGUMENT_TYPE("DED-0910", Severity.WARNING, "function argument of the wrong type"),
   QUADRATIC_JOIN("DED-0911", Severity.WARNING, "quadratic join"),
-  UNBOUNDED_RANGE("DED-0912", Severity.WARNING, "range of unbounded size");
+  UNBOUNDED_RANGE("DED-0912", Severity.WARNING, "range of unbounded size"),
+  SINGLE_USE("DED-0913", Severity.WARNING, "variable occurs only in a negation"),
+  DISTINCT_VALUES("DED-0914", Severity.WARNING, "equal values count once"),
+  PARTIAL_COMMIT("DED-0915", Severity.WARNING, "request can commit a wrong result");
 
   private final String code;
   private final Severity severity;

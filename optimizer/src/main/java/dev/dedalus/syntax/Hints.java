@@ -36,6 +36,12 @@ final class Hints {
     int found = type(place.found());
     int last = place.found() > place.start() ? type(place.found() - 1) : Token.EOF;
     boolean stop = found == DedalusLexer.DOT || found == DedalusLexer.SEMICOLON;
+    String first = tokens.get(place.start()).getText();
+    if (place.open() && (first.equals("or") || first.equals("and"))) {
+      return first.equals("or")
+          ? "there is no `or`; write two rules with the same head, one for each alternative"
+          : "separate the conditions of a rule with `,`";
+    }
     if (place.open() && (stop || found == DedalusLexer.COMMA)) {
       return "the previous statement has no closing `.`; if this line continues it, add a `,` between them";
     }
@@ -62,6 +68,9 @@ final class Hints {
                 || type(at - 2) == DedalusLexer.NOTIN);
     if (negated || (type(at - 1) == DedalusLexer.NEGATION && !TokenText.isName(found))) {
       return "only relations can be negated; use the opposite comparison: `x <= 3`, `x != 3`";
+    }
+    if (found == DedalusLexer.COLON && type(at - 2) == DedalusLexer.LEFT_PARENTHESIS) {
+      return "names go into braces: `{a: int, b: int}` is a record type, and `t{a: x}` names a column";
     }
     if (found == DedalusLexer.BINDS && type(at - 1) == DedalusLexer.BINDS) {
       return "write `==` without a space";

@@ -25,6 +25,9 @@ final class Recovery {
           DedalusLexer.TIMER,
           DedalusLexer.FORGET,
           DedalusLexer.DELETE,
+          DedalusLexer.UPDATE,
+          DedalusLexer.CONVERTS,
+          DedalusLexer.SERVICE,
           DedalusLexer.INCLUDE,
           DedalusLexer.RECOVERS,
           DedalusLexer.DURABLE,
@@ -44,13 +47,21 @@ final class Recovery {
     return STARTERS.contains(type(index)) && !followsName(type(index + 1));
   }
 
+  /** Whether a component or a service begins at a token. */
+  boolean isComponent(int index) {
+    return isDeclaration(index)
+        && (type(index) == DedalusLexer.COMPONENT || type(index) == DedalusLexer.SERVICE);
+  }
+
   /**
    * Returns the first word of a statement in a test, after its time. If that word names a client, a
    * request or a relation, the result is {@code IDENTIFIER} even for a keyword.
    */
   int scriptKeyword(int index) {
     int next = behindWord(index);
-    return followsName(next) || next == DedalusLexer.COLON
+    boolean isModel =
+        type(word(index)) == DedalusLexer.LINEARIZABLE && next == DedalusLexer.LEFT_BRACE;
+    return (followsName(next) && !isModel) || next == DedalusLexer.COLON
         ? DedalusLexer.IDENTIFIER
         : type(word(index));
   }
@@ -81,28 +92,28 @@ final class Recovery {
    */
   void skip(int start, boolean component) {
     int parentheses = 0;
+    int braces = 0;
     for (int i = start; i < tokens.index(); i++) {
       parentheses += nesting(type(i));
+      braces += braces(type(i));
     }
+    boolean hasBlock = type(start) == DedalusLexer.TEST || type(start) == DedalusLexer.LINEARIZABLE;
     while (true) {
       int at = tokens.index();
       int type = type(at);
       if (type == Token.EOF
-          || type == DedalusLexer.RIGHT_BRACE
+          || (type == DedalusLexer.RIGHT_BRACE && braces <= 0)
           || (type == DedalusLexer.LEFT_BRACE && component)
           || (at > start && beginsLine(at) && beginsStatement(at))) {
         return;
       }
-      if (isEmptySet(at)) {
-        tokens.seek(at + 2);
-        continue;
-      }
-      if (type == DedalusLexer.LEFT_BRACE) {
+      if (type == DedalusLexer.LEFT_BRACE && (hasBlock || opensBlock(at))) {
         tokens.seek(Math.min(closing(at) + 1, tokens.size() - 1));
         return;
       }
       tokens.consume();
       parentheses += nesting(type);
+      braces += braces(type);
       if (type == DedalusLexer.DOT || (type == DedalusLexer.SEMICOLON && parentheses <= 0)) {
         return;
       }
@@ -114,8 +125,7 @@ final class Recovery {
     int open = 0;
     int at = brace;
     while (type(at) != Token.EOF) {
-      open += type(at) == DedalusLexer.LEFT_BRACE ? 1 : 0;
-      open -= type(at) == DedalusLexer.RIGHT_BRACE ? 1 : 0;
+      open += braces(type(at));
       if (open == 0) {
         return at;
       }
@@ -124,11 +134,12 @@ final class Recovery {
     return at;
   }
 
-  private boolean isEmptySet(int index) {
-    return type(index) == DedalusLexer.LEFT_BRACE
-        && type(index + 1) == DedalusLexer.RIGHT_BRACE
-        && index > 0
-        && !TokenText.isName(type(index - 1));
+  private boolean opensBlock(int brace) {
+    return beginsStatement(brace + 1);
+  }
+
+  private static int braces(int type) {
+    return type == DedalusLexer.LEFT_BRACE ? 1 : type == DedalusLexer.RIGHT_BRACE ? -1 : 0;
   }
 
   private boolean beginsLine(int index) {
@@ -148,9 +159,9 @@ final class Recovery {
     int open = 0;
     for (int i = index + 1; i < index + LONGEST_HEAD; i++) {
       int type = type(i);
-      open += nesting(type);
+      open += nesting(type) + braces(type);
       switch (type) {
-        case Token.EOF, DedalusLexer.DOT, DedalusLexer.LEFT_BRACE, DedalusLexer.RIGHT_BRACE -> {
+        case Token.EOF, DedalusLexer.DOT -> {
           return false;
         }
         case DedalusLexer.NOW, DedalusLexer.NEXT, DedalusLexer.SEND -> {
@@ -167,8 +178,9 @@ final class Recovery {
     return false;
   }
 
-  private static boolean followsName(int type) {
-    return type == DedalusLexer.LEFT_PARENTHESIS
+  static boolean followsName(int type) {
+    return type == DedalusLexer.LEFT_BRACE
+        || type == DedalusLexer.LEFT_PARENTHESIS
         || type == DedalusLexer.AT
         || type == DedalusLexer.DOUBLE_COLON;
   }

@@ -16,6 +16,16 @@ public record Rule(Kind kind, Head head, List<BodyItem> body, Span span) {
     body = List.copyOf(body);
   }
 
+  /** Returns the {@code :-} rule that derives a literal's row, at the position of the literal. */
+  public static Rule deriving(BodyItem.Literal row, List<BodyItem> body) {
+    return new Rule(Kind.NOW, Head.of(row), body, row.span());
+  }
+
+  /** Returns a rule of the same kind and position. */
+  public Rule with(Head otherHead, List<BodyItem> otherBody) {
+    return new Rule(kind, otherHead, otherBody, span);
+  }
+
   /** Returns the literals of the body, including those of functions. */
   public List<BodyItem.Literal> literals() {
     List<BodyItem.Literal> literals = new ArrayList<>(body.size());
@@ -70,6 +80,21 @@ public record Rule(Kind kind, Head head, List<BodyItem> body, Span span) {
     public Head {
       arguments = List.copyOf(arguments);
       rows = List.copyOf(rows);
+    }
+
+    /** Returns the head that derives a literal's row. */
+    public static Head of(BodyItem.Literal row) {
+      return new Head(row.relation(), Optional.empty(), row.arguments(), row.rows(), row.span());
+    }
+
+    /** Returns the literal that reads this row. */
+    public BodyItem.Literal literal() {
+      return new BodyItem.Literal(false, false, relation, arguments, rows, span);
+    }
+
+    /** Returns this head with other terms. */
+    public Head with(List<Term> columns, List<Term> afterBar) {
+      return new Head(relation, location, columns, afterBar, span);
     }
   }
 }

@@ -37,9 +37,37 @@ final class RuleBuilder {
     return new Rule(kind, head(head), body(body), spans.of(whole));
   }
 
+  /** The rule after {@code update}. */
+  Rule update(DedalusParser.UpdateContext update) {
+    Rule.Head head = Rule.Head.of(named(update.relation(), update.fields()));
+    return new Rule(Rule.Kind.NEXT, head, body(update.body()), spans.of(update));
+  }
+
+  /** The rule of a {@code converts} statement. */
+  Rule conversion(DedalusParser.ConversionContext conversion) {
+    Rule.Head head =
+        Rule.Head.of(literal(false, false, conversion.atom(), spans.of(conversion.atom())));
+    return new Rule(
+        Rule.Kind.NOW,
+        head,
+        conversion.body() == null ? List.of() : body(conversion.body()),
+        spans.of(conversion));
+  }
+
+  private BodyItem.Literal named(
+      DedalusParser.RelationContext relation, DedalusParser.FieldsContext fields) {
+    return new BodyItem.Literal(
+        false,
+        false,
+        relation.getText(),
+        terms.columns(null, fields),
+        terms.rows(null, fields),
+        spans.between(relation.getStart(), fields.getStop()));
+  }
+
   private Rule.Head head(DedalusParser.HeadContext head) {
-    List<Term> columns = terms.terms(head.values);
-    List<Term> rows = terms.terms(head.rows);
+    List<Term> columns = terms.columns(head.values, head.fields());
+    List<Term> rows = terms.rows(head.rows, head.fields());
     Span span = spans.of(head);
     arity(head.relation().getText(), columns.size() + rows.size(), span);
     return new Rule.Head(
@@ -73,8 +101,8 @@ final class RuleBuilder {
   BodyItem.Literal literal(
       boolean negated, boolean fresh, DedalusParser.AtomContext atom, Span span) {
     String relation = atom.relation().getText();
-    List<Term> columns = terms.terms(atom.values);
-    List<Term> rows = terms.terms(atom.rows);
+    List<Term> columns = terms.columns(atom.values, atom.fields());
+    List<Term> rows = terms.rows(atom.rows, atom.fields());
     arity(relation, columns.size() + rows.size(), span);
     return new BodyItem.Literal(negated, fresh, relation, columns, rows, span);
   }
@@ -96,6 +124,9 @@ final class RuleBuilder {
     }
     if (primary != null && primary.arguments() != null) {
       return literal(primary, primary.arguments());
+    }
+    if (primary != null && primary.fields() != null) {
+      return named(primary.relation(), primary.fields());
     }
     Span span = spans.of(item);
     errors.add(

@@ -59,12 +59,14 @@ final class ScriptBuilder {
   void clients(DedalusParser.GeneratedClientsContext clients) {
     List<ScriptEvent.Template> templates = new ArrayList<>();
     for (DedalusParser.AtomContext atom : clients.atom()) {
-      if (atom.rows != null) {
+      if (!terms.rows(atom.rows, atom.fields()).isEmpty()) {
         refuse(spans.of(atom), "a request in a test cannot have rows", "write `put(1, _)`");
       }
       templates.add(
           new ScriptEvent.Template(
-              atom.relation().getText(), terms.terms(atom.values), spans.of(atom)));
+              atom.relation().getText(),
+              terms.columns(atom.values, atom.fields()),
+              spans.of(atom)));
     }
     ScriptEvent.Action action =
         new ScriptEvent.Clients(
@@ -148,14 +150,14 @@ final class ScriptBuilder {
       DedalusParser.HeadContext head,
       DedalusParser.@Nullable MembersContext to,
       Span span) {
-    if (head.location() != null || head.rows != null) {
+    if (head.location() != null || !terms.rows(head.rows, head.fields()).isEmpty()) {
       refuse(span, "a request in a test cannot have a location or rows", "write `put(1, 2);`");
     }
     ScriptEvent.Ask ask =
         new ScriptEvent.Ask(
             client,
             head.relation().getText(),
-            terms.terms(head.values),
+            terms.columns(head.values, head.fields()),
             Optional.ofNullable(to).map(this::members));
     script.add(new ScriptEvent(time(moment), ask, span));
   }

@@ -24,6 +24,7 @@ final class StatementReader {
   private final FirstMismatch mismatches = new FirstMismatch();
   private final StatementGuard guard = new StatementGuard();
   private final Recovery recovery;
+  private final ContextualTokens contextual;
   private final Hints hints;
   private final SyntaxMessages messages;
   private final TermBuilder terms;
@@ -47,6 +48,8 @@ final class StatementReader {
     parser.setErrorHandler(mismatches);
     parser.addParseListener(guard);
     this.recovery = new Recovery(tokens);
+    this.contextual = new ContextualTokens(tokens, recovery);
+    contextual.assign();
     this.hints = new Hints(tokens, recovery);
     this.messages = new SyntaxMessages(errors, spans);
     this.terms = new TermBuilder(errors, spans);
@@ -130,15 +133,14 @@ final class StatementReader {
     if (!recovery.isDeclaration(start)) {
       return rule();
     }
-    if (next() == DedalusLexer.COMPONENT) {
+    if (recovery.isComponent(start)) {
       return component(level);
     }
     if (next() == DedalusLexer.TEST) {
       return test(level);
     }
     Optional<Declaration> read = whole(parser::declaration).map(declarations::declaration);
-    read.filter(found -> found instanceof Declaration.Forget || found instanceof Declaration.Delete)
-        .ifPresent(rule -> countRule(rule.span()));
+    read.filter(Declaration::countsAsRule).ifPresent(rule -> countRule(rule.span()));
     return read;
   }
 
@@ -166,7 +168,8 @@ final class StatementReader {
 
   private Optional<Declaration> component(int level) {
     int start = tokens.index();
-    Optional<DedalusParser.ComponentHeadContext> head = read(parser::componentHead);
+    Optional<DedalusParser.ComponentHeadContext> head =
+        read(() -> contextual.beforeBlock(parser::componentHead));
     if (next() != DedalusLexer.LEFT_BRACE) {
       if (head.isPresent()) {
         unfinished(start, "`{`");
@@ -283,7 +286,7 @@ final class StatementReader {
     } catch (StatementGuard.LimitPassed passed) {
       passed.report(errors, spans);
     }
-    recovery.skip(start, tokens.get(start).getType() == DedalusLexer.COMPONENT);
+    recovery.skip(start, recovery.isComponent(start));
     ended = true;
     return Optional.empty();
   }
@@ -309,7 +312,7 @@ final class StatementReader {
     int found = tokens.index();
     Hints.Place place = new Hints.Place(start, found, false, false);
     messages.unexpected(tokens.LT(1), before(found), allowed, hints.hint(place));
-    recovery.skip(start, tokens.get(start).getType() == DedalusLexer.COMPONENT);
+    recovery.skip(start, recovery.isComponent(start));
     ended = true;
   }
 

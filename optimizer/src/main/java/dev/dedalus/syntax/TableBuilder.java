@@ -1,13 +1,17 @@
 package dev.dedalus.syntax;
 
 import dev.dedalus.syntax.grammar.DedalusParser;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.antlr.v4.runtime.RuleContext;
 
-/** Tables from what the grammar read; their clauses stand in any order, each once. */
+/**
+ * Tables from what the grammar read; their clauses stand in any order, and only {@code check}
+ * repeats.
+ */
 final class TableBuilder {
   private final SyntaxErrors errors;
   private final Spans spans;
@@ -30,12 +34,15 @@ final class TableBuilder {
     Optional<Declaration.ColumnName> shardedBy = Optional.empty();
     boolean storesAnswers = false;
     Optional<Declaration.ColumnName> expiresAt = Optional.empty();
+    List<Declaration.Check> checks = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     for (DedalusParser.TableClauseContext clause : table.tableClause()) {
       once(clause, seen);
       if (clause.atom() != null) {
         Span span = spans.of(clause.atom());
         until = Optional.of(rules.literal(false, false, clause.atom(), span));
+      } else if (clause.CHECK() != null) {
+        checks.add(new Declaration.Check(rules.body(clause.body()), spans.of(clause)));
       } else if (clause.INIT() != null) {
         init = clause.row().stream().map(row -> terms.terms(row.terms())).toList();
       } else if (clause.keep() != null) {
@@ -64,12 +71,13 @@ final class TableBuilder {
         shardedBy,
         storesAnswers,
         expiresAt,
+        checks,
         spans.of(table));
   }
 
   private void once(DedalusParser.TableClauseContext clause, Set<String> seen) {
     String word = clause.getStart().getText().strip().replaceAll("\\s+", " ");
-    if (!seen.add(word)) {
+    if (!seen.add(word) && clause.CHECK() == null) {
       errors.add(
           DiagnosticCode.SYNTAX,
           spans.of(clause.getStart()),

@@ -69,6 +69,39 @@ public sealed interface Term {
   }
 
   /**
+   * Notation that the checker replaces before its other passes, so no checked program has it.
+   *
+   * @param names one for each operand of named columns or a record; the path to a member
+   */
+  record Sugar(SugarKind kind, List<String> names, List<Term> operands, Span span) implements Term {
+    public Sugar {
+      names = List.copyOf(names);
+      operands = List.copyOf(operands);
+    }
+
+    /** Returns the exception for a pass that takes only checked programs. */
+    public IllegalStateException unchecked() {
+      return new IllegalStateException("unchecked notation: " + Printer.print(this));
+    }
+  }
+
+  /** The kinds of {@link Sugar}. */
+  enum SugarKind {
+    /** The columns of {@code t{a, b: x}}, as the only term before the bar, or after it. */
+    COLUMNS,
+    /** {@code {street: s, zip}}. */
+    RECORD,
+    /** {@code home.zip}; the operand is a variable. */
+    MEMBER,
+    /** {@code x else 0}. */
+    ELSE,
+    /** {@code {x, y}}, unless it is a constant. */
+    SET,
+    /** {@code [x, y]}. */
+    LIST
+  }
+
+  /**
    * {@code + - * / %}; integers wrap, division by 0 does not match. Unary minus is {@code 0 - x},
    * folded for literals.
    */

@@ -8,8 +8,10 @@ import dev.dedalus.value.Value.IntValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
@@ -31,7 +33,77 @@ final class TermBuilder {
 
   /** The terms of a list; none if it is absent. */
   List<Term> terms(DedalusParser.@Nullable TermsContext list) {
-    return list == null ? List.of() : each(list.term(), 1);
+    return terms(list, 1);
+  }
+
+  private List<Term> terms(DedalusParser.@Nullable TermsContext list, int level) {
+    List<Term> built = new ArrayList<>();
+    if (list != null) {
+      for (DedalusParser.ArgumentContext argument : list.argument()) {
+        built.add(argument(argument, level));
+      }
+    }
+    return built;
+  }
+
+  private Term argument(DedalusParser.ArgumentContext argument, int level) {
+    return orElse(term(argument.value, level), argument.fallback, level);
+  }
+
+  private Term orElse(Term value, DedalusParser.@Nullable TermContext fallback, int level) {
+    return fallback == null
+        ? value
+        : new Term.Sugar(
+            Term.SugarKind.ELSE, List.of(), List.of(value, term(fallback, level)), value.span());
+  }
+
+  /** The columns before the bar, in parentheses or by name. */
+  List<Term> columns(
+      DedalusParser.@Nullable TermsContext list, DedalusParser.@Nullable FieldsContext fields) {
+    return fields == null
+        ? terms(list)
+        : List.of(named(Term.SugarKind.COLUMNS, entries(fields.values), fields, 1));
+  }
+
+  /** The columns after the bar. */
+  List<Term> rows(
+      DedalusParser.@Nullable TermsContext list, DedalusParser.@Nullable FieldsContext fields) {
+    return fields == null || fields.rows == null
+        ? terms(list)
+        : List.of(named(Term.SugarKind.COLUMNS, entries(fields.rows), fields.rows, 1));
+  }
+
+  private static List<DedalusParser.EntryContext> entries(
+      DedalusParser.@Nullable EntriesContext list) {
+    return list == null ? List.of() : list.entry();
+  }
+
+  private Term named(
+      Term.SugarKind kind,
+      List<DedalusParser.EntryContext> entries,
+      ParserRuleContext whole,
+      int level) {
+    Map<String, Term> named = new LinkedHashMap<>();
+    for (DedalusParser.EntryContext entry : entries) {
+      Term first = term(entry.first, level);
+      Term value =
+          orElse(entry.value == null ? first : term(entry.value, level), entry.fallback, level);
+      if (!(first instanceof Term.Variable(String name, _))) {
+        errors.add(
+            DiagnosticCode.SYNTAX,
+            first.span(),
+            "expected a name",
+            "write `name: value`, or `name` for `name: name`");
+      } else if (named.put(name, value) != null) {
+        errors.add(
+            DiagnosticCode.DUPLICATE,
+            first.span(),
+            "`" + name + "` is given twice",
+            "remove one of them");
+      }
+    }
+    return new Term.Sugar(
+        kind, List.copyOf(named.keySet()), List.copyOf(named.values()), spans.of(whole));
   }
 
   /** A term. */
@@ -135,26 +207,46 @@ final class TermBuilder {
       return parenthesised(primary.parenthesised(), level);
     }
     if (primary.LEFT_BRACE() != null) {
-      return emptySet(primary);
+      return braces(primary, level + 1);
+    }
+    if (primary.LEFT_BRACKET() != null) {
+      return new Term.Sugar(
+          Term.SugarKind.LIST, List.of(), terms(primary.terms(), level + 1), spans.of(primary));
     }
     if (primary.relation() == null) {
       return leaf(primary.getStart());
     }
     String name = primary.relation().getText();
+    if (primary.fields() != null) {
+      errors.add(
+          DiagnosticCode.SYNTAX,
+          spans.of(primary),
+          "a relation is not a value",
+          "read it in the rule body; a record has no name before its braces");
+    } else if (!primary.name().isEmpty()) {
+      return new Term.Sugar(
+          Term.SugarKind.MEMBER,
+          primary.name().stream().map(ParserRuleContext::getText).toList(),
+          List.of(new Term.Variable(name, spans.of(primary.relation()))),
+          spans.of(primary));
+    }
     return primary.arguments() == null
         ? new Term.Variable(name, spans.of(primary))
         : call(name, primary, primary.arguments(), level);
   }
 
-  private Term emptySet(DedalusParser.PrimaryContext set) {
-    if (set.terms() != null) {
-      errors.add(
-          DiagnosticCode.SYNTAX,
-          spans.of(set),
-          "only the empty set `{}` can be written in braces",
-          "derive the elements as rows of a relation, and build the set with `collect(x)`");
+  private Term braces(DedalusParser.PrimaryContext braces, int level) {
+    List<DedalusParser.EntryContext> entries = entries(braces.entries());
+    if (entries.stream().anyMatch(entry -> entry.value != null)) {
+      return named(Term.SugarKind.RECORD, entries, braces, level);
     }
-    return new Term.Constant(new Value.SetValue(List.of()), spans.of(set));
+    List<Term> elements = new ArrayList<>();
+    for (DedalusParser.EntryContext entry : entries) {
+      elements.add(orElse(term(entry.first, level), entry.fallback, level));
+    }
+    Span span = spans.of(braces);
+    return SetLiterals.constant(elements, span)
+        .orElseGet(() -> new Term.Sugar(Term.SugarKind.SET, List.of(), elements, span));
   }
 
   private Term leaf(Token token) {
@@ -227,11 +319,10 @@ final class TermBuilder {
           "use `|` only before the row columns of a channel or reply");
     }
     if (isExtremum(name, arguments)) {
-      return extremum(name.equals("max"), primary, arguments.values.term(), level);
+      return extremum(name.equals("max"), primary, arguments.values.argument(), level);
     }
-    List<Term> values =
-        arguments.values == null ? List.of() : each(arguments.values.term(), level + 1);
-    List<Term> keys = arguments.keys == null ? List.of() : each(arguments.keys.term(), level + 1);
+    List<Term> values = terms(arguments.values, level + 1);
+    List<Term> keys = terms(arguments.keys, level + 1);
     Optional<Term.AggregateKind> kind = aggregate(name);
     if (kind.isPresent()) {
       return new Term.Aggregate(kind.get(), values, keys, span);
@@ -245,19 +336,23 @@ final class TermBuilder {
     return (name.equals("min") || name.equals("max"))
         && arguments.keys == null
         && arguments.values != null
-        && arguments.values.term().size() > 1;
+        && arguments.values.argument().size() > 1;
   }
 
   /** {@code min(a, b, c)} is {@code min(min(a, b), c)}. */
   private Term extremum(
-      boolean max, ParserRuleContext call, List<DedalusParser.TermContext> operands, int level) {
+      boolean max,
+      ParserRuleContext call,
+      List<DedalusParser.ArgumentContext> operands,
+      int level) {
     int deepest = level + operands.size() - 1;
     if (rejectIfTooDeep(deepest, call)) {
       return new Term.Wildcard(spans.of(call));
     }
-    Term left = term(operands.getFirst(), deepest);
+    Term left = argument(operands.getFirst(), deepest);
     for (int i = 1; i < operands.size(); i++) {
-      left = new Term.Extremum(max, left, term(operands.get(i), deepest - i + 1), spans.of(call));
+      left =
+          new Term.Extremum(max, left, argument(operands.get(i), deepest - i + 1), spans.of(call));
     }
     return left;
   }

@@ -39,6 +39,46 @@ final class TermPrinter {
         out.append(')');
       }
       case Term.Aggregate aggregate -> aggregate(aggregate, out);
+      case Term.Sugar sugar -> sugar(sugar, out);
+    }
+  }
+
+  private static void sugar(Term.Sugar sugar, StringBuilder out) {
+    List<Term> operands = sugar.operands();
+    switch (sugar.kind()) {
+      case COLUMNS -> entries(sugar, out);
+      case RECORD -> {
+        entries(sugar, out.append('{'));
+        out.append('}');
+      }
+      case MEMBER -> {
+        print(operands, out);
+        sugar.names().forEach(name -> out.append('.').append(name));
+      }
+      case ELSE -> {
+        print(operands.getFirst(), out);
+        print(operands.getLast(), out.append(" else "));
+      }
+      case SET -> {
+        print(operands, out.append('{'));
+        out.append('}');
+      }
+      case LIST -> {
+        print(operands, out.append('['));
+        out.append(']');
+      }
+    }
+  }
+
+  private static void entries(Term.Sugar named, StringBuilder out) {
+    for (int i = 0; i < named.names().size(); i++) {
+      String name = named.names().get(i);
+      Term value = named.operands().get(i);
+      out.append(i == 0 ? "" : ", ").append(name);
+      if (named.kind() == Term.SugarKind.RECORD
+          || !value.equals(new Term.Variable(name, Span.NONE))) {
+        print(value, out.append(": "));
+      }
     }
   }
 
@@ -52,13 +92,17 @@ final class TermPrinter {
 
   /** Columns and, behind a bar, rows, in parentheses. */
   static void columns(List<Term> columns, List<Term> rows, StringBuilder out) {
-    out.append('(');
+    boolean named =
+        !columns.isEmpty()
+            && columns.getFirst() instanceof Term.Sugar sugar
+            && sugar.kind() == Term.SugarKind.COLUMNS;
+    out.append(named ? '{' : '(');
     print(columns, out);
     if (!rows.isEmpty()) {
       out.append(columns.isEmpty() ? "| " : " | ");
       print(rows, out);
     }
-    out.append(')');
+    out.append(named ? '}' : ')');
   }
 
   /**
@@ -75,7 +119,7 @@ final class TermPrinter {
           case Term.Arithmetic ignored -> false;
           case Term.Extremum ignored -> false;
           case Term.Call ignored -> false;
-          case Term.Aggregate ignored -> false;
+          case Term.Aggregate _, Term.Sugar _ -> false;
         };
     out.append(plain ? "" : "(");
     print(term, out);

@@ -107,6 +107,7 @@ final class TokenText {
     return switch (type) {
       case DedalusLexer.LEFT_PARENTHESIS,
           DedalusLexer.LEFT_BRACE,
+          DedalusLexer.LEFT_BRACKET,
           DedalusLexer.MINUS,
           DedalusLexer.ANYTHING,
           DedalusLexer.NOBODY,
@@ -123,12 +124,17 @@ final class TokenText {
   /** What is allowed, but would only hide what the writer looks for. */
   private static boolean isAside(int type, boolean operator) {
     return switch (type) {
-      case DedalusLexer.DOUBLE_COLON, DedalusLexer.BAR -> true;
+      case DedalusLexer.DOUBLE_COLON,
+          DedalusLexer.BAR,
+          DedalusLexer.ELSE,
+          DedalusLexer.QUESTION_MARK ->
+          true;
       case DedalusLexer.PLUS,
           DedalusLexer.MINUS,
           DedalusLexer.STAR,
           DedalusLexer.SLASH,
           DedalusLexer.PERCENT,
+          DedalusLexer.LEFT_BRACE,
           DedalusLexer.LEFT_PARENTHESIS ->
           operator;
       case DedalusLexer.EQUAL,

@@ -4,6 +4,7 @@ import dev.dedalus.syntax.grammar.DedalusParser;
 import java.util.ArrayList;
 import java.util.List;
 import org.antlr.v4.runtime.ParserRuleContext;
+import org.antlr.v4.runtime.Token;
 
 /** Types from what the grammar read. */
 final class TypeBuilder {
@@ -22,8 +23,9 @@ final class TypeBuilder {
 
   private TypeName type(DedalusParser.TypeContext type, int level) {
     Span span = spans.of(type);
-    int sets = type.SET().size();
-    if (level + sets > Limits.NESTING) {
+    int sets = type.opened.size();
+    int wrappers = sets + type.QUESTION_MARK().size();
+    if (level + wrappers > Limits.NESTING) {
       errors.add(
           DiagnosticCode.TOO_DEEP,
           span,
@@ -35,17 +37,42 @@ final class TypeBuilder {
       errors.add(
           DiagnosticCode.SYNTAX,
           span,
-          sets > type.GREATER().size() ? "`set<` has no closing `>`" : "`>` has no matching `set<`",
+          sets > type.GREATER().size()
+              ? "`" + type.opened.getFirst().getText() + "<` has no closing `>`"
+              : "`>` has no matching `set<`",
           "write a set type as `set<T>`");
     }
-    TypeName built = element(type, level + sets + 1, span);
-    for (int i = 0; i < sets; i++) {
-      built = new TypeName.SetOf(built, span);
+    TypeName built = element(type, level + wrappers + 1, span);
+    for (Token closed : type.closed) {
+      if (closed.getType() == DedalusParser.QUESTION_MARK) {
+        built = new TypeName.OptionalOf(built, span);
+      } else if (sets > 0) {
+        built =
+            type.opened.get(--sets).getType() == DedalusParser.SET
+                ? new TypeName.SetOf(built, span)
+                : new TypeName.ListOf(built, span);
+      }
     }
     return built;
   }
 
+  private Declaration.Column member(DedalusParser.ColumnContext member, int level) {
+    if (!member.term().isEmpty()) {
+      errors.add(
+          DiagnosticCode.SYNTAX,
+          spans.of(member),
+          "a member of a record has no default or range",
+          "make it optional with `?`, or test it in a rule that sends `reject`");
+    }
+    return new Declaration.Column(
+        member.name().getText(), type(member.type(), level), spans.of(member));
+  }
+
   private TypeName element(DedalusParser.TypeContext type, int level, Span span) {
+    if (type.columns() != null) {
+      return new TypeName.RecordOf(
+          type.columns().column().stream().map(one -> member(one, level)).toList(), span);
+    }
     if (type.word() != null) {
       StringBuilder name = new StringBuilder(type.word().getText());
       type.name().forEach(part -> name.append("::").append(part.getText()));

@@ -19,4 +19,17 @@ public sealed interface TypeName {
 
   /** {@code set<T>}. */
   record SetOf(TypeName element, Span span) implements TypeName {}
+
+  /** {@code list<T>}. */
+  record ListOf(TypeName element, Span span) implements TypeName {}
+
+  /** {@code T?}. */
+  record OptionalOf(TypeName element, Span span) implements TypeName {}
+
+  /** {@code {street: string, zip: int}}. */
+  record RecordOf(List<Declaration.Column> members, Span span) implements TypeName {
+    public RecordOf {
+      members = List.copyOf(members);
+    }
+  }
 }

@@ -193,16 +193,23 @@ final class OneNodeRun {
       Row row = fact.row();
       lines.add(
           mistake.kind() == Mistake.Kind.CONFLICTING_WRITES
+                  || mistake.kind() == Mistake.Kind.UNANSWERED_CHANGE
               ? fact.relation() + names.show(row)
               : fact.relation() + "@" + names.show(row.get(0)) + columns(row));
     }
-    for (Rule rule : mistake.rules()) {
-      Span span = rule.span();
-      lines.add(span.includedLine().orElse("line " + span.line()) + ": " + Printer.print(rule));
-    }
-    lines.add(mistake.kind().advice());
+    mistake.rules().stream().flatMap(rule -> line(rule).stream()).distinct().forEach(lines::add);
+    lines.add(mistake.advice(model.service().isStrict()));
     String shown = request.relation() + columns(request.row());
-    return Violation.ofSafety("mistake", "`" + shown + "` " + mistake.kind().predicate(), lines);
+    return Violation.ofSafety("mistake", "`" + shown + "` " + mistake.predicate(), lines);
+  }
+
+  private Optional<String> line(Rule rule) {
+    Span span = rule.span();
+    return model
+        .service()
+        .origin(span)
+        .map(origin -> Printer.print(origin.statement()).replaceFirst("\\.$", ""))
+        .map(text -> span.includedLine().orElse("line " + span.line()) + ": " + text);
   }
 
   private String show(Fact request) {

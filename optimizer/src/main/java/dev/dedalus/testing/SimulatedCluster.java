@@ -194,7 +194,7 @@ final class SimulatedCluster {
                   .anyMatch(send -> send.location() instanceof Value.ClientValue);
       result.counts().abandoned().forEach(one -> abandoned.add(one.cause()));
       long signature = node.part().hashCode();
-      for (String rule : result.counts().derived().keySet()) {
+      for (String rule : result.counts().fired()) {
         coverage.firedRules.add(rule);
         signature = Fingerprint.mix(signature, rule.hashCode());
       }

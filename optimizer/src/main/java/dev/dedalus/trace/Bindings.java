@@ -49,6 +49,7 @@ public record Bindings(Map<String, Value> variables, FunctionRegistry functions)
       case Term.Call call ->
           call(call.function(), call.arguments()).map(List::getFirst).orElse(null);
       case Term.Wildcard _, Term.Aggregate _ -> null;
+      case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
 
@@ -127,6 +128,7 @@ public record Bindings(Map<String, Value> variables, FunctionRegistry functions)
               computed.accept(pattern, value);
               yield true;
             }
+            case Term.Sugar sugar -> throw sugar.unchecked();
           };
       if (!matches) {
         return false;

@@ -272,6 +272,7 @@ final class NaiveMatching {
       }
       case Term.Wildcard ignored -> null;
       case Term.Aggregate ignored -> null;
+      case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
 

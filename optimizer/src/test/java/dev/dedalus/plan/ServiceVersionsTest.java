@@ -12,8 +12,11 @@ import dev.dedalus.syntax.Parser;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The changes of a replicated service that retain its data, and those that are refused. */
 class ServiceVersionsTest {
@@ -72,5 +75,53 @@ class ServiceVersionsTest {
             "renames raft::log to data;", "renames old to data with (0, 0);", "log key data();")) {
       assertTrue(check(TEXT.replace("  table", statement + "table")).program().isEmpty());
     }
+  }
+
+  private static DurableSchema withTable(String statements) {
+    return schema(
+        "program p; request go() -> done; reply done(); service db { done{} :~ go{}. "
+            + statements
+            + " }");
+  }
+
+  @Test
+  void aRefusalProposesAConversionThatRetainsTheRows() {
+    DurableSchema before = withTable("table t(k: int, p: {a: int, b: int}, fax: string) key (k);");
+    String table = "table t(p: {b: int, a: int}, k: int) key (k);";
+    String proposal = "converts t(k: int, p: {a: int, b: int}, fax: string) to t{p: VALUE, k};";
+    String refusal =
+        SchemaChange.between(before, withTable(table)).refusal(List.of()).orElseThrow();
+    assertTrue(refusal.contains(proposal + "` to the `service`; spec.plan.discard"), refusal);
+
+    String conversion = proposal.replace("VALUE", "{a: p.a, b: p.b}");
+    DurableSchema after =
+        withTable(table + "converts t(k: int) to t{p: {a: 0, b: 0}};" + conversion);
+    assertEquals(
+        Map.of(
+            "db.t",
+            new Conversion.Table("t", Optional.of(List.of(-1, 0, 3, 4)), OptionalInt.of(1))),
+        SchemaChange.between(before, after).conversion().tables());
+    assertEquals(Conversion.NONE, SchemaChange.between(after, after).conversion());
+    assertTrue(
+        SchemaChange.restoreRefusal(
+                before, withTable(table + conversion.replace(", k}", ", k: k / 2}")))
+            .orElseThrow()
+            .contains("must copy the key column `k`"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "table t(k: int, p: {b: int, a: int}) key (k);",
+        "table u(k: int, p: {a: int, b: int}) key (k); converts t(k: int) to u{p: {a: 0, b: 0}};",
+        "table t(k: int, e: int) key (k) expires at e; converts t(k: int, p: {a: int, b: int}) to t{e: 5};"
+      })
+  void rowsAreNeverReinterpretedOrExpiredSilently(String statements) {
+    assertEquals(
+        Set.of("db.t"),
+        SchemaChange.between(
+                withTable("table t(k: int, p: {a: int, b: int}) key (k);"), withTable(statements))
+            .losses()
+            .keySet());
   }
 }

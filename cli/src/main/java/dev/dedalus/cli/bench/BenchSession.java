@@ -130,6 +130,7 @@ final class BenchSession implements Link.Listener {
           SESSION,
           STOPPING,
           INVALID,
+          CONSTRAINT,
           KEY_REUSED,
           FAILED,
           REPLY_TOO_LARGE,

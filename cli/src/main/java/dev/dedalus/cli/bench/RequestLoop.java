@@ -1,6 +1,7 @@
 package dev.dedalus.cli.bench;
 
 import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.Link;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.RequestException;
@@ -34,6 +35,7 @@ final class RequestLoop implements BenchSession.Listener {
   private List<RequestForm> forms = List.of();
   private int[] numbers = {};
   private List<RandomFields> values = List.of();
+  private List<FieldDetails> details = List.of();
   private int[] keyFields = {};
   private IntSupplier keyNumbers = () -> 0;
   private boolean sending;
@@ -96,6 +98,10 @@ final class RequestLoop implements BenchSession.Listener {
     }
     forms = List.copyOf(found);
     values = List.copyOf(made);
+    details =
+        forms.stream()
+            .map(form -> any.details().getOrDefault(form.name(), FieldDetails.NONE))
+            .toList();
     keyFields = forms.stream().mapToInt(this::keyField).toArray();
     mix.keys().ifPresent(keys -> keyNumbers = keys.distribution().sampler(random.split()));
   }
@@ -180,7 +186,8 @@ final class RequestLoop implements BenchSession.Listener {
   boolean send(BenchSession session, long dueNanos) {
     int kind = mix.draw(random);
     Row fields = values.get(kind).of(forms.get(kind), keyFields[kind], keyNumbers.getAsInt());
-    return send(session, kind, fields, dueNanos);
+    return send(
+        session, kind, details.get(kind).normalized(forms.get(kind).fields(), fields), dueNanos);
   }
 
   private boolean send(BenchSession session, int kind, Row fields, long dueNanos) {

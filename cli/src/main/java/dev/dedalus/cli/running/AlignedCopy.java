@@ -3,7 +3,10 @@ package dev.dedalus.cli.running;
 import dev.dedalus.admin.plan.RecordedProgram;
 import dev.dedalus.admin.transfer.ReplicaPositions;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.replicas.ReplicaAlignment;
 import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.replication.RuleChange;
@@ -15,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Prepares stored data for another program. If its replicas are at different log positions, the
@@ -53,9 +57,14 @@ public final class AlignedCopy implements AutoCloseable {
         : align(new ReplicaAlignment(recorded, change.logs()), state, obstacle.get());
   }
 
-  /** Warns if a change concerns replicas that cannot be aligned. */
+  /** Warns if a change concerns replicas that cannot be aligned, or affects tables unexpectedly. */
   public static void warn(RuleChange change, Terminal terminal) {
-    change.warning().ifPresent(warning -> terminal.errors().println("warning: " + warning));
+    SchemaChange tables =
+        SchemaChange.between(
+            DurableSchema.of(Placement.asWritten(change.before())),
+            DurableSchema.of(Placement.asWritten(change.after())));
+    Stream.concat(change.warning().stream(), tables.warnings().stream())
+        .forEach(warning -> terminal.errors().println("warning: " + warning));
   }
 
   private BackupFile align(ReplicaAlignment alignment, StoredState state, String obstacle)

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.semantics.IntRange;
@@ -20,7 +21,8 @@ public final class Examples {
   private Examples() {}
 
   /** A line for curl, for the router with this URL. */
-  public static String curl(RequestForm form, Map<String, IntRange> ranges, String router) {
+  public static String curl(
+      RequestForm form, FieldDetails details, Map<String, IntRange> ranges, String router) {
     String url = router + "/v1/requests/" + form.name();
     List<Field> fields = form.fields();
     boolean plain =
@@ -31,29 +33,34 @@ public final class Examples {
       return "curl -H 'Content-Type: text/plain' -d " + TEXT + " " + url;
     }
     ObjectNode body = JsonNodeFactory.instance.objectNode();
-    fields.forEach(field -> body.set(field.name(), JsonValues.write(value(field, ranges))));
+    fields.forEach(field ->
+        body.set(field.name(), JsonValues.write(value(field, ranges), details.type(field))));
     return "curl -H 'Content-Type: application/json' -d '" + body + "' " + url;
   }
 
   /** A line for {@code call}. */
   public static String call(
-      String command, String protocol, RequestForm form, Map<String, IntRange> ranges) {
+      String command,
+      String protocol,
+      RequestForm form,
+      FieldDetails details,
+      Map<String, IntRange> ranges) {
     String words =
         form.fields().stream()
-            .map(field -> " " + field.name() + "=" + word(field, ranges))
+            .map(field -> " " + field.name() + "=" + word(field, details, ranges))
             .collect(Collectors.joining());
     String program = command.contains(" ") ? "'" + command + "'" : command;
     return program + " call " + protocol + " " + form.name() + words;
   }
 
-  private static String word(Field field, Map<String, IntRange> ranges) {
-    if (field.type() == Type.Basic.STRING || field.type() == Type.Basic.BYTES) {
+  private static String word(Field field, FieldDetails details, Map<String, IntRange> ranges) {
+    if (field.type() == Type.Basic.BYTES && details.type(field).isPlain()) {
       return TEXT;
     }
-    JsonNode json = JsonValues.write(value(field, ranges));
+    JsonNode json = JsonValues.write(value(field, ranges), details.type(field));
     return json.isTextual()
         ? json.textValue()
-        : json.isArray() ? "'" + json + "'" : json.toString();
+        : json.isContainerNode() ? "'" + json + "'" : json.toString();
   }
 
   private static Value value(Field field, Map<String, IntRange> ranges) {

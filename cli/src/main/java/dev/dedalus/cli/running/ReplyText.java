@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.Reply;
 import dev.dedalus.encoding.Json;
 import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.semantics.ReplyRows;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Parser;
+import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.io.BufferedInputStream;
@@ -23,20 +25,32 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Replies as people and programs read them. */
 public final class ReplyText {
   private ReplyText() {}
 
   /**
-   * Returns the names of the columns of a reply's rows, or none for another reply. The client's
-   * catalogue has only their types, so the names come from the plan.
+   * Returns the type of a reply's rows. A router of release 4 does not send the names of their
+   * columns.
    */
-  public static List<String> rowColumns(Reply reply, Optional<Path> plan) {
+  public static FieldDetails detailsInPlan(Reply reply, Optional<Path> plan) {
+    List<String> names = rowColumns(reply, plan);
+    if (names.isEmpty()) {
+      return FieldDetails.NONE;
+    }
+    DeclaredType row = DeclaredType.of(reply.form().columns().getLast().type()).part(0);
+    DeclaredType rows =
+        DeclaredType.collection(
+            DeclaredType.Kind.SET,
+            DeclaredType.record(names, names.size() == 1 ? List.of(row) : row.parts()));
+    return new FieldDetails(Map.of(Declaration.Reply.ROWS, rows), Map.of());
+  }
+
+  private static List<String> rowColumns(Reply reply, Optional<Path> plan) {
     if (plan.isEmpty()
         || reply.form().columns().stream()
             .noneMatch(one -> one.name().equals(Declaration.Reply.ROWS))) {
@@ -61,48 +75,27 @@ public final class ReplyText {
             || (row instanceof Type.Tuple(List<Type> types) && types.size() == names.size()));
   }
 
-  /**
-   * Returns a text such as {@code committed(id: 1, payload: "hello")}.
-   *
-   * @param rowColumns as {@link #rowColumns} returns them
-   */
-  public static String text(Reply reply, List<String> rowColumns) {
-    List<String> columns = new ArrayList<>();
-    for (int i = 0; i < reply.form().columns().size(); i++) {
-      columns.add(reply.form().columns().get(i).name() + ": " + text(reply.row().get(i)));
-    }
-    if (!rowColumns.isEmpty()) {
-      String rows = rows(reply.row().values().getLast(), rowColumns);
-      columns.set(columns.size() - 1, Declaration.Reply.ROWS + ": " + rows);
-    }
-    return reply.relation() + "(" + String.join(", ", columns) + ")";
+  /** Returns a text such as {@code committed(id: 1, payload: "hello")}. */
+  public static String text(Reply reply, FieldDetails details) {
+    return reply.form().columns().stream()
+        .map(field -> field.name() + ": " + text(reply.value(field.name()), details.type(field)))
+        .collect(Collectors.joining(", ", reply.relation() + "(", ")"));
   }
 
-  private static String rows(Value rows, List<String> names) {
-    StringJoiner array = new StringJoiner(", ", "[", "]");
-    for (Value row : ((Value.SetValue) rows).elements()) {
-      List<Value> values = names.size() == 1 ? List.of(row) : ((Value.TupleValue) row).elements();
-      array.add(
-          IntStream.range(0, names.size())
-              .mapToObj(i -> Value.of(names.get(i)) + ": " + text(values.get(i)))
-              .collect(Collectors.joining(", ", "{", "}")));
+  private static String text(Value value, DeclaredType type) {
+    if (type.isPlain()) {
+      return text(value);
     }
-    return array.toString();
-  }
-
-  /** As the router answers over HTTP. */
-  public static String json(Reply reply, List<String> rowColumns) {
-    ObjectNode document = JsonNodeFactory.instance.objectNode().put("reply", reply.relation());
-    ObjectNode fields = document.putObject("fields");
-    List<Field> columns = reply.form().columns();
-    for (int i = 0; i < columns.size(); i++) {
-      fields.set(columns.get(i).name(), JsonValues.write(reply.row().get(i)));
+    List<String> parts = new ArrayList<>();
+    for (Value part : type.split(value)) {
+      String name = type.names().isEmpty() ? "" : Value.of(type.names().get(parts.size())) + ": ";
+      parts.add(name + text(part, type.part(parts.size())));
     }
-    if (!rowColumns.isEmpty()) {
-      fields.set(
-          Declaration.Reply.ROWS, JsonValues.writeRows(reply.row().values().getLast(), rowColumns));
-    }
-    return document.toString();
+    return switch (type.kind()) {
+      case OPTIONAL -> parts.isEmpty() ? "null" : parts.getFirst();
+      case RECORD -> "{" + String.join(", ", parts) + "}";
+      default -> parts.toString();
+    };
   }
 
   /** Bytes that are a printable text are shown as one. */
@@ -119,5 +112,15 @@ public final class ReplyText {
       }
     }
     return value.toString();
+  }
+
+  /** As the router answers over HTTP. */
+  public static String json(Reply reply, FieldDetails details) {
+    ObjectNode document = JsonNodeFactory.instance.objectNode().put("reply", reply.relation());
+    ObjectNode fields = document.putObject("fields");
+    for (Field field : reply.form().columns()) {
+      fields.set(field.name(), JsonValues.write(reply.value(field.name()), details.type(field)));
+    }
+    return document.toString();
   }
 }

@@ -6,8 +6,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.encoding.Json;
+import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.inputs.TypedValues;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
@@ -30,10 +32,12 @@ public final class RequestArguments {
       Pattern.compile("([A-Za-z_][A-Za-z_0-9]*)=(.*)", Pattern.DOTALL);
 
   private final RequestForm form;
+  private final FieldDetails details;
 
   /** Creates a parser for one kind of request. */
-  public RequestArguments(RequestForm form) {
+  public RequestArguments(RequestForm form, FieldDetails details) {
     this.form = form;
+    this.details = details;
   }
 
   /**
@@ -86,7 +90,9 @@ public final class RequestArguments {
     for (Map.Entry<String, JsonNode> entry : json.properties()) {
       Field field = field(entry.getKey());
       try {
-        values.put(field.name(), TypedValues.read(entry.getValue(), field.type()));
+        values.put(
+            field.name(),
+            JsonValues.read(entry.getValue(), details.type(field), TypedValues::read));
       } catch (IllegalArgumentException e) {
         throw wrong(field, e);
       }
@@ -95,6 +101,7 @@ public final class RequestArguments {
   }
 
   private Value[] inOrder(Map<String, Value> values) throws CommandException {
+    details.defaults().forEach(values::putIfAbsent);
     Value[] row = new Value[form.fields().size()];
     for (int i = 0; i < row.length; i++) {
       Value value = values.get(form.fields().get(i).name());
@@ -119,9 +126,9 @@ public final class RequestArguments {
     return field.get();
   }
 
-  private static Value parse(Field field, String word) throws CommandException {
+  private Value parse(Field field, String word) throws CommandException {
     try {
-      return TypedValues.parse(word, field.type());
+      return TypedValues.parse(word, details.type(field));
     } catch (IllegalArgumentException e) {
       throw wrong(field, e);
     }
@@ -136,7 +143,7 @@ public final class RequestArguments {
       return form.name() + " has no fields";
     }
     return form.fields().stream()
-        .map(field -> field.name() + ": " + field.type())
+        .map(field -> field.name() + ": " + details.type(field))
         .collect(Collectors.joining(", ", "the fields of " + form.name() + " are ", ""));
   }
 }

@@ -44,6 +44,50 @@ class GeneratedClientIT {
           print(error.status, error.data.type, error.data.to_dict()["field"])
       """;
 
+  private static final String PYTHON_USERS =
+      """
+      import sys, users
+      api = users.DefaultApi(users.ApiClient(users.Configuration(host=sys.argv[1])))
+      home = users.RegisterRequestHome(street=["b", "a", "b"], city="York")
+      user = api.register(users.RegisterRequest(email="python", home=home)).fields.user
+      found = api.by_id(users.ByIdRequest(user=user)).fields
+      print(",".join(found.home.street), found.home.floor is None)
+      try:
+          api.by_id(users.ByIdRequest(user=1))
+      except users.ApiException as error:
+          print(error.status, error.data.reply)
+      """;
+
+  private static final String TYPESCRIPT_USERS =
+      """
+      import {Configuration, DefaultApi, ResponseError} from "./ts";
+      declare const process: {argv: string[]};
+      async function main() {
+        const api = new DefaultApi(new Configuration({basePath: process.argv[2]}));
+        const home = {street: ["b", "a", "b"], city: "York"};
+        const user = (await api.register({registerRequest: {email: "typescript", home}})).fields.user;
+        const found = (await api.byId({byIdRequest: {user}})).fields;
+        console.log(found.home.street.join(), found.home.floor == null);
+        await api.byId({byIdRequest: {user: 1}}).catch(async (error: ResponseError) =>
+          console.log(error.response.status, (await error.response.json()).reply));
+      }
+      main();
+      """;
+
+  private static final String USERS_SCRIPT =
+      """
+      {
+        pip install openapi-generator-cli==7.26.0 schemathesis==4.32.5
+        openapi-generator-cli generate -g python -i "$1/openapi.json" -o client --package-name users
+        pip install ./client
+        openapi-generator-cli generate -g typescript-fetch -i "$1/openapi.json" -o ts
+        npx --yes --package typescript@5.9.3 tsc --strict --target es2022 --module commonjs calls.ts
+      } >&2
+      python calls.py "$1"
+      node calls.js "$1"
+      schemathesis run "$1/openapi.json" --max-examples 50 --seed 1 --suppress-health-check too_slow >&2
+      """;
+
   @TempDir private Path temporary = Path.of("");
   @TempDir private Path folder = Path.of("");
 
@@ -64,6 +108,20 @@ class GeneratedClientIT {
               "-c",
               example("python") + MORE_CALLS,
               store.url()));
+    }
+  }
+
+  /** Needs Node.js too. */
+  @Test
+  void pythonAndTypeScriptSendRecordsAndSchemathesisFindsNothing() throws Exception {
+    var _ = run("python3", "-m", "venv", "venv");
+    Files.writeString(folder.resolve("calls.py"), PYTHON_USERS);
+    Files.writeString(folder.resolve("calls.ts"), TYPESCRIPT_USERS);
+    try (Running users =
+        Running.start(temporary, "--base", "--threads", "crds/samples/users.yaml")) {
+      assertEquals(
+          "b,a,b True\n404 missing\nb,a,b true\n404 missing\n",
+          run("sh", "-ec", USERS_SCRIPT, "sh", users.url()));
     }
   }
 

@@ -3,6 +3,7 @@ package dev.dedalus.cli.running;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.semantics.IntRange;
 import dev.dedalus.value.Type;
@@ -27,22 +28,22 @@ class ExamplesTest {
   void writesLinesForCurl() {
     assertEquals(
         "curl -H 'Content-Type: text/plain' -d hello http://127.0.0.1:80/v1/requests/command",
-        Examples.curl(PLAIN, Map.of(), "http://127.0.0.1:80"));
+        Examples.curl(PLAIN, FieldDetails.NONE, Map.of(), "http://127.0.0.1:80"));
     assertEquals(
         "curl -H 'Content-Type: application/json'"
             + " -d '{\"item\":\"hello\",\"ballot\":[1,\"nobody\"],\"content\":\"aGVsbG8=\"}'"
             + " http://127.0.0.1:80/v1/requests/put",
-        Examples.curl(SEVERAL, Map.of(), "http://127.0.0.1:80"));
+        Examples.curl(SEVERAL, FieldDetails.NONE, Map.of(), "http://127.0.0.1:80"));
   }
 
   @Test
   void writesLinesForCall() {
     assertEquals(
         "./dedalus call voting command payload=hello",
-        Examples.call("./dedalus", "voting", PLAIN, Map.of()));
+        Examples.call("./dedalus", "voting", PLAIN, FieldDetails.NONE, Map.of()));
     assertEquals(
         "'my clone/dedalus' call p put item=hello ballot='[1,\"nobody\"]' content=hello",
-        Examples.call("my clone/dedalus", "p", SEVERAL, Map.of()));
+        Examples.call("my clone/dedalus", "p", SEVERAL, FieldDetails.NONE, Map.of()));
   }
 
   @Test
@@ -51,6 +52,7 @@ class ExamplesTest {
         new RequestForm("wait", List.of(new Field("millis", Type.Basic.INT)), List.of());
     assertEquals(
         "dedalus call p wait millis=100",
-        Examples.call("dedalus", "p", form, Map.of("millis", new IntRange(100, 500))));
+        Examples.call(
+            "dedalus", "p", form, FieldDetails.NONE, Map.of("millis", new IntRange(100, 500))));
   }
 }

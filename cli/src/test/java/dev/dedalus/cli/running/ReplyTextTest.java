@@ -3,6 +3,7 @@ package dev.dedalus.cli.running;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.Reply;
 import dev.dedalus.client.ReplyForm;
 import dev.dedalus.value.Row;
@@ -30,13 +31,14 @@ class ReplyTextTest {
                 "page", List.of(new Field("id", Type.Basic.INT), new Field("rows", rows))),
             Row.of(Value.of(1), new Value.SetValue(List.of(row))));
 
-    List<String> columns = ReplyText.rowColumns(reply, Optional.of(plan));
+    FieldDetails columns = ReplyText.detailsInPlan(reply, Optional.of(plan));
 
     assertEquals(
         "page(id: 1, rows: [{\"key\": \"a\", \"data\": \"hi\"}])", ReplyText.text(reply, columns));
     assertEquals(
         "{\"reply\":\"page\",\"fields\":{\"id\":1,\"rows\":[{\"key\":\"a\",\"data\":\"aGk=\"}]}}",
         ReplyText.json(reply, columns));
-    assertEquals(List.of(), ReplyText.rowColumns(reply, Optional.of(folder.resolve("missing"))));
+    assertEquals(
+        FieldDetails.NONE, ReplyText.detailsInPlan(reply, Optional.of(folder.resolve("missing"))));
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.value.Type.Basic;
 import dev.dedalus.value.Value;
@@ -25,7 +26,8 @@ class RequestArgumentsTest {
                   new Field("item", Basic.STRING),
                   new Field("version", Basic.INT),
                   new Field("content", Basic.BYTES)),
-              List.of("stored")));
+              List.of("stored")),
+          FieldDetails.NONE);
 
   @Test
   void readsFieldsByNameAndInOrder() throws Exception {

@@ -5,7 +5,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.frame.RowCodec;
+import dev.dedalus.frame.WireInput;
+import dev.dedalus.value.DeclaredType;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Type;
+import dev.dedalus.value.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +28,9 @@ import java.util.Map;
  *  "replies": [{"name", "fields"}],
  *  "components": [{"name", "instances"}]}
  * }</pre>
+ *
+ * A field can also have its {@code "declared"} type, and its {@code "default"} as the wire encoding
+ * in base64.
  */
 public final class CatalogueJson {
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -26,7 +39,7 @@ public final class CatalogueJson {
 
   /** Writes a catalogue. */
   public static String write(Catalogue catalogue) {
-    return write(catalogue, List.of(), false);
+    return write(catalogue, List.of(), false, Map.of());
   }
 
   /**
@@ -34,12 +47,17 @@ public final class CatalogueJson {
    *
    * @param offersRetire whether to add the member {@code "retire": true}
    */
-  static String write(Catalogue catalogue, List<String> forbidden, boolean offersRetire) {
+  static String write(
+      Catalogue catalogue,
+      List<String> forbidden,
+      boolean offersRetire,
+      Map<String, FieldDetails> details) {
     ObjectNode root = MAPPER.createObjectNode();
     ArrayNode requests = root.putArray("requests");
     for (RequestForm form : catalogue.requests()) {
       ObjectNode request = requests.addObject().put("name", form.name());
-      writeFields(request, form.fields());
+      writeFields(
+          request, form.fields(), details.getOrDefault(form.name(), FieldDetails.NONE), catalogue);
       ArrayNode replies = request.putArray("replies");
       form.replies().forEach(replies::add);
       if (forbidden.contains(form.name())) {
@@ -48,7 +66,11 @@ public final class CatalogueJson {
     }
     ArrayNode replies = root.putArray("replies");
     for (ReplyForm form : catalogue.replies()) {
-      writeFields(replies.addObject().put("name", form.name()), form.columns());
+      writeFields(
+          replies.addObject().put("name", form.name()),
+          form.columns(),
+          details.getOrDefault(form.name(), FieldDetails.NONE),
+          catalogue);
     }
     ArrayNode components = root.putArray("components");
     catalogue
@@ -107,11 +129,53 @@ public final class CatalogueJson {
     }
   }
 
-  private static void writeFields(ObjectNode owner, List<Field> fields) {
+  private static void writeFields(
+      ObjectNode owner, List<Field> fields, FieldDetails details, Catalogue catalogue) {
     ArrayNode list = owner.putArray("fields");
     for (Field field : fields) {
-      list.addObject().put("name", field.name()).put("type", field.type().toString());
+      ObjectNode json =
+          list.addObject().put("name", field.name()).put("type", field.type().toString());
+      if (details.types().containsKey(field.name())) {
+        json.put("declared", details.type(field).toString());
+      }
+      Value fallback = details.defaults().get(field.name());
+      if (fallback != null) {
+        WireInput bytes = codec(field.type(), catalogue).bytes(Row.of(fallback));
+        json.put(
+            "default",
+            Arrays.copyOfRange(bytes.array(), bytes.position(), bytes.position() + bytes.left()));
+      }
     }
+  }
+
+  private static RowCodec codec(Type type, Catalogue catalogue) {
+    return new RowCodec(List.of(type), catalogue.instanceCounts());
+  }
+
+  static Map<String, FieldDetails> details(String json) throws MalformedFrameException {
+    Catalogue catalogue = read(json);
+    Map<String, FieldDetails> details = new HashMap<>();
+    for (JsonNode message : tree(json).findParents("fields")) {
+      Map<String, DeclaredType> types = new HashMap<>();
+      Map<String, Value> defaults = new HashMap<>();
+      for (JsonNode field : message.path("fields")) {
+        String name = field.path("name").asText();
+        if (field.has("declared")) {
+          types.put(name, TypeText.parseDeclared(field.path("declared").asText()));
+        }
+        if (field.has("default")) {
+          byte[] bytes = Base64.getDecoder().decode(field.path("default").asText());
+          defaults.put(
+              name,
+              codec(TypeText.parse(field.path("type").asText()), catalogue)
+                  .read(new WireInput(bytes, 0, bytes.length))
+                  .get(0));
+        }
+      }
+      details.put(message.path("name").asText(), new FieldDetails(types, defaults));
+    }
+    details.values().removeIf(FieldDetails.NONE::equals);
+    return details;
   }
 
   private static List<Field> readFields(JsonNode owner) {

@@ -8,6 +8,7 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -32,7 +33,15 @@ final class ClientSession {
 
   /** What a router said when it opened the session. */
   record Description(
-      ClientValue session, Catalogue catalogue, ClientCodecs codecs, List<String> forbidden) {}
+      ClientValue session,
+      Catalogue catalogue,
+      ClientCodecs codecs,
+      List<String> forbidden,
+      Map<String, FieldDetails> details) {
+    FieldDetails details(String message) {
+      return details.getOrDefault(message, FieldDetails.NONE);
+    }
+  }
 
   private final EventLoop loop;
   private final RouterAddress address;
@@ -58,15 +67,22 @@ final class ClientSession {
   private static final class Request {
     final long id;
     final RequestForm form;
+    final FieldDetails details;
     final Row fields;
     final @Nullable CompletableFuture<Reply> future;
     @Nullable Connection connection;
     boolean hasDeadline;
     boolean isOverdue;
 
-    Request(long id, RequestForm form, Row fields, @Nullable CompletableFuture<Reply> future) {
+    Request(
+        long id,
+        RequestForm form,
+        FieldDetails details,
+        Row fields,
+        @Nullable CompletableFuture<Reply> future) {
       this.id = id;
       this.form = form;
+      this.details = details;
       this.fields = fields;
       this.future = future;
     }
@@ -105,7 +121,7 @@ final class ClientSession {
   }
 
   /** Sends a request with the next id. */
-  void send(RequestForm form, Row fields, CompletableFuture<Reply> future) {
+  void send(RequestForm form, FieldDetails details, Row fields, CompletableFuture<Reply> future) {
     if (!closedWhy.isEmpty()) {
       future.completeExceptionally(new RequestException(RefusalReason.UNREACHABLE, closedWhy));
     } else if (unanswered.size() >= options.outstandingMax()) {
@@ -116,16 +132,16 @@ final class ClientSession {
                   + unanswered.size()
                   + " requests in flight; the request was not sent, retry it later"));
     } else {
-      Request request = new Request(++lastId, form, fields, future);
+      Request request = new Request(++lastId, form, details, fields, future);
       unanswered.put(request.id, request);
       submit(request);
     }
   }
 
   /** Sends a request whose outcome is ignored, or drops it if there is no room or connection. */
-  void post(RequestForm form, Row fields) {
+  void post(RequestForm form, FieldDetails details, Row fields) {
     if (closedWhy.isEmpty() && (current.link != null || unsent.size() < options.outstandingMax())) {
-      submit(new Request(++lastId, form, fields, null));
+      submit(new Request(++lastId, form, details, fields, null));
     }
   }
 
@@ -133,6 +149,12 @@ final class ClientSession {
   void close() {
     end("the client was closed");
     List.copyOf(connections).forEach(Connection::close);
+  }
+
+  /** Two records can have the same encoding, with their members in another order. */
+  private boolean hasTypesOf(Request request) {
+    return request.details.types().isEmpty()
+        || request.details.types().equals(description().details(request.form.name()).types());
   }
 
   private void submit(Request request) {
@@ -146,6 +168,7 @@ final class ClientSession {
     RequestForm form = number < 0 ? null : catalogue.requests().get(number);
     if (form == null
         || !form.fields().equals(request.form.fields())
+        || !hasTypesOf(request)
         || (request.future != null && !form.answered())) {
       fail(
           request,
@@ -259,7 +282,8 @@ final class ClientSession {
               opened.session(),
               opened.catalogue(),
               new ClientCodecs(opened.catalogue()),
-              opened.forbiddenRequests());
+              opened.forbiddenRequests(),
+              opened.details());
       Connection old = current;
       current = this;
       List<Request> waiting = List.copyOf(unsent.values());

@@ -9,7 +9,9 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -89,39 +91,104 @@ public final class DedalusClient implements AutoCloseable {
   /**
    * Sends a request with the session's next id.
    *
-   * @param fields the request's fields, in the declared order and of the declared types
+   * @param fields the request's fields, in the declared order and of the declared types. The last
+   *     ones can be omitted if they have defaults.
    * @return a future for the first reply, which fails with a {@link RequestException}
    * @throws java.util.NoSuchElementException if there is no such request
    * @throws IllegalArgumentException if the number or the types of the fields are wrong, or the
    *     request declares no reply
    */
   public CompletableFuture<Reply> send(String request, Value... fields) {
-    ClientSession.Description known = session.description();
+    return send(session.description(), request, fields);
+  }
+
+  private CompletableFuture<Reply> send(
+      ClientSession.Description known, String request, Value... fields) {
     RequestForm form = known.catalogue().request(request);
     if (!form.answered()) {
       throw new IllegalArgumentException(request + " declares no reply; use post() to send it");
     }
-    Row row = Row.of(fields);
+    Row row = known.details(request).completed(form, Row.of(fields));
     known.codecs().check(known.catalogue().requestNumber(request), row);
     CompletableFuture<Reply> future = new CompletableFuture<>();
-    loop.execute(() -> session.send(form, row, future));
+    loop.execute(() -> session.send(form, known.details(request), row, future));
     return future;
+  }
+
+  /**
+   * Sends a request whose fields are plain Java objects, by name. Fields with a default can be
+   * omitted.
+   *
+   * <p>An int is a {@code Long} or an {@code Integer}, bytes are a {@code byte[]}, a record is a
+   * {@code Map}, and a list, a set or a tuple is a {@code List}. An optional value is an {@code
+   * Optional}; a request can also give it directly, or omit it.
+   *
+   * @return a future for the first reply, which fails with a {@link RequestException}
+   * @throws java.util.NoSuchElementException if there is no such request
+   * @throws IllegalArgumentException if a field is unknown, missing or of the wrong type
+   */
+  public CompletableFuture<NamedReply> call(String request, Map<String, ?> fields) {
+    ClientSession.Description known = session.description();
+    List<Field> declared = known.catalogue().request(request).fields();
+    List<String> names = declared.stream().map(Field::name).toList();
+    if (!names.containsAll(fields.keySet())) {
+      throw new IllegalArgumentException(
+          request + " has only the fields " + names + ", not all of " + fields.keySet());
+    }
+    FieldDetails details = known.details(request);
+    Value[] values =
+        declared.stream()
+            .map(field -> {
+              Value fallback =
+                  fields.containsKey(field.name()) ? null : details.defaults().get(field.name());
+              return fallback != null
+                  ? fallback
+                  : JavaValues.value(fields.get(field.name()), details.type(field), field.name());
+            })
+            .toArray(Value[]::new);
+    return send(known, request, values).thenApply(reply -> named(reply, known));
+  }
+
+  /**
+   * A live migration can replace the catalogue between a request and its reply. Each has its own
+   * forms.
+   */
+  @SuppressWarnings("ReferenceEquality")
+  private NamedReply named(Reply reply, ClientSession.Description earlier) {
+    ClientSession.Description known =
+        earlier.catalogue().replies().stream().anyMatch(form -> form == reply.form())
+            ? earlier
+            : session.description();
+    Map<String, Object> fields = new LinkedHashMap<>();
+    for (Field field : reply.form().columns()) {
+      fields.put(
+          field.name(),
+          JavaValues.object(
+              reply.value(field.name()), known.details(reply.relation()).type(field)));
+    }
+    return new NamedReply(reply.relation(), fields);
+  }
+
+  /** Returns the declared types and the defaults of a request or a reply. */
+  public FieldDetails details(String message) {
+    return session.description().details(message);
   }
 
   /**
    * Sends a request with the session's next id, and ignores its outcome. If the connection is
    * closed, the request is dropped silently.
    *
-   * @param fields the request's fields, in the declared order and of the declared types
+   * @param fields the request's fields, in the declared order and of the declared types. The last
+   *     ones can be omitted if they have defaults.
    * @throws java.util.NoSuchElementException if there is no such request
    * @throws IllegalArgumentException if the number or the types of the fields are wrong
    */
   public void post(String request, Value... fields) {
     ClientSession.Description known = session.description();
     RequestForm form = known.catalogue().request(request);
-    Row row = Row.of(fields);
+    Row row = known.details(request).completed(form, Row.of(fields));
     known.codecs().check(known.catalogue().requestNumber(request), row);
-    loop.execute(() -> session.post(form, row));
+    loop.execute(() -> session.post(form, known.details(request), row));
   }
 
   /** Writes the pending requests and closes the connection. */

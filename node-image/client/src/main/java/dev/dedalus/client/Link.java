@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -152,6 +153,11 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
   /** Returns the requests that the caller was not allowed to send when the session was opened. */
   public List<String> forbiddenRequests() {
     return requireOpened().forbidden();
+  }
+
+  /** Returns {@link Opened#details}. */
+  public Map<String, FieldDetails> details() {
+    return requireOpened().details();
   }
 
   /**

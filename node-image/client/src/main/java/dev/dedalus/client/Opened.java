@@ -8,6 +8,7 @@ import dev.dedalus.value.Value.ClientValue;
 import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The router's response to {@link Open}. The body contains the session (16 bytes), the payload
@@ -16,15 +17,28 @@ import java.util.List;
  * @param payloadBytesMax the maximum encoded size of one request's fields
  * @param forbidden the requests that the caller may not send at present
  * @param offersRetire whether the router understands {@link Retire}
+ * @param details those of each request and reply that has any, by name
  */
 public record Opened(
     ClientValue session,
     int payloadBytesMax,
     Catalogue catalogue,
     List<String> forbidden,
-    boolean offersRetire) {
+    boolean offersRetire,
+    Map<String, FieldDetails> details) {
   public Opened {
     forbidden = List.copyOf(forbidden);
+    details = Map.copyOf(details);
+  }
+
+  /** Creates the response for a program without {@link FieldDetails}. */
+  public Opened(
+      ClientValue session,
+      int payloadBytesMax,
+      Catalogue catalogue,
+      List<String> forbidden,
+      boolean offersRetire) {
+    this(session, payloadBytesMax, catalogue, forbidden, offersRetire, Map.of());
   }
 
   /** Creates the response of a router that does not offer {@link Retire}. */
@@ -41,7 +55,8 @@ public record Opened(
   /** Appends the frame. */
   public void write(ByteBuf out) {
     byte[] json =
-        CatalogueJson.write(catalogue, forbidden, offersRetire).getBytes(StandardCharsets.UTF_8);
+        CatalogueJson.write(catalogue, forbidden, offersRetire, details)
+            .getBytes(StandardCharsets.UTF_8);
     int start = FrameLayout.begin(out, FrameType.OPENED);
     out.writeLong(session.high());
     out.writeLong(session.low());
@@ -67,7 +82,8 @@ public record Opened(
             payloadBytesMax,
             CatalogueJson.read(json),
             CatalogueJson.forbidden(json),
-            CatalogueJson.offersRetire(json));
+            CatalogueJson.offersRetire(json),
+            CatalogueJson.details(json));
       } catch (IllegalArgumentException e) {
         throw new MalformedFrameException("the catalogue is invalid");
       }

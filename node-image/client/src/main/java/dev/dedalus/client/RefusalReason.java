@@ -47,7 +47,9 @@ public enum RefusalReason {
   /** The client's credentials are missing, invalid or expired. This attempt was not sent. */
   UNAUTHENTICATED("unauthenticated", MALFORMED),
   /** No rule allows the caller to send the request. This attempt was not sent. */
-  FORBIDDEN("forbidden", MALFORMED);
+  FORBIDDEN("forbidden", MALFORMED),
+  /** The request would violate a constraint on the stored data, and had no effect. */
+  CONSTRAINT("constraint", MALFORMED);
 
   private static final RefusalReason[] REASONS = values();
 

@@ -1,9 +1,9 @@
 package dev.dedalus.client;
 
+import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Reads types as {@link Type} prints them: {@code set<(int, node)>}. */
 public final class TypeText {
@@ -22,37 +22,62 @@ public final class TypeText {
    * @throws IllegalArgumentException if the text is not a type
    */
   public static Type parse(String text) {
+    DeclaredType type = parseDeclared(text);
+    if (!type.isPlain()) {
+      throw new TypeText(text).wrong();
+    }
+    return type.stored();
+  }
+
+  /** Parses a type that can have records, lists and optional values. */
+  static DeclaredType parseDeclared(String text) {
     TypeText reader = new TypeText(text.replace(" ", ""));
-    Type type = reader.type(0);
+    DeclaredType type = reader.type(0);
     if (reader.position != reader.text.length()) {
       throw reader.wrong();
     }
     return type;
   }
 
-  private Type type(int depth) {
+  private DeclaredType type(int depth) {
     if (depth > DEPTH_MAX) {
       throw wrong();
     }
-    if (take("(")) {
-      List<Type> elements = new ArrayList<>();
+    DeclaredType type = required(depth + 1);
+    return take("?") ? DeclaredType.collection(DeclaredType.Kind.OPTIONAL, type) : type;
+  }
+
+  private DeclaredType required(int depth) {
+    boolean isRecord = take("{");
+    if (isRecord || take("(")) {
+      List<String> names = new ArrayList<>();
+      List<DeclaredType> parts = new ArrayList<>();
       do {
-        elements.add(type(depth + 1));
+        names.add(isRecord ? name() : "");
+        parts.add(type(depth));
       } while (take(","));
-      expect(")");
-      return new Type.Tuple(elements);
+      expect(isRecord ? "}" : ")");
+      return isRecord ? DeclaredType.record(names, parts) : DeclaredType.tuple(parts);
     }
-    if (take("set<")) {
-      Type element = type(depth + 1);
+    boolean isList = take("list<");
+    if (isList || take("set<")) {
+      DeclaredType element = type(depth);
       expect(">");
-      return new Type.SetOf(element);
+      return DeclaredType.collection(
+          isList ? DeclaredType.Kind.LIST : DeclaredType.Kind.SET, element);
     }
     for (Type.Basic basic : Type.Basic.values()) {
-      if (take(basic.name().toLowerCase(Locale.ROOT))) {
-        return basic;
+      if (take(basic.toString())) {
+        return DeclaredType.of(basic);
       }
     }
     throw wrong();
+  }
+
+  private String name() {
+    String name = text.substring(position, Math.max(position, text.indexOf(':', position)));
+    expect(name + ":");
+    return name;
   }
 
   private void expect(String token) {

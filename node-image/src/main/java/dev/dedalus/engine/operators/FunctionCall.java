@@ -6,7 +6,6 @@ import dev.dedalus.engine.storage.RowLayout;
 import dev.dedalus.evaluate.WorkMeter;
 import dev.dedalus.function.ByteSize;
 import dev.dedalus.function.BytesFunction;
-import dev.dedalus.function.GenericFunction;
 import dev.dedalus.function.ProgramFunction;
 import dev.dedalus.transport.RowBytes;
 import dev.dedalus.value.Type;
@@ -54,7 +53,7 @@ public final class FunctionCall implements BytesFunction.Result {
     this.function = function;
     this.site = function instanceof BytesFunction onBytes ? onBytes.site() : null;
     this.direct = LeafFunction.of(function, types, codec).orElse(null);
-    this.resultTypes = GenericFunction.results(function, types);
+    this.resultTypes = LeafCodec.results(function, types);
     this.types = RowLayout.of(types);
     this.codec = codec;
     this.arguments = new long[this.types.width()];

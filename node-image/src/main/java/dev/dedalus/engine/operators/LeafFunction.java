@@ -6,6 +6,7 @@ import dev.dedalus.engine.storage.CanonicalEncoder;
 import dev.dedalus.engine.storage.CanonicalSize;
 import dev.dedalus.engine.storage.LeafCodec;
 import dev.dedalus.engine.storage.SetEncoding;
+import dev.dedalus.function.ArithmeticFailure;
 import dev.dedalus.function.ByteSize;
 import dev.dedalus.function.Pack;
 import dev.dedalus.function.ProgramFunction;
@@ -30,6 +31,8 @@ interface LeafFunction {
       case ByteSize _ ->
           CanonicalSize.of(types.getFirst(), codec)
               .map(size -> number(arguments -> size.of(arguments, 0)));
+      case ArithmeticFailure failure ->
+          Optional.of(number(arguments -> failure.fails(arguments[0], arguments[1]) ? 1 : 0));
       case Pack _ -> Optional.of(pack(CanonicalEncoder.of(types.getFirst(), codec), blobs));
       case Unpack unpack -> Optional.of(unpack(CanonicalDecoder.of(unpack.type(), codec), blobs));
       case SetFunction(SetFunction.Kind kind) ->

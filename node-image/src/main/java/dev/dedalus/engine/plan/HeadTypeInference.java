@@ -117,7 +117,7 @@ final class HeadTypeInference {
       return function.results();
     }
     return type(new Term.Tuple(arguments, Span.NONE)) instanceof Type.Tuple(List<Type> types)
-        ? GenericFunction.results(function, types)
+        ? LeafCodec.results(function, types)
         : null;
   }
 
@@ -158,6 +158,7 @@ final class HeadTypeInference {
         yield new Type.Tuple(elements);
       }
       case Term.Wildcard _, Term.Aggregate _ -> null;
+      case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
 }

@@ -162,7 +162,7 @@ public final class TableScans {
 
   private void check(JoinPlans.Start start) {
     boolean numbersAll =
-        isNumbered(start.head())
+        reachesNumbering(start.head())
             && plan.isTransient(start.head())
             && start.scans().values().stream().allMatch(scan -> scan.limit().isEmpty());
     for (Instruction step : new JoinSteps(start.occurrence()).all()) {
@@ -177,6 +177,17 @@ public final class TableScans {
         }
       }
     }
+  }
+
+  /** Whether a store is numbered, directly or through one more rule, which prevents a top N. */
+  private boolean reachesNumbering(int store) {
+    return isNumbered(store)
+        || plan.rules().stream()
+            .anyMatch(rule ->
+                isNumbered(rule.head())
+                    && rule.body().stream()
+                        .anyMatch(item ->
+                            item instanceof PlainItem.Match && JoinPlans.storeOf(item) == store));
   }
 
   private boolean isNumbered(int store) {

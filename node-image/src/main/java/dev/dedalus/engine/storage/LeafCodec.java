@@ -1,5 +1,8 @@
 package dev.dedalus.engine.storage;
 
+import dev.dedalus.function.GenericFunction;
+import dev.dedalus.function.ProgramFunction;
+import dev.dedalus.function.SetInsertion;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
@@ -164,6 +167,13 @@ public final class LeafCodec {
     return left instanceof Type.SetOf(Type first) && right instanceof Type.SetOf(Type second)
         ? new Type.SetOf(commonType(first, second))
         : left;
+  }
+
+  /** Returns the result types of a call whose arguments can have the type {@link #EMPTY_SET}. */
+  public static List<Type> results(ProgramFunction function, List<Type> arguments) {
+    return function instanceof SetInsertion
+        ? List.of(commonType(arguments.getFirst(), new Type.SetOf(arguments.getLast())))
+        : GenericFunction.results(function, arguments);
   }
 
   /** Returns the type of a value, with {@link #EMPTY_SET} for each empty set. */

@@ -1,7 +1,9 @@
 package dev.dedalus.router.binary;
 
 import dev.dedalus.client.Catalogue;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.Open;
+import dev.dedalus.client.Opened;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Refused;
 import dev.dedalus.frame.MalformedFrameException;
@@ -9,7 +11,6 @@ import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ClientCounters;
-import dev.dedalus.router.request.RangeViolation;
 import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestTracker;
 import dev.dedalus.router.request.RequestType;
@@ -20,11 +21,12 @@ import dev.dedalus.router.request.Submission;
 import dev.dedalus.router.request.Waiter;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The operations that connections using the binary protocol perform on the router. */
 public final class BinaryApi {
-  private final Catalogue catalogue;
+  private final Opened greeting;
   private final List<RequestType> entries;
   private final RequestTracker tracker;
   private final SessionNumbers numbers;
@@ -42,14 +44,14 @@ public final class BinaryApi {
   record Admission(ClientValue number, ClientValue session, Optional<Refused> refusal) {}
 
   public BinaryApi(
-      Catalogue catalogue,
+      Opened greeting,
       List<RequestType> entries,
       RequestTracker tracker,
       SessionNumbers numbers,
       RequestSink sink,
       RouterLimits limits,
       ClientCounters counters) {
-    this.catalogue = catalogue;
+    this.greeting = greeting;
     this.entries = List.copyOf(entries);
     this.tracker = tracker;
     this.numbers = numbers;
@@ -59,7 +61,11 @@ public final class BinaryApi {
   }
 
   Catalogue catalogue() {
-    return catalogue;
+    return greeting.catalogue();
+  }
+
+  Map<String, FieldDetails> details() {
+    return greeting.details();
   }
 
   /** Returns the number of request types in the catalogue. */
@@ -159,9 +165,9 @@ public final class BinaryApi {
       throw new MalformedFrameException("a request has extra bytes after its fields");
     }
     fields.between(from, fields.position());
-    Optional<RangeViolation> violation = RangeViolation.find(entry, fields);
+    Optional<Answer.Refused> violation = entry.refusal(fields);
     if (violation.isPresent()) {
-      waiter.ended(id, violation.get().refusal());
+      waiter.ended(id, violation.get());
       return;
     }
     sink.submit(client, entry, new Submission(id, low, fields, timeoutMillis, waiter));

@@ -153,7 +153,12 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     ctx.pipeline().remove(IdleStateHandler.class);
     ByteBuf out = ctx.alloc().buffer();
     new Opened(
-            admission.number(), requests.payloadBytesMax(), requests.catalogue(), forbidden, true)
+            admission.number(),
+            requests.payloadBytesMax(),
+            requests.catalogue(),
+            forbidden,
+            true,
+            requests.details())
         .write(out);
     var _ = ctx.write(out);
     pass.add(this);

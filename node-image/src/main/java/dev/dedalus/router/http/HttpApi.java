@@ -136,7 +136,7 @@ public final class HttpApi {
     long timeoutMillis = timeoutMillis(uri, request);
     String mediaType = header(request, HttpHeaderNames.CONTENT_TYPE.toString());
     RequestType entry = entries.get(number);
-    Row given = fields.read(entry.form(), mediaType, ByteBufUtil.getBytes(request.content()));
+    Row given = fields.read(entry, mediaType, ByteBufUtil.getBytes(request.content()));
     WireInput values = entry.rows().fields().bytes(given);
     if (values.left() > ENCODED_BYTES_MAX) {
       throw new ProblemException(Problem.encodedTooLarge(values.left(), ENCODED_BYTES_MAX));

@@ -125,7 +125,11 @@ final class HttpExchange implements Waiter {
   private void reply(Answer.Replied replied) {
     Optional<byte[]> json = ReplyJson.of(replied);
     if (json.isPresent()) {
-      complete(document(HttpResponseStatus.OK, "application/json", json.get()));
+      complete(
+          document(
+              HttpResponseStatus.valueOf(replied.reply().status()),
+              "application/json",
+              json.get()));
     } else {
       String detail =
           "the reply %s exceeds %d MiB as JSON; the request may have taken effect; ask for less data"

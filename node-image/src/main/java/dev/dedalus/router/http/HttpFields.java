@@ -9,8 +9,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.encoding.JsonValues;
+import dev.dedalus.router.request.RequestType;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
@@ -47,10 +49,11 @@ final class HttpFields {
    * @param mediaType the {@code Content-Type} header; if it is empty, the body must be JSON or
    *     empty
    */
-  Row read(RequestForm form, String mediaType, byte[] body) throws ProblemException {
+  Row read(RequestType request, String mediaType, byte[] body) throws ProblemException {
+    RequestForm form = request.form();
     String type = mediaType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
     return switch (type) {
-      case "", "application/json" -> json(form, body);
+      case "", "application/json" -> json(form, request.details(), body);
       case "text/plain", "application/octet-stream" -> Row.of(plain(form, type, mediaType, body));
       default ->
           throw new ProblemException(
@@ -89,8 +92,11 @@ final class HttpFields {
     }
   }
 
-  private Row json(RequestForm form, byte[] body) throws ProblemException {
-    JsonNode object = parse(form, body);
+  private Row json(RequestForm form, FieldDetails details, byte[] body) throws ProblemException {
+    JsonNode object =
+        body.length == 0 && details.defaults().size() == form.fields().size()
+            ? mapper.createObjectNode()
+            : parse(body);
     Iterator<String> names = object.fieldNames();
     while (names.hasNext()) {
       refuseUnknown(form, names.next());
@@ -99,12 +105,18 @@ final class HttpFields {
     for (int i = 0; i < values.length; i++) {
       Field field = form.fields().get(i);
       JsonNode json = object.get(field.name());
+      Value fallback = details.defaults().get(field.name());
+      if (json == null && fallback != null) {
+        values[i] = fallback;
+        continue;
+      }
       if (json == null) {
         throw new ProblemException(
-            Problem.field(field.name(), field.name() + " is missing; expected " + field.type()));
+            Problem.field(
+                field.name(), field.name() + " is missing; expected " + details.type(field)));
       }
       try {
-        values[i] = JsonValues.read(json, field.type());
+        values[i] = JsonValues.read(json, details.type(field), JsonValues::read);
       } catch (IllegalArgumentException e) {
         throw new ProblemException(
             Problem.field(field.name(), field.name() + ": " + e.getMessage()));
@@ -113,10 +125,7 @@ final class HttpFields {
     return Row.wrap(values);
   }
 
-  private JsonNode parse(RequestForm form, byte[] body) throws ProblemException {
-    if (body.length == 0 && form.fields().isEmpty()) {
-      return mapper.createObjectNode();
-    }
+  private JsonNode parse(byte[] body) throws ProblemException {
     try {
       JsonNode json = mapper.readTree(body);
       if (json.isObject()) {

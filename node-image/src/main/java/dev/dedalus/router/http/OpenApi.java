@@ -5,12 +5,16 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
+import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.router.request.ReplyType;
 import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.RouterLimits;
+import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Generates the OpenAPI 3.1 description of a protocol from its request declarations.
@@ -81,7 +85,10 @@ final class OpenApi {
     RequestForm form = request.form();
     ObjectNode operation = NODES.objectNode().put("operationId", form.name());
     operation.set("parameters", parameters());
-    ObjectNode body = operation.putObject("requestBody").put("required", !form.fields().isEmpty());
+    ObjectNode body =
+        operation
+            .putObject("requestBody")
+            .put("required", form.fields().size() > request.details().defaults().size());
     ObjectNode content = body.putObject("content");
     content.putObject("application/json").set("schema", bodySchema(request));
     if (HttpFields.isPlain(form)) {
@@ -89,18 +96,25 @@ final class OpenApi {
     }
     ObjectNode responses = operation.putObject("responses");
     if (form.answered()) {
-      ObjectNode answered =
-          responses
-              .putObject("200")
-              .put("description", "The protocol's first reply to the request");
-      ArrayNode replies =
-          answered
-              .putObject("content")
-              .putObject("application/json")
-              .putObject("schema")
-              .putArray("oneOf");
-      form.replies().forEach(reply -> replies.addObject().put("$ref", schema("reply." + reply)));
+      for (String name : form.replies()) {
+        int status =
+            replyTypes.stream()
+                .filter(reply -> reply.name().equals(name))
+                .findFirst()
+                .orElseThrow()
+                .status();
+        responses
+            .withObjectProperty(String.valueOf(status))
+            .put("description", "The protocol's first reply to the request")
+            .withObjectProperty("content")
+            .withObjectProperty("application/json")
+            .withObjectProperty("schema")
+            .withArrayProperty("oneOf")
+            .addObject()
+            .put("$ref", schema("reply." + name));
+      }
       problem(responses, "400", "The request is invalid and had no effect");
+      problem(responses, "409", "The request conflicts with the stored data");
       problem(responses, "422", "The Idempotency-Key belongs to a different request");
       problem(
           responses,
@@ -114,9 +128,25 @@ final class OpenApi {
   }
 
   private static ObjectNode bodySchema(RequestType request) {
-    ObjectNode schema = objectSchema(request.form().fields());
-    schema.put("title", request.form().name() + "_request");
+    List<Field> fields = request.form().fields();
+    FieldDetails details = request.details();
+    ObjectNode schema =
+        objectSchema(
+            fields.stream().map(Field::name).toList(),
+            fields.stream().map(details::type).toList(),
+            request.form().name() + "_request");
     ObjectNode properties = schema.withObjectProperty("properties");
+    schema
+        .withArrayProperty("required")
+        .removeIf(name -> details.defaults().containsKey(name.asText()));
+    for (Field field : fields) {
+      // Generated clients get the defaults of objects and arrays wrong, and simply omit a field
+      // without one.
+      Optional.ofNullable(details.defaults().get(field.name()))
+          .map(value -> JsonValues.write(value, details.type(field)))
+          .filter(json -> json.isValueNode() && !json.isNull())
+          .ifPresent(json -> properties.withObjectProperty(field.name()).set("default", json));
+    }
     request
         .request()
         .ranges()
@@ -130,9 +160,9 @@ final class OpenApi {
 
   private static void problem(ObjectNode responses, String status, String description) {
     responses
-        .putObject(status)
+        .withObjectProperty(status)
         .put("description", description)
-        .putObject("content")
+        .withObjectProperty("content")
         .putObject("application/problem+json")
         .putObject("schema")
         .put("$ref", schema("problem"));
@@ -168,14 +198,15 @@ final class OpenApi {
     ObjectNode name = properties.putObject("reply").put("type", "string");
     name.put("const", reply.name()).putArray("enum").add(reply.name());
     String prefix = "reply_" + reply.name();
-    ObjectNode fields = objectSchema(reply.form().columns());
-    if (!reply.rowColumns().isEmpty()) {
-      fields
-          .withObjectProperty("properties")
-          .putObject(reply.form().columns().getLast().name())
-          .put("type", "array")
-          .put("description", "Sorted by the first column, then by the second, and so on")
-          .set("items", objectSchema(reply.rowColumns()).put("title", prefix + "_row"));
+    ObjectNode fields =
+        objectSchema(
+            reply.form().columns().stream().map(Field::name).toList(), reply.types(), prefix);
+    if (fields.at("/properties/rows") instanceof ObjectNode rows
+        && rows.has("uniqueItems")
+        && rows.path("items").has("properties")) {
+      rows.put("description", "Sorted by the first column, then by the second, and so on")
+          .remove("uniqueItems");
+      rows.withObjectProperty("items").put("title", prefix + "_row");
     }
     properties.set("fields", fields.put("title", prefix + "_fields"));
     schema.putArray("required").add("reply").add("fields");
@@ -194,20 +225,25 @@ final class OpenApi {
     return schema;
   }
 
-  private static ObjectNode objectSchema(List<Field> fields) {
+  private static ObjectNode objectSchema(
+      List<String> names, List<DeclaredType> types, String title) {
     ObjectNode schema = NODES.objectNode().put("type", "object");
     ObjectNode properties = schema.putObject("properties");
-    fields.forEach(field -> properties.set(field.name(), typeSchema(field.type())));
     ArrayNode required = schema.putArray("required");
-    fields.forEach(field -> required.add(field.name()));
-    return schema.put("additionalProperties", false);
+    for (int i = 0; i < names.size(); i++) {
+      properties.set(names.get(i), typeSchema(types.get(i), title + "_" + names.get(i)));
+      if (types.get(i).kind() != DeclaredType.Kind.OPTIONAL) {
+        required.add(names.get(i));
+      }
+    }
+    return schema.put("additionalProperties", false).put("title", title);
   }
 
-  private static ObjectNode typeSchema(Type type) {
+  private static ObjectNode typeSchema(DeclaredType type, String title) {
     ObjectNode schema = NODES.objectNode();
-    return switch (type) {
-      case Type.Basic basic ->
-          switch (basic) {
+    return switch (type.kind()) {
+      case BASIC ->
+          switch ((Type.Basic) type.stored()) {
             case INT -> schema.put("type", "integer").put("format", "int64");
             case BOOL -> schema.put("type", "boolean");
             case STRING -> schema.put("type", "string");
@@ -221,14 +257,24 @@ final class OpenApi {
                     .put("type", "string")
                     .put("description", "A session, as client: and 32 hex digits, or nobody");
           };
-      case Type.Tuple tuple -> {
+      case TUPLE -> {
         ArrayNode items = schema.put("type", "array").putArray("prefixItems");
-        tuple.elements().forEach(element -> items.add(typeSchema(element)));
+        type.parts().forEach(element -> items.add(typeSchema(element, title + "_" + items.size())));
         yield schema.put("minItems", items.size()).put("maxItems", items.size());
       }
-      case Type.SetOf set -> {
-        schema.put("type", "array").set("items", typeSchema(set.element()));
-        yield schema.put("uniqueItems", true);
+      case SET -> {
+        schema.put("type", "array").set("items", typeSchema(type.part(0), title));
+        yield schema
+            .put("uniqueItems", true)
+            .put(
+                "description",
+                "A set: duplicates are dropped, and the order is not kept. A list keeps both.");
+      }
+      case LIST -> schema.put("type", "array").set("items", typeSchema(type.part(0), title));
+      case RECORD -> objectSchema(type.names(), type.parts(), title);
+      case OPTIONAL -> {
+        ObjectNode present = typeSchema(type.part(0), title);
+        yield present.set("type", NODES.arrayNode().add(present.get("type")).add("null"));
       }
     };
   }

@@ -131,6 +131,7 @@ record Problem(
       case STOPPING -> later(503, "stopping", "Router is shutting down", refused.detail());
       case TIME_OUT -> of(504, "time-out", "Request timed out", refused.detail());
       case INVALID -> of(400, "invalid", "Invalid request", refused.detail());
+      case CONSTRAINT -> of(409, "constraint", "Constraint violated", refused.detail());
       case KEY_REUSED -> of(422, "key-reused", "Idempotency key reused", refused.detail());
       case REPLY_TOO_LARGE -> of(500, "reply-too-large", "Reply too large", refused.detail());
       case FAILED -> of(500, "failed", "Request failed", refused.detail());

@@ -7,10 +7,12 @@ import dev.dedalus.client.Field;
 import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.NodeCodec;
+import dev.dedalus.frame.RowCodec;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.memory.RouterMemory;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ReplyType;
+import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value.ClientValue;
 import java.io.IOException;
@@ -44,6 +46,8 @@ final class ReplyJson {
     ByteArrayBuilder text = new ByteArrayBuilder();
     try (JsonGenerator out = FACTORY.createGenerator(text)) {
       new ReplyJson(text, out, replied).reply(replied.reply());
+    } catch (TooLargeException stopped) {
+      return Optional.empty();
     } catch (IOException | MalformedFrameException e) {
       throw new IllegalStateException("a reply was used before it was validated", e);
     }
@@ -55,46 +59,51 @@ final class ReplyJson {
     out.writeStartObject();
     out.writeStringField("reply", reply.name());
     out.writeObjectFieldStart("fields");
-    if (reply.rowColumns().isEmpty()) {
-      members(columns);
-    } else {
-      members(columns.subList(0, columns.size() - 1));
-      out.writeArrayFieldStart(columns.getLast().name());
-      for (int left = in.readIntLe(); left > 0 && text.size() <= BYTES_MAX; left--) {
+    for (int i = 0; i < columns.size(); i++) {
+      out.writeFieldName(columns.get(i).name());
+      value(reply.types().get(i));
+    }
+    out.writeEndObject();
+    out.writeEndObject();
+  }
+
+  private void value(DeclaredType type) throws IOException, MalformedFrameException {
+    if (text.size() > BYTES_MAX) {
+      throw new TooLargeException();
+    }
+    switch (type.kind()) {
+      case BASIC -> basic((Type.Basic) type.stored());
+      case OPTIONAL -> optional(type.part(0));
+      case RECORD -> {
         out.writeStartObject();
-        members(reply.rowColumns());
+        for (int i = 0; i < type.parts().size(); i++) {
+          out.writeFieldName(type.names().get(i));
+          value(type.part(i));
+        }
         out.writeEndObject();
       }
-      out.writeEndArray();
-    }
-    out.writeEndObject();
-    out.writeEndObject();
-  }
-
-  private void members(List<Field> fields) throws IOException, MalformedFrameException {
-    for (Field field : fields) {
-      out.writeFieldName(field.name());
-      value(field.type());
-    }
-  }
-
-  private void value(Type type) throws IOException, MalformedFrameException {
-    switch (type) {
-      case Type.Basic basic -> basic(basic);
-      case Type.Tuple tuple -> {
+      case TUPLE, SET, LIST -> {
+        int count = type.isCollection() ? in.readIntLe() : type.parts().size();
         out.writeStartArray();
-        for (Type element : tuple.elements()) {
-          value(element);
+        for (int i = 0; i < count; i++) {
+          in.skip(type.kind() == DeclaredType.Kind.LIST ? Long.BYTES : 0);
+          value(type.part(i));
         }
         out.writeEndArray();
       }
-      case Type.SetOf set -> {
-        out.writeStartArray();
-        for (int left = in.readIntLe(); left > 0; left--) {
-          value(set.element());
-        }
-        out.writeEndArray();
-      }
+    }
+  }
+
+  /** A function can return a larger set for an optional column. Its least element then counts. */
+  private void optional(DeclaredType element) throws IOException, MalformedFrameException {
+    int count = in.readIntLe();
+    if (count == 0) {
+      out.writeNull();
+    } else {
+      value(element);
+    }
+    for (int left = count - 1; left > 0; left--) {
+      new RowCodec(List.of(element.stored()), nodes).skip(in, 0, 1);
     }
   }
 
@@ -116,4 +125,6 @@ final class ReplyJson {
       case CLIENT -> out.writeString(new ClientValue(in.readLong(), in.readLong()).toString());
     }
   }
+
+  private static final class TooLargeException extends IOException {}
 }

@@ -2,14 +2,20 @@ package dev.dedalus.router.request;
 
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.ReplyForm;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.ReplyRows;
 import dev.dedalus.semantics.Request;
+import dev.dedalus.syntax.Declaration;
+import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +58,30 @@ public final class ProgramCatalogue {
         .components()
         .forEach(component -> instances.put(component.name(), component.instances()));
     return new Catalogue(requests, replies, instances);
+  }
+
+  /** Returns the details of the requests and replies that have any, by name. */
+  public static Map<String, FieldDetails> details(CheckedProgram program) {
+    DeclaredTypes types = new DeclaredTypes(program.source().declarations());
+    Map<String, FieldDetails> details = new HashMap<>();
+    for (Declaration.Request request : program.source().declarations(Declaration.Request.class)) {
+      details.put(
+          request.name(),
+          new FieldDetails(
+              types.structured(request.columns()), program.request(request.name()).defaults()));
+    }
+    for (Declaration.Reply reply : program.source().declarations(Declaration.Reply.class)) {
+      Map<String, DeclaredType> declared = types.structured(reply.writtenColumns());
+      if (!reply.rows().isEmpty()) {
+        DeclaredType row =
+            DeclaredType.record(
+                ReplyRows.names(program.source(), reply.name()), types.of(reply.rows()));
+        declared.put(Declaration.Reply.ROWS, DeclaredType.collection(DeclaredType.Kind.SET, row));
+      }
+      details.put(reply.name(), new FieldDetails(declared, Map.of()));
+    }
+    details.values().removeIf(FieldDetails.NONE::equals);
+    return details;
   }
 
   /** Returns whether a column is {@code id} or {@code low}, which are not client fields. */

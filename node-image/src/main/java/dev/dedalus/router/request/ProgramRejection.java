@@ -22,6 +22,7 @@ public record ProgramRejection(long id, Answer.Refused refusal) {
         switch (RejectReply.Kind.of(text(row, RejectReply.KIND_COLUMN))
             .orElse(RejectReply.Kind.FAILED)) {
           case INVALID -> RefusalReason.INVALID;
+          case CONSTRAINT -> RefusalReason.CONSTRAINT;
           case KEY_REUSED -> RefusalReason.KEY_REUSED;
           case ANSWER_BUDGET -> RefusalReason.QUOTA;
           case FAILED -> RefusalReason.FAILED;

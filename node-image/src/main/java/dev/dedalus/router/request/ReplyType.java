@@ -2,13 +2,16 @@ package dev.dedalus.router.request;
 
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.ClientCodecs;
-import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.ReplyForm;
 import dev.dedalus.frame.RowCodec;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.ReplyRows;
+import dev.dedalus.syntax.Declaration;
+import dev.dedalus.value.DeclaredType;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A reply relation, with the data that the router needs to process it.
@@ -16,23 +19,42 @@ import java.util.List;
  * @param number the reply's number in the catalogue
  * @param form the description that clients see
  * @param idColumn the position of the column {@code id}, or -1
- * @param rowColumns the columns after {@code |}, which the form has as one set; empty without rows
+ * @param types the declared type of each column
+ * @param status the HTTP status
  * @param codec the row encoding, which is the same for nodes and clients
  */
 public record ReplyType(
-    int number, ReplyForm form, int idColumn, List<Field> rowColumns, RowCodec codec) {
+    int number,
+    ReplyForm form,
+    int idColumn,
+    List<DeclaredType> types,
+    int status,
+    RowCodec codec) {
 
   /** Returns the reply types of a catalogue, in catalogue order. */
   public static List<ReplyType> of(CheckedProgram program, Catalogue catalogue) {
     ClientCodecs codecs = new ClientCodecs(catalogue);
+    Map<String, FieldDetails> details = ProgramCatalogue.details(program);
+    Map<String, Integer> statuses = new HashMap<>();
+    program
+        .source()
+        .declarations(Declaration.Reply.class)
+        .forEach(reply -> statuses.put(reply.name(), reply.status()));
     List<ReplyType> replies = new ArrayList<>();
     for (ReplyForm form : catalogue.replies()) {
       int number = replies.size();
-      List<Field> rows =
-          ReplyRows.columns(program, form.name()).stream()
-              .map(column -> new Field(column.name(), column.type()))
+      List<DeclaredType> types =
+          form.columns().stream()
+              .map(details.getOrDefault(form.name(), FieldDetails.NONE)::type)
               .toList();
-      replies.add(new ReplyType(number, form, form.idColumn(), rows, codecs.reply(number)));
+      replies.add(
+          new ReplyType(
+              number,
+              form,
+              form.idColumn(),
+              types,
+              statuses.getOrDefault(form.name(), Declaration.Reply.OK),
+              codecs.reply(number)));
     }
     return replies;
   }

@@ -1,15 +1,21 @@
 package dev.dedalus.router.request;
 
 import dev.dedalus.client.Catalogue;
+import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
+import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.RequestForm;
+import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.Request.Target;
 import dev.dedalus.semantics.StoredAnswers;
+import dev.dedalus.value.Row;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -27,6 +33,7 @@ import java.util.Optional;
 public record RequestType(
     int number,
     RequestForm form,
+    FieldDetails details,
     Request request,
     String part,
     int instances,
@@ -37,6 +44,7 @@ public record RequestType(
   /** Returns the request types of a placement, in catalogue order. */
   public static List<RequestType> of(Placement placement, Catalogue catalogue) {
     List<RequestType> entries = new ArrayList<>();
+    Map<String, FieldDetails> details = ProgramCatalogue.details(placement.program());
     for (Request request : placement.program().requests()) {
       Relation relation =
           Optional.ofNullable(placement.program().globals().get(request.relation())).orElseThrow();
@@ -56,6 +64,7 @@ public record RequestType(
           new RequestType(
               number,
               catalogue.requests().get(number),
+              details.getOrDefault(request.relation(), FieldDetails.NONE),
               request,
               part,
               placement.program().component(request.component()).instances(),
@@ -64,6 +73,31 @@ public record RequestType(
               isConsumer));
     }
     return entries;
+  }
+
+  /**
+   * Returns the refusal of fields that violate a range, or that are no valid lists or optional
+   * values.
+   *
+   * @param given the validated fields in the wire encoding, whose position does not change
+   */
+  public Optional<Answer.Refused> refusal(WireInput given) {
+    if (!details.types().isEmpty()) {
+      Row row =
+          rows.fields()
+              .row(new WireInput(given.array(), given.position(), given.position() + given.left()));
+      for (int i = 0; i < row.arity(); i++) {
+        Field field = form.fields().get(i);
+        if (!details.type(field).accepts(row.get(i))) {
+          return Optional.of(
+              new Answer.Refused(
+                  RefusalReason.INVALID,
+                  field.name()
+                      + " has a list that is not numbered from 0, or several elements in an optional value"));
+        }
+      }
+    }
+    return RangeViolation.find(this, given).map(RangeViolation::refusal);
   }
 
   /** Returns whether the router may send a request again whose outcome is unknown. */

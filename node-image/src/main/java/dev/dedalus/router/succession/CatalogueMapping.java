@@ -2,10 +2,13 @@ package dev.dedalus.router.succession;
 
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
+import dev.dedalus.client.Opened;
 import dev.dedalus.client.ReplyForm;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.value.Type;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Maps the numbers of requests and replies between the catalogues of two plans, by name. A request
@@ -17,13 +20,20 @@ final class CatalogueMapping {
 
   private final Catalogue own;
   private final Catalogue next;
+  private final Predicate<String> sameDeclaredTypes;
   private final boolean sameNodes;
   private final int[] requests;
   private final int[] replies;
 
-  CatalogueMapping(Catalogue own, Catalogue next) {
-    this.own = own;
-    this.next = next;
+  CatalogueMapping(Opened ours, Opened theirs) {
+    this.own = ours.catalogue();
+    this.next = theirs.catalogue();
+    this.sameDeclaredTypes =
+        name ->
+            ours.details()
+                .getOrDefault(name, FieldDetails.NONE)
+                .types()
+                .equals(theirs.details().getOrDefault(name, FieldDetails.NONE).types());
     this.sameNodes =
         List.copyOf(own.instanceCounts().entrySet())
             .equals(List.copyOf(next.instanceCounts().entrySet()));
@@ -43,7 +53,9 @@ final class CatalogueMapping {
 
   private int mapReply(ReplyForm form) {
     int number = own.replyNumber(form.name());
-    return number >= 0 && areSame(own.replies().get(number).columns(), form.columns())
+    return number >= 0
+            && sameDeclaredTypes.test(form.name())
+            && areSame(own.replies().get(number).columns(), form.columns())
         ? number
         : NONE;
   }
@@ -56,6 +68,7 @@ final class CatalogueMapping {
     RequestForm other = next.requests().get(number);
     boolean same =
         areSame(form.fields(), other.fields())
+            && sameDeclaredTypes.test(form.name())
             && form.answered() == other.answered()
             && form.replies().containsAll(other.replies())
             && other.replies().stream().allMatch(name -> reply(next.replyNumber(name)) != NONE);

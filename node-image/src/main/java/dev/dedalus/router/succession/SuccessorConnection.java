@@ -117,7 +117,7 @@ final class SuccessorConnection extends SimpleChannelInboundHandler<Frame>
       if (known != null && frame.type() == FrameType.FORWARD_RESULT) {
         answered(known, ForwardResult.read(frame));
       } else if (known == null && frame.type() == FrameType.OPENED) {
-        mapping = new CatalogueMapping(owner.catalogue(), Opened.read(frame).catalogue());
+        mapping = new CatalogueMapping(owner.greeting(), Opened.read(frame));
         owner.opened();
       } else if (known == null && frame.type() == FrameType.REFUSE) {
         failure = "it refuses the connection: " + Refuse.read(frame).text();

@@ -1,7 +1,7 @@
 package dev.dedalus.router.succession;
 
-import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
+import dev.dedalus.client.Opened;
 import dev.dedalus.router.request.Cutover;
 import dev.dedalus.router.request.ReplyType;
 import dev.dedalus.router.request.RequestType;
@@ -32,7 +32,7 @@ public final class Successors implements SuccessorLinks {
   private final EventLoop loop;
   private final RouterChannels channels;
   private final FlushPass pass;
-  private final Catalogue catalogue;
+  private final Opened greeting;
   private final List<ReplyType> replies;
   private final Cutover cutover;
   private final List<SuccessorConnection> connections = new ArrayList<>();
@@ -48,21 +48,21 @@ public final class Successors implements SuccessorLinks {
    * Creates an empty set.
    *
    * @param self the name of this router
-   * @param catalogue the catalogue of this router's plan
+   * @param greeting has the catalogue of this router's plan
    */
   public Successors(
       String self,
       EventLoop loop,
       RouterChannels channels,
       FlushPass pass,
-      Catalogue catalogue,
+      Opened greeting,
       List<ReplyType> replies,
       Cutover cutover) {
     this.self = self;
     this.loop = loop;
     this.channels = channels;
     this.pass = pass;
-    this.catalogue = catalogue;
+    this.greeting = greeting;
     this.replies = replies;
     this.cutover = cutover;
   }
@@ -171,8 +171,8 @@ public final class Successors implements SuccessorLinks {
     waiting.completeExceptionally(new IOException(message.toString()));
   }
 
-  Catalogue catalogue() {
-    return catalogue;
+  Opened greeting() {
+    return greeting;
   }
 
   ReplyType reply(int number) {

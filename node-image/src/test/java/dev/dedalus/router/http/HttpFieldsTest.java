@@ -14,7 +14,7 @@ class HttpFieldsTest {
 
   private List<Value> read(String request, String mediaType, String body) throws ProblemException {
     byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-    return fields.read(SampleProgram.entry(request).form(), mediaType, bytes).values();
+    return fields.read(SampleProgram.entry(request), mediaType, bytes).values();
   }
 
   private Problem problem(String request, String mediaType, String body) {

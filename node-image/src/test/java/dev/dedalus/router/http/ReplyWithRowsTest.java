@@ -17,6 +17,7 @@ import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
+import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
@@ -88,7 +89,13 @@ class ReplyWithRowsTest {
                         Value.ClientValue.NOBODY))));
     RowCodec codec = new RowCodec(List.of(type), Map.of("a", 1));
     ReplyType reply =
-        new ReplyType(0, new ReplyForm("r", List.of(new Field("v", type))), -1, List.of(), codec);
+        new ReplyType(
+            0,
+            new ReplyForm("r", List.of(new Field("v", type))),
+            -1,
+            List.of(DeclaredType.of(type)),
+            200,
+            codec);
     byte[] json = ReplyJson.of(new Answer.Replied(reply, codec.bytes(Row.of(value)))).orElseThrow();
     assertEquals(
         "{\"reply\":\"r\",\"fields\":{\"v\":" + JsonValues.write(value) + "}}",

@@ -113,6 +113,7 @@ class QuotaAdmissionTest {
         new RequestType(
             put.number(),
             put.form(),
+            put.details(),
             exempt,
             put.part(),
             put.instances(),

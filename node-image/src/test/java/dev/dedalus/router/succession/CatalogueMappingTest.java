@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.Field;
+import dev.dedalus.client.Opened;
 import dev.dedalus.client.ReplyForm;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.value.Type;
+import dev.dedalus.value.Value.ClientValue;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -27,7 +29,10 @@ class CatalogueMappingTest {
 
   private static CatalogueMapping to(
       List<RequestForm> requests, List<ReplyForm> replies, int servers) {
-    return new CatalogueMapping(OWN, new Catalogue(requests, replies, Map.of("server", servers)));
+    return new CatalogueMapping(
+        new Opened(ClientValue.NOBODY, 0, OWN),
+        new Opened(
+            ClientValue.NOBODY, 0, new Catalogue(requests, replies, Map.of("server", servers))));
   }
 
   @Test

@@ -12,14 +12,17 @@
 //   - a term alone as an item of a body must be a relation with its columns;
 //   - `;`, `*` and `|` in an argument list belong to aggregates and to messages with rows;
 //   - a comparison in parentheses is an item of a body of its own;
-//   - a set in braces must be empty;
-//   - `>` closes as many `set<` as were opened.
+//   - only a name stands before a `:` in braces;
+//   - `>` closes as many `set<` and `list<` as were opened.
 //
 // Reserved are only: in, not, notin, new, true, false, nobody. Every other keyword is also a name
-// (rule `name`). A keyword that begins a declaration does so unless `(`, `@` or `::` follows:
+// (rule `name`). A keyword that begins a declaration does so unless `(`, `{`, `@` or `::` follows:
 // `table(x) :- ..` is a rule. After a declaration without `.` or `;` a word that continues it
 // (until, init, key, keep, to, jitter) does continue it.
 grammar Dedalus;
+
+// These types depend on the neighbouring tokens: see dev.dedalus.syntax.ContextualTokens.
+tokens { OTHERWISE, MEMBER_DOT, BLOCK_BRACE }
 
 header
   : PROGRAM name ( LEFT_PARENTHESIS ( parameter ( COMMA parameter )* )? RIGHT_PARENTHESIS )?
@@ -41,6 +44,8 @@ declaration
   | timer
   | forget
   | deletion
+  | update
+  | conversion
   | include
   | peerRecovery
   | tableRole
@@ -72,7 +77,11 @@ channel
 
 request
   : REQUEST relation LEFT_PARENTHESIS columns? RIGHT_PARENTHESIS shardKey? target?
-    ( ARROW relations )? EXEMPT_FROM_QUOTA?
+    ( ARROW answer ( COMMA answer )* )? EXEMPT_FROM_QUOTA?
+  ;
+
+answer
+  : OTHERWISE? relation
   ;
 
 shardKey
@@ -85,7 +94,7 @@ target
 
 reply
   : REPLY relation LEFT_PARENTHESIS single=columns? ( BAR rows=columns )? RIGHT_PARENTHESIS
-    ( PER_SHARD LEFT_PARENTHESIS name ( COMMA name )* RIGHT_PARENTHESIS )?
+    ( PER_SHARD LEFT_PARENTHESIS name ( COMMA name )* RIGHT_PARENTHESIS )? ( STATUS INTEGER )?
   ;
 
 table
@@ -100,6 +109,7 @@ tableClause
   | shardKey
   | STORES_ANSWERS
   | EXPIRES_AT expiry=name
+  | CHECK body
   ;
 
 row
@@ -127,6 +137,14 @@ forget
 
 deletion
   : DELETE atom NEXT body
+  ;
+
+update
+  : UPDATE relation fields NEXT body
+  ;
+
+conversion
+  : CONVERTS relation LEFT_PARENTHESIS columns? RIGHT_PARENTHESIS TO atom ( NOW body )?
   ;
 
 include
@@ -204,7 +222,7 @@ members
 
 // The statements in braces follow.
 componentHead
-  : COMPONENT role=relation ( LEFT_BRACKET instances=term RIGHT_BRACKET )? REPLICATED?
+  : ( COMPONENT | SERVICE ) role=relation ( LEFT_BRACKET instances=term RIGHT_BRACKET )? REPLICATED?
     ( SURVIVES survives=term )? ( KEEPS relations )? ( READY ready=relation )?
   ;
 
@@ -213,7 +231,8 @@ ruleStatement
   ;
 
 head
-  : relation ( AT location )? LEFT_PARENTHESIS values=terms? ( BAR rows=terms )? RIGHT_PARENTHESIS
+  : relation ( AT location )?
+    ( LEFT_PARENTHESIS values=terms? ( BAR rows=terms )? RIGHT_PARENTHESIS | fields )
   ;
 
 location
@@ -235,7 +254,21 @@ item
 
 // A relation with its columns.
 atom
-  : relation LEFT_PARENTHESIS values=terms? ( BAR rows=terms )? RIGHT_PARENTHESIS
+  : relation ( LEFT_PARENTHESIS values=terms? ( BAR rows=terms )? RIGHT_PARENTHESIS | fields )
+  ;
+
+// Columns by name.
+fields
+  : LEFT_BRACE values=entries? ( BAR rows=entries )? RIGHT_BRACE
+  ;
+
+entries
+  : entry ( COMMA entry )*
+  ;
+
+// A column, a member of a record, or an element of a set.
+entry
+  : first=term ( COLON value=term )? ( ELSE fallback=term )?
   ;
 
 // What makes an item of a body of a term.
@@ -247,7 +280,11 @@ test
   ;
 
 terms
-  : term ( COMMA term )*
+  : argument ( COMMA argument )*
+  ;
+
+argument
+  : value=term ( ELSE fallback=term )?
   ;
 
 term
@@ -271,8 +308,9 @@ primary
   | NOBODY
   | ANYTHING
   | parenthesised
-  | LEFT_BRACE terms? RIGHT_BRACE
-  | relation arguments?
+  | LEFT_BRACE entries? RIGHT_BRACE
+  | LEFT_BRACKET terms? RIGHT_BRACKET
+  | relation ( arguments | fields | ( MEMBER_DOT name )+ )?
   ;
 
 // A term, a tuple, or a comparison.
@@ -294,7 +332,12 @@ column
   ;
 
 type
-  : ( SET LESS )* ( word ( DOUBLE_COLON name )* | LEFT_PARENTHESIS type ( COMMA type )* RIGHT_PARENTHESIS ) GREATER*
+  : ( opened+=( SET | LIST ) LESS )*
+    ( word ( DOUBLE_COLON name )*
+    | LEFT_PARENTHESIS type ( COMMA type )* RIGHT_PARENTHESIS
+    | LEFT_BRACE columns RIGHT_BRACE
+    )
+    closed+=( GREATER | QUESTION_MARK )*
   ;
 
 relations
@@ -308,6 +351,7 @@ relation
 name
   : word
   | SET
+  | LIST
   ;
 
 word
@@ -318,7 +362,7 @@ word
   | RECOVERS | FROM | PEERS | BY | MERGING | CLEARING | RENAMES | RESIZABLE
   | SURVIVES | KEEPS | READY | CRASH | START | LOSE | HEAL
   | WAIT | CLIENTS | SEND_WORD | ONCE | OF | TIMED | NEVER | EVENTUALLY | LINEARIZABLE | IGNORING
-  | WITH | REJECTIONS | REPLICATED | DELETE
+  | WITH | REJECTIONS | REPLICATED | DELETE | SERVICE | UPDATE | CONVERTS | ELSE | STATUS | CHECK
   ;
 
 PROGRAM : 'program' ;
@@ -339,6 +383,9 @@ RECOVERS : 'recovers' ;
 DURABLE : 'durable' ;
 LOG : 'log' ;
 DELETE : 'delete' ;
+SERVICE : 'service' ;
+UPDATE : 'update' ;
+CONVERTS : 'converts' ;
 
 PURE : 'pure' ;
 TO : 'to' ;
@@ -384,6 +431,10 @@ LINEARIZABLE : 'linearizable' ;
 IGNORING : 'ignoring' ;
 WITH : 'with' ;
 REJECTIONS : 'rejections' ;
+ELSE : 'else' ;
+STATUS : 'status' ;
+CHECK : 'check' ;
+LIST : 'list' ;
 SET : 'set' ;
 
 IN : 'in' ;
@@ -416,6 +467,7 @@ RANGE : '..' ;
 DOT : '.' ;
 AT : '@' ;
 BAR : '|' ;
+QUESTION_MARK : '?' ;
 LEFT_PARENTHESIS : '(' ;
 RIGHT_PARENTHESIS : ')' ;
 LEFT_BRACKET : '[' ;

@@ -66,6 +66,7 @@ final class Projection {
       case Term.Named ignored -> term;
       case Term.Constant ignored -> term;
       case Term.Aggregate ignored -> throw new IllegalArgumentException("an aggregate in a body");
+      case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
 

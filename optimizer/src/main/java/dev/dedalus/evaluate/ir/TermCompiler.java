@@ -45,6 +45,7 @@ public final class TermCompiler {
           new Expression.Call(function(call.function()), expressions(call.arguments()));
       case Term.Wildcard ignored -> throw new IllegalArgumentException("_ has no value");
       case Term.Aggregate ignored -> throw new IllegalArgumentException("an aggregate in a body");
+      case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
 
@@ -80,6 +81,7 @@ public final class TermCompiler {
       case Term.Extremum ignored -> new Pattern.Equal(expression(term));
       case Term.Call ignored -> new Pattern.Equal(expression(term));
       case Term.Aggregate ignored -> throw new IllegalArgumentException("an aggregate in a body");
+      case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
 

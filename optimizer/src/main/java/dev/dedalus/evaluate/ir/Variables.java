@@ -34,6 +34,7 @@ public final class Variables {
       case Term.Extremum ignored -> true;
       case Term.Call ignored -> true;
       case Term.Aggregate ignored -> false;
+      case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
 
@@ -62,6 +63,7 @@ public final class Variables {
       case Term.Named ignored -> {}
       case Term.Constant ignored -> {}
       case Term.Wildcard ignored -> {}
+      case Term.Sugar sugar -> throw sugar.unchecked();
     }
   }
 }

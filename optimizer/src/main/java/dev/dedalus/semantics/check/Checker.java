@@ -6,11 +6,17 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.Request;
+import dev.dedalus.semantics.RowRules;
 import dev.dedalus.semantics.ScriptedTest;
+import dev.dedalus.semantics.StrictMatcher;
 import dev.dedalus.semantics.compat.Revision4Expansion;
+import dev.dedalus.semantics.notation.Notation;
 import dev.dedalus.semantics.replicated.CollectedReplies;
 import dev.dedalus.semantics.replicated.Expansion;
+import dev.dedalus.semantics.replicated.FailureRules;
 import dev.dedalus.semantics.replicated.OneNodeForm;
+import dev.dedalus.semantics.replicated.PartialCommits;
+import dev.dedalus.semantics.replicated.RowProgram;
 import dev.dedalus.semantics.replicated.ServiceAnalysis;
 import dev.dedalus.semantics.replicated.ServiceRestrictions;
 import dev.dedalus.semantics.replicated.ServiceTests;
@@ -18,6 +24,7 @@ import dev.dedalus.semantics.replicated.ShardingProof;
 import dev.dedalus.semantics.work.WorkWarnings;
 import dev.dedalus.syntax.AllowComments;
 import dev.dedalus.syntax.Declaration;
+import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.IncludedTexts;
 import dev.dedalus.syntax.Limits;
@@ -37,11 +44,11 @@ import java.util.TreeMap;
 
 /**
  * From a tree to a program that can run, or to everything that is wrong with it. The passes, each a
- * class: {@link Inclusion}, {@link Parameters}, {@link GlobalNames}, {@link ComponentNames}, {@link
- * RuleResolution}, {@link HeadCheck}, {@link TermPositionCheck}, {@link SafetyCheck}, {@link
- * PersistenceCheck}, {@link Desugaring}, {@link TypeInference}, {@link MessageChecks}, {@link
- * RequestChecks}, {@link StratificationCheck}, {@link TerminationCheck}; and {@link TestChecks} and
- * {@link Warnings} for programs without errors.
+ * class: {@link Inclusion}, {@link Notation}, {@link Parameters}, {@link GlobalNames}, {@link
+ * ComponentNames}, {@link RuleResolution}, {@link HeadCheck}, {@link TermPositionCheck}, {@link
+ * SafetyCheck}, {@link PersistenceCheck}, {@link Desugaring}, {@link TypeInference}, {@link
+ * MessageChecks}, {@link RequestChecks}, {@link StratificationCheck}, {@link TerminationCheck}; and
+ * {@link TestChecks} and {@link Warnings} for programs without errors.
  */
 public final class Checker {
   private final ParsedProgram source;
@@ -83,13 +90,41 @@ public final class Checker {
     if (report.hasErrors()) {
       return failed(report);
     }
-    return ServiceRestrictions.replicated(whole).isPresent()
-        ? checkReplicated(whole, parameters, files, warns)
-        : new Checker(whole).checkProtocol(parameters, warns);
+    Notation.Result lowered = Notation.lower(whole, warns);
+    report.addAll(lowered.diagnostics().stream().filter(Diagnostic::isError).toList());
+    if (report.hasErrors()) {
+      // A wrong type can be the cause of these errors.
+      var _ = new TypeNames(whole.declarations(), report);
+      return failed(report);
+    }
+    if (!lowered.program().equals(whole) && !isWithinLimits(lowered.program())) {
+      report.add(
+          DiagnosticCode.TOO_LARGE,
+          new Span(1, 1, 1),
+          "with all columns and alternatives written out, the program exceeds a limit of its size",
+          "each literal with `else` doubles its rule, and an implicit `id` is a column");
+      return failed(report);
+    }
+    CheckResult checked =
+        ServiceRestrictions.replicated(whole).isPresent()
+            ? checkReplicated(whole, lowered.program(), parameters, files, warns)
+            : new Checker(lowered.program()).checkProtocol(parameters, warns);
+    report.addAll(checked.diagnostics());
+    if (checked.program().isPresent() && !lowered.diagnostics().isEmpty()) {
+      report.respect(new AllowComments(whole));
+      report.addAll(lowered.diagnostics());
+    }
+    return new CheckResult(checked.program(), report.sorted());
+  }
+
+  /** Whether the text of a program, as a plan has it, can be read again. */
+  private static boolean isWithinLimits(ParsedProgram program) {
+    return Parser.parse("", Printer.print(program)).program().isPresent();
   }
 
   private CheckResult checkProtocol(Map<String, Value> parameters, boolean warns) {
-    Optional<CheckedProgram> checked = run(parameters, warns).program();
+    Optional<CheckedProgram> checked =
+        run(parameters, warns).program().filter(one -> rowRules(source, one, report).isPresent());
     checked.filter(_ -> warns).map(WorkWarnings::of).ifPresent(report::addAll);
     return new CheckResult(checked, report.sorted());
   }
@@ -100,7 +135,11 @@ public final class Checker {
 
   /** Checks a service as its author wrote it, and returns its expansion. */
   private static CheckResult checkReplicated(
-      ParsedProgram source, Map<String, Value> parameters, IncludedTexts files, boolean warns) {
+      ParsedProgram written,
+      ParsedProgram source,
+      Map<String, Value> parameters,
+      IncludedTexts files,
+      boolean warns) {
     DiagnosticCollector report = new DiagnosticCollector();
     report.addAll(ServiceRestrictions.check(source));
     if (report.hasErrors()) {
@@ -108,14 +147,21 @@ public final class Checker {
     }
     CheckResult oneNode = new Checker(OneNodeForm.of(source)).run(parameters, warns);
     if (oneNode.program().isEmpty()) {
-      return oneNode;
+      return new CheckResult(Optional.empty(), ServiceAnalysis.errors(oneNode.diagnostics()));
     }
-    ServiceAnalysis.Result analysis = ServiceAnalysis.of(source, oneNode.program().get());
-    report.addAll(analysis.errors());
+    CheckedProgram typed = oneNode.program().get();
+    Optional<ServiceAnalysis.Result> analysis =
+        rowRules(source, typed, report)
+            .map(rules -> ServiceAnalysis.of(written, source, typed, rules));
+    analysis.map(ServiceAnalysis.Result::errors).ifPresent(report::addAll);
     if (report.hasErrors()) {
       return failed(report);
     }
-    ReplicatedService service = collected(analysis.service(), parameters);
+    ReplicatedService plain = analysis.orElseThrow().service();
+    ReplicatedService service =
+        CollectedReplies.rewrite(source)
+            .flatMap(collected -> with(plain, collected, report))
+            .orElse(plain);
     report.addAll(ShardingProof.check(service));
     if (report.hasErrors()) {
       return failed(report);
@@ -127,12 +173,15 @@ public final class Checker {
     report.addAll(ServiceAnalysis.warnings(service, oneNode.diagnostics()));
     if (warns) {
       report.respect(new AllowComments(source));
-      report.addAll(WorkWarnings.of(analysis.service()));
+      report.addAll(WorkWarnings.of(plain));
+      report.addAll(PartialCommits.warnings(plain));
     }
     Declaration.Component component = ServiceRestrictions.replicated(source).orElseThrow();
     Optional<CheckedProgram> expanded =
         ReplicaCounts.ofService(component, constants(service.typed(), report), report)
-            .flatMap(counts -> expand(service, counts.survives(), files, report));
+            .flatMap(counts ->
+                guarded(service, report)
+                    .flatMap(all -> expand(all, counts.survives(), files, report)));
     expanded.ifPresent(program -> report.addAll(ShardingProof.checkExpansion(program)));
     return new CheckResult(
         expanded.filter(_ -> !report.hasErrors()).map(program -> program.expanding(service)),
@@ -143,11 +192,13 @@ public final class Checker {
       ReplicatedService service, int survives, IncludedTexts files, DiagnosticCollector report) {
     IncludedTexts library = files.equals(IncludedTexts.NONE) ? new LibraryFiles() : files;
     Span place = ServiceRestrictions.replicated(service.source()).orElseThrow().nameSpan();
-    if (!has(library, service, Expansion.SERVER)) {
+    if (!has(library, service, service.isStrict() ? Expansion.SERVICE : Expansion.SERVER)) {
       report.add(
           DiagnosticCode.UNKNOWN_FILE,
           place,
-          "a replicated component needs `lib/raft`, which this revision of the library lacks",
+          service.isStrict()
+              ? "a `service` needs revision 5 of the library or a later one"
+              : "a replicated component needs `lib/raft`, which this revision of the library lacks",
           "set spec.program.libraryRevision to " + LibraryRevision.LATEST.number());
       return Optional.empty();
     }
@@ -160,9 +211,9 @@ public final class Checker {
     Optional<ParsedProgram> whole =
         generated
             .map(program -> Inclusion.expand(program, library, limits))
-            .filter(program ->
-                !limits.hasErrors()
-                    && Parser.parse("", Printer.print(program)).program().isPresent());
+            .filter(_ -> !limits.hasErrors())
+            .map(program -> Notation.lower(program, false).program())
+            .filter(Checker::isWithinLimits);
     if (whole.isEmpty()) {
       report.add(
           DiagnosticCode.TOO_LARGE,
@@ -193,15 +244,49 @@ public final class Checker {
     return constants;
   }
 
-  /** Returns the service with {@link CollectedReplies}. */
-  private static ReplicatedService collected(
-      ReplicatedService service, Map<String, Value> parameters) {
-    return CollectedReplies.rewrite(service.source())
-        .map(source -> {
-          CheckResult oneNode = new Checker(OneNodeForm.of(source)).run(parameters, false);
-          return ServiceAnalysis.of(source, oneNode.program().orElseThrow()).service();
-        })
-        .orElse(service);
+  /** Returns the service with its {@link FailureRules}, which only its expansion has. */
+  private static Optional<ReplicatedService> guarded(
+      ReplicatedService service, DiagnosticCollector report) {
+    if (!service.isStrict()) {
+      return Optional.of(service);
+    }
+    FailureRules.Result added = FailureRules.addTo(service);
+    report.addAll(added.errors());
+    Optional<ReplicatedService> guarded =
+        report.hasErrors() ? Optional.empty() : with(service, added.program(), report);
+    guarded.map(ShardingProof::check).ifPresent(report::addAll);
+    return guarded.filter(_ -> !report.hasErrors());
+  }
+
+  /** Analyzes a service again, after a pass has rewritten its rules. */
+  private static Optional<ReplicatedService> with(
+      ReplicatedService service, ParsedProgram source, DiagnosticCollector report) {
+    CheckResult oneNode = checkLowered(OneNodeForm.of(source), service.typed().parameters());
+    report.addAll(oneNode.diagnostics().stream().filter(Diagnostic::isError).toList());
+    return oneNode
+        .program()
+        .map(typed ->
+            ServiceAnalysis.of(service.written(), source, typed, service.rowRules()).service());
+  }
+
+  /** Returns the checks and conversions of a program, which may have been read from a plan. */
+  public static RowRules rowRules(CheckedProgram program) {
+    return rowRules(program.source(), program, new DiagnosticCollector()).orElseThrow();
+  }
+
+  private static Optional<RowRules> rowRules(
+      ParsedProgram source, CheckedProgram typed, DiagnosticCollector report) {
+    RowProgram rows = new RowProgram(source);
+    report.addAll(rows.errors());
+    if (!rows.errors().isEmpty()) {
+      return Optional.empty();
+    }
+    Optional<CheckResult> checked =
+        rows.program().map(program -> checkLowered(program, typed.parameters()));
+    checked.map(CheckResult::diagnostics).ifPresent(report::addAll);
+    return checked.isEmpty()
+        ? Optional.of(new RowRules(Map.of(), Map.of(), new StrictMatcher(typed)))
+        : checked.get().program().map(RowProgram::rules);
   }
 
   /** Like {@link #check(ParsedProgram, Map)}, but skips the search for {@link Warnings}. */
@@ -209,9 +294,9 @@ public final class Checker {
     return check(source, parameters, IncludedTexts.NONE, false);
   }
 
-  /** Checks a program whose includes have already been expanded. */
-  static CheckResult checkExpanded(ParsedProgram source, Map<String, Value> parameters) {
-    return new Checker(source).run(parameters, true);
+  /** Finds the errors of an ordinary program that has neither includes nor notation left. */
+  public static CheckResult checkLowered(ParsedProgram source, Map<String, Value> parameters) {
+    return new Checker(source).run(parameters, false);
   }
 
   /**
@@ -310,8 +395,12 @@ public final class Checker {
     ShardingCheck.check(source.declarations(), program, report);
     Usage usage = Usage.of(components);
     RequestChecks requestChecks = new RequestChecks(program, usage, report);
+    Set<String> defaults = new HashSet<>();
+    source
+        .declarations(Declaration.Request.class)
+        .forEach(request -> request.otherwise().ifPresent(defaults::add));
     for (Declaration declaration : source.declarations()) {
-      MessageChecks.check(declaration, usage, report);
+      MessageChecks.check(declaration, usage, defaults, report);
       if (declaration instanceof Declaration.Request request) {
         requestChecks.check(request).ifPresent(requests::add);
       }

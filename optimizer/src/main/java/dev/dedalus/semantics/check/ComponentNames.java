@@ -134,14 +134,17 @@ final class ComponentNames {
           recovery.relation().ifPresent(name -> recovering(name, recovery.span()));
       case Declaration.RuleStatement ignored -> {}
       case Declaration.TableRole ignored -> {}
-      case Declaration.TableKey _, Declaration.Rename _ -> {}
+      case Declaration.TableKey _,
+          Declaration.Rename _,
+          Declaration.Update _,
+          Declaration.Convert _ -> {}
       case Declaration.Forget ignored -> {}
       case Declaration.Delete deletion ->
           report.add(
               DiagnosticCode.ONLY_REPLICATED,
               deletion.span(),
               "`delete` needs a replicated component",
-              "add `replicated` to the component, or declare the table with `until`");
+              "make the component a `service`, or declare the table with `until`");
       case Declaration.Include ignored -> {}
       case Declaration.Channel channel -> misplaced(channel.span(), "a channel");
       case Declaration.Request request -> misplaced(request.span(), "a request");
@@ -159,7 +162,7 @@ final class ComponentNames {
         DiagnosticCode.ONLY_REPLICATED,
         deadline.span(),
         "`expires at` needs a replicated component",
-        "add `replicated` to the component, or delete the rows with `until` and a timer");
+        "make the component a `service`, or delete the rows with `until` and a timer");
   }
 
   private void recovering(String name, Span span) {

@@ -1,5 +1,6 @@
 package dev.dedalus.semantics.check;
 
+import dev.dedalus.encoding.UniformValues;
 import dev.dedalus.function.FunctionException;
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.function.ProgramFunction;
@@ -69,6 +70,7 @@ final class ConstantEvaluation {
       case Term.Arithmetic arithmetic -> arithmetic(arithmetic);
       case Term.Extremum extremum -> extremum(extremum);
       case Term.Call call -> call(call);
+      case Term.Sugar sugar -> none(sugar.span(), "this notation cannot be used here", FIXED);
       case Term.Wildcard wildcard -> none(wildcard.span(), "`_` cannot be used as a value", FIXED);
       case Term.Aggregate aggregate ->
           none(aggregate.span(), "an aggregate cannot be used outside a rule", FIXED);
@@ -148,7 +150,7 @@ final class ConstantEvaluation {
     if (operands.isEmpty()) {
       return Optional.empty();
     }
-    if (!Typing.haveSameType(operands.get().getFirst(), operands.get().getLast())) {
+    if (!UniformValues.haveOneType(operands.get())) {
       return none(
           term.span(),
           "`" + term.function() + "` needs values of one type",

@@ -69,6 +69,7 @@ final class CountEqualityWarning {
         case Term.Tuple ignored -> {}
         case Term.Call ignored -> {}
         case Term.Aggregate ignored -> {}
+        case Term.Sugar sugar -> throw sugar.unchecked();
       }
     }
   }

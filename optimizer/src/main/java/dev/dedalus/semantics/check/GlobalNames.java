@@ -71,6 +71,10 @@ final class GlobalNames {
           misplaced(forget.span(), "`forget`", "move it into the component of its relation");
       case Declaration.Delete deletion ->
           misplaced(deletion.span(), "`delete`", "move it into the component of its table");
+      case Declaration.Update update ->
+          misplaced(update.span(), "`update`", "move it into the service");
+      case Declaration.Convert conversion ->
+          misplaced(conversion.span(), "`converts`", "move it into the service");
       case Declaration.Include include ->
           misplaced(include.span(), "`include`", "move it into the component that needs the rules");
       case Declaration.TableRole(var role, _, var span) ->

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What names in an included file stand for. A name n of a file with the prefix e is {@code e::n}
@@ -145,6 +146,16 @@ final class IncludedNames {
       case Declaration.Delete(var rows, var body, var span) ->
           new Declaration.Delete(literal(e, rows), body(e, body), span);
       case Declaration.RuleStatement(Rule rule) -> new Declaration.RuleStatement(rule(e, rule));
+      case Declaration.Update(Rule rule) ->
+          new Declaration.Update(
+              rule.with(Rule.Head.of(literal(e, rule.head().literal())), body(e, rule.body())));
+      case Declaration.Convert(var former, var columns, var rule) ->
+          new Declaration.Convert(
+              own(e, former),
+              columns(e, columns),
+              rule.with(
+                  Rule.Head.of(literal(e, rule.head().literal(), names(columns))),
+                  body(e, rule.body(), names(columns))));
       case Declaration.TableRole(var role, var tables, var span) ->
           new Declaration.TableRole(
               role, tables.stream().map(name -> read(e, name)).toList(), span);
@@ -165,9 +176,12 @@ final class IncludedNames {
         own(e, merge.table()), fixed(e, merge.peers()), merge.cleared(), merge.span());
   }
 
+  private static Set<String> names(List<Declaration.Column> columns) {
+    return columns.stream().map(Declaration.Column::name).collect(Collectors.toSet());
+  }
+
   private Declaration table(String e, Declaration.Table table) {
-    Set<String> columns = new HashSet<>();
-    table.columns().forEach(column -> columns.add(column.name()));
+    Set<String> columns = names(table.columns());
     return new Declaration.Table(
         own(e, table.name()),
         columns(e, table.columns()),
@@ -178,6 +192,9 @@ final class IncludedNames {
         table.shardedBy(),
         table.storesAnswers(),
         table.expiresAt(),
+        table.checks().stream()
+            .map(check -> new Declaration.Check(body(e, check.condition(), columns), check.span()))
+            .toList(),
         table.span());
   }
 
@@ -194,12 +211,16 @@ final class IncludedNames {
   }
 
   private List<BodyItem> body(String e, List<BodyItem> body) {
+    return body(e, body, Set.of());
+  }
+
+  private List<BodyItem> body(String e, List<BodyItem> body, Set<String> variables) {
     List<BodyItem> renamed = new ArrayList<>();
     for (BodyItem item : body) {
       renamed.add(
           item instanceof BodyItem.Literal literal
-              ? literal(e, literal)
-              : TermTree.map(item, leaf -> variable(e, leaf)));
+              ? literal(e, literal, variables)
+              : TermTree.replace(item, term -> terms(e, List.of(term), variables).getFirst()));
     }
     return renamed;
   }
@@ -272,6 +293,11 @@ final class IncludedNames {
       case TypeName.Simple(var name, var span) ->
           types.contains(join(e, name)) ? new TypeName.Simple(join(e, name), span) : type;
       case TypeName.SetOf(var element, var span) -> new TypeName.SetOf(type(e, element), span);
+      case TypeName.ListOf(var element, var span) -> new TypeName.ListOf(type(e, element), span);
+      case TypeName.OptionalOf(var element, var span) ->
+          new TypeName.OptionalOf(type(e, element), span);
+      case TypeName.RecordOf(var members, var span) ->
+          new TypeName.RecordOf(columns(e, members), span);
       case TypeName.Tuple(var elements, var span) ->
           new TypeName.Tuple(elements.stream().map(element -> type(e, element)).toList(), span);
     };

@@ -237,13 +237,7 @@ final class Inclusion {
   }
 
   private static int rules(List<Declaration> statements) {
-    return (int)
-        statements.stream()
-            .filter(statement ->
-                statement instanceof Declaration.RuleStatement
-                    || statement instanceof Declaration.Forget
-                    || statement instanceof Declaration.Delete)
-            .count();
+    return (int) statements.stream().filter(Declaration::countsAsRule).count();
   }
 
   /** Names of the whole program come once, however many components include the file so. */
@@ -261,7 +255,10 @@ final class Inclusion {
       case Declaration.Delete deletion -> whole.body().add(new Owned(place.prefix(), deletion));
       case Declaration.RuleStatement rule -> whole.body().add(new Owned(place.prefix(), rule));
       case Declaration.TableRole role -> whole.body().add(new Owned(place.prefix(), role));
-      case Declaration.TableKey _, Declaration.Rename _ ->
+      case Declaration.TableKey _,
+          Declaration.Rename _,
+          Declaration.Update _,
+          Declaration.Convert _ ->
           whole.body().add(new Owned(place.prefix(), statement));
       case Declaration.PeerRecovery recovery ->
           whole.body().add(new Owned(place.prefix(), recovery));
@@ -291,6 +288,7 @@ final class Inclusion {
             Optional.empty(),
             table.storesAnswers(),
             table.expiresAt(),
+            table.checks(),
             table.span());
   }
 

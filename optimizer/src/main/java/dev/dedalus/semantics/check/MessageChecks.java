@@ -3,15 +3,19 @@ package dev.dedalus.semantics.check;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.DiagnosticCode;
 import java.util.List;
+import java.util.Set;
 
-/** A channel is read in one component, a reply is sent. */
+/** A channel is read in one component, and a reply is sent or is the default of a request. */
 final class MessageChecks {
   private MessageChecks() {}
 
-  static void check(Declaration declaration, Usage usage, DiagnosticCollector report) {
+  static void check(
+      Declaration declaration, Usage usage, Set<String> defaults, DiagnosticCollector report) {
     if (declaration instanceof Declaration.Channel channel) {
       channel(channel, usage.readersOf(channel.name()), report);
-    } else if (declaration instanceof Declaration.Reply reply && !usage.isSent(reply.name())) {
+    } else if (declaration instanceof Declaration.Reply reply
+        && !usage.isSent(reply.name())
+        && !defaults.contains(reply.name())) {
       report.add(
           DiagnosticCode.REPLY_NEVER_SENT,
           reply.span(),

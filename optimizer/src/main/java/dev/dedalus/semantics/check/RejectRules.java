@@ -98,7 +98,8 @@ final class RejectRules {
                 Suggestion.or(
                     text,
                     Arrays.stream(RejectReply.Kind.values()).map(RejectReply.Kind::text).toList(),
-                    "write \"invalid\", \"key-reused\" or \"failed\"")));
+                    "write \"invalid\", \"constraint\", \"key-reused\" or \"failed\"; for another HTTP status,"
+                        + " declare a reply with it, as in `reply unknown(id: int) status 404;`")));
   }
 
   private static Optional<String> constantText(Term term) {

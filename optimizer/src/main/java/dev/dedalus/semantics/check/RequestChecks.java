@@ -11,7 +11,9 @@ import dev.dedalus.syntax.Suggestion;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -79,7 +81,46 @@ final class RequestChecks {
         target,
         replies,
         request.exemptFromQuota(),
-        ranges(request));
+        ranges(request),
+        defaults(request));
+  }
+
+  private Map<String, Value> defaults(Declaration.Request request) {
+    Map<String, Value> defaults = new HashMap<>();
+    for (Declaration.Column column : request.columns()) {
+      Optional<Value> value = column.defaultValue().flatMap(program.constants()::evaluate);
+      Optional<Type> type = type(request, column);
+      if (value.isPresent() && type.isPresent()) {
+        Typing.as(value.get(), type.get())
+            .filter(typed -> isAllowed(typed, column))
+            .ifPresentOrElse(
+                typed -> defaults.put(column.name(), typed),
+                () ->
+                    report.add(
+                        DiagnosticCode.TABLE_MIGRATION,
+                        column.span(),
+                        value.get() + " cannot be the default of `" + column.name() + "`",
+                        "write a constant of the field's type and range; `id` and `low` have no default"));
+      }
+    }
+    return defaults;
+  }
+
+  private boolean isAllowed(Value value, Declaration.Column column) {
+    return !Request.AUTOMATIC_COLUMNS.contains(column.name())
+        && column
+            .range()
+            .flatMap(bounds -> range(column, bounds))
+            .map(range -> value instanceof Value.IntValue(long number) && range.contains(number))
+            .orElse(true);
+  }
+
+  private Optional<Type> type(Declaration.Request request, Declaration.Column column) {
+    return Stream.ofNullable(program.globals().get(request.name()))
+        .flatMap(signature -> signature.columns().stream().skip(1))
+        .filter(declared -> declared.name().equals(column.name()))
+        .flatMap(declared -> declared.type().stream())
+        .findFirst();
   }
 
   private SortedMap<String, IntRange> ranges(Declaration.Request request) {
@@ -98,13 +139,7 @@ final class RequestChecks {
       invalidRange(column, refusal + "clients and routers fill it in", "remove the range");
       return false;
     }
-    Optional<Type> other =
-        Stream.ofNullable(program.globals().get(request.name()))
-            .flatMap(signature -> signature.columns().stream())
-            .filter(declared -> declared.name().equals(column.name()))
-            .flatMap(declared -> declared.type().stream())
-            .filter(type -> !type.equals(Type.Basic.INT))
-            .findFirst();
+    Optional<Type> other = type(request, column).filter(type -> !type.equals(Type.Basic.INT));
     other.ifPresent(type ->
         invalidRange(
             column,

@@ -1,5 +1,6 @@
 package dev.dedalus.semantics.check;
 
+import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Function;
 import dev.dedalus.semantics.ImplicitFunctions;
@@ -10,10 +11,12 @@ import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
+import dev.dedalus.syntax.Printer;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Suggestion;
 import dev.dedalus.syntax.Term;
+import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -78,7 +81,8 @@ final class RuleResolution {
 
   private ResolvedRule rule(String id, Rule rule, Set<String> variables, boolean implied) {
     Rule named = program.withImplicitFunctions(RejectRules.resolve(rule, program, component));
-    Rule resolved = TermTree.map(named, term -> leaf(term, variables));
+    Rule resolved =
+        TermTree.map(TermTree.replace(named, this::withoutSugar), term -> leaf(term, variables));
     if (rule.kind().isWritten()) {
       head(resolved);
     }
@@ -90,6 +94,20 @@ final class RuleResolution {
       }
     }
     return new ResolvedRule(new CheckedRule(id, resolved, implied), sound);
+  }
+
+  /** Reports the notation that is left, because its place has no meaning for it. */
+  private Term withoutSugar(Term term) {
+    if (term instanceof Term.Sugar) {
+      sound = false;
+      report.add(
+          DiagnosticCode.SYNTAX,
+          term.span(),
+          "`" + Printer.print(term) + "` is not allowed here",
+          "use it in a rule; `else` follows a whole column of a positive literal");
+      return new Term.Constant(Value.of(0), term.span());
+    }
+    return TermTree.replaceChildren(term, this::withoutSugar);
   }
 
   private Term leaf(Term term, Set<String> variables) {
@@ -294,7 +312,10 @@ final class RuleResolution {
               Stream.concat(
                       program.functionPlaces().keySet().stream(), ImplicitFunctions.NAMES.stream())
                   .toList(),
-              "declare it: `function " + call.function() + "(..) -> (..) pure;`"));
+              FunctionRegistry.INSTALLED.find(call.function()).isPresent()
+                  ? "declare it: `function " + call.function() + "(..) -> (..) pure;`"
+                  : "available functions: "
+                      + String.join(", ", FunctionRegistry.INSTALLED.functions().keySet())));
     } else if (function != null && function.arguments().size() != call.arguments().size()) {
       sound = false;
       report.add(

@@ -5,6 +5,8 @@ import dev.dedalus.function.GenericFunction;
 import dev.dedalus.function.Pack;
 import dev.dedalus.function.ProgramFunction;
 import dev.dedalus.function.SetFunction;
+import dev.dedalus.function.SetInsertion;
+import dev.dedalus.function.StringFunction;
 import dev.dedalus.function.TextFunction;
 import dev.dedalus.function.Unpack;
 import dev.dedalus.semantics.Function;
@@ -213,6 +215,7 @@ final class RuleTypes {
       }
       case Term.Call call -> call(call);
       case Term.Aggregate aggregate -> aggregate(aggregate);
+      case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
 
@@ -264,9 +267,24 @@ final class RuleTypes {
       case SetFunction _ ->
           agree(
               elementOf(
-                  first, "a test of membership", "for a range, write `x < low` or `x > high`"),
+                  first,
+                  "a test of membership",
+                  "for a substring, write `index_of(text, part) >= 0`; for a range, `x < low` or `x > high`"),
               arguments.getLast(),
               "an element of the set");
+      case SetInsertion _ -> {
+        int element = elementOf(first, title, "write the elements in braces");
+        agree(element, arguments.getLast(), "an element of the set");
+        return graph.setOf(element, first.span());
+      }
+      case StringFunction string -> {
+        for (int i = 0; i < arguments.size(); i++) {
+          agree(
+              graph.of(string.argumentTypes().get(i), Span.NONE),
+              arguments.get(i),
+              "argument " + (i + 1) + " of " + title);
+        }
+      }
       case TextFunction text -> {
         int type = term(first);
         for (Term other : arguments.subList(1, arguments.size())) {

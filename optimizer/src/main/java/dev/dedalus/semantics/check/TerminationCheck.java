@@ -191,6 +191,7 @@ final class TerminationCheck {
             case Term.Named ignored -> false;
             case Term.Constant ignored -> false;
             case Term.Wildcard ignored -> false;
+            case Term.Sugar sugar -> throw sugar.unchecked();
           };
       if (changes) {
         return true;

@@ -115,7 +115,12 @@ final class TestChecks {
         case Declaration.Reply reply when used.contains(reply.name()) ->
             declarations.add(
                 new Declaration.Reply(
-                    reply.name(), reply.columns(), reply.rows(), List.of(), reply.span()));
+                    reply.name(),
+                    reply.columns(),
+                    reply.rows(),
+                    List.of(),
+                    reply.status(),
+                    reply.span()));
         default -> {}
       }
     }
@@ -130,8 +135,7 @@ final class TestChecks {
             model.span(),
             model.span()));
     CheckResult checked =
-        Checker.checkExpanded(
-            program.source().withDeclarations(declarations), program.parameters());
+        Checker.checkLowered(program.source().withDeclarations(declarations), program.parameters());
     report.addAll(checked.diagnostics().stream().filter(Diagnostic::isError).toList());
     return checked.program();
   }

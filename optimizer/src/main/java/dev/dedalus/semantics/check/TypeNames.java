@@ -1,10 +1,12 @@
 package dev.dedalus.semantics.check;
 
+import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.Suggestion;
 import dev.dedalus.syntax.TypeName;
+import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,14 +21,16 @@ import java.util.TreeMap;
  * type has more than 256 parts.
  */
 final class TypeNames {
-  static final int MOST_PARTS = 256;
+  static final int MOST_PARTS = DeclaredTypes.PARTS_MAX;
 
   private final Map<String, Sized> known = new TreeMap<>();
   private final Map<String, Declaration.TypeAlias> declared = new HashMap<>();
+  private final DeclaredTypes written;
   private final DiagnosticCollector report;
 
   TypeNames(List<Declaration> declarations, DiagnosticCollector report) {
     this.report = report;
+    this.written = new DeclaredTypes(declarations);
     for (Type.Basic basic : Type.Basic.values()) {
       known.put(basic.name().toLowerCase(Locale.ROOT), new Sized(basic, 1));
     }
@@ -69,6 +73,20 @@ final class TypeNames {
           sized(set.element())
               .map(element -> new Sized(new Type.SetOf(element.type()), element.parts() + 1))
               .filter(type -> checkSize(type, name));
+      case TypeName.OptionalOf(var element, var span) ->
+          sized(new TypeName.SetOf(element, span)).filter(_ -> checkNotOptional(element));
+      case TypeName.ListOf(var element, var span) ->
+          sized(
+              new TypeName.SetOf(
+                  new TypeName.Tuple(List.of(new TypeName.Simple("int", span), element), span),
+                  span));
+      case TypeName.RecordOf(var members, var span) -> {
+        List<TypeName> types = members.stream().map(Declaration.Column::type).toList();
+        yield (types.size() == 1
+                ? sized(types.getFirst()).map(only -> new Sized(only.type(), only.parts() + 1))
+                : sized(new TypeName.Tuple(types, span)))
+            .filter(type -> checkDistinct(members) && checkSize(type, name));
+      }
       case TypeName.Tuple tuple -> {
         List<Type> elements = new ArrayList<>();
         int parts = 1;
@@ -83,6 +101,18 @@ final class TypeNames {
                 .filter(type -> checkSize(type, name));
       }
     };
+  }
+
+  private boolean checkNotOptional(TypeName element) {
+    boolean isOptional = written.of(element).kind() == DeclaredType.Kind.OPTIONAL;
+    if (isOptional) {
+      report.add(
+          DiagnosticCode.TYPE_MISMATCH,
+          element.span(),
+          "this type is already optional",
+          "remove one `?`; JSON has only one null");
+    }
+    return !isOptional;
   }
 
   private boolean checkSize(Sized type, TypeName name) {
@@ -106,8 +136,8 @@ final class TypeNames {
           Suggestion.or(
               name.name(),
               known.keySet(),
-              "use int, bool, string, bytes, node, client, a tuple, set<T>, or a type declared by an"
-                  + " earlier `type` statement"));
+              "use int, bool, string, bytes, node, client, a tuple, a record, set<T>, list<T>, T?, or a type"
+                  + " declared by an earlier `type` statement"));
     }
     return Optional.ofNullable(type);
   }

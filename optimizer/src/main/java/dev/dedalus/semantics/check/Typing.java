@@ -7,7 +7,6 @@ import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** Values and their types. {@code nobody}, written as a node, is a client where one is needed. */
 final class Typing {
@@ -58,18 +57,6 @@ final class Typing {
       as(values.get(i), types.get(i)).ifPresent(converted::add);
     }
     return converted.size() == values.size() ? Optional.of(converted) : Optional.empty();
-  }
-
-  /** Whether two values have the same type. An empty set has the type of every set. */
-  static boolean haveSameType(Value one, Value other) {
-    if (one instanceof Value.TupleValue(var left) && other instanceof Value.TupleValue(var right)) {
-      return left.size() == right.size()
-          && IntStream.range(0, left.size()).allMatch(i -> haveSameType(left.get(i), right.get(i)));
-    }
-    if (one instanceof Value.SetValue(var left) && other instanceof Value.SetValue(var right)) {
-      return left.isEmpty() || right.isEmpty() || haveSameType(left.getFirst(), right.getFirst());
-    }
-    return one.getClass() == other.getClass();
   }
 
   /** Whether it is {@code nobody}, or a tuple in which that stands. */

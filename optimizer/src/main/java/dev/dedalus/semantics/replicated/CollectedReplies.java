@@ -56,11 +56,6 @@ public final class CollectedReplies {
     return Optional.of(source.withDeclarations(statements));
   }
 
-  /** Returns the reply that a generated relation stands for, and any other name as it is. */
-  static String writtenName(String relation) {
-    return relation.replace(ROWS, "").replace(BARE, "");
-  }
-
   private Declaration component(Declaration.Component component) {
     List<Declaration> body = new ArrayList<>();
     for (Declaration statement : component.body()) {

@@ -110,7 +110,9 @@ public final class ExpandedProgram {
         ReplicatedService.Table table = service.table(written.name()).orElseThrow();
         state.add(TableRules.stored(written, table));
         state.add(new Declaration.TableKey(table.name(), TableRules.keyNames(table), table.span()));
-      } else if (statement instanceof Declaration.Fact || statement instanceof Declaration.Rename) {
+      } else if (statement instanceof Declaration.Fact
+          || statement instanceof Declaration.Rename
+          || statement instanceof Declaration.Convert) {
         state.add(statement);
       }
     }

@@ -74,6 +74,9 @@ public final class Expansion {
     RequestRules.generate(service, out);
     ReplyRules.generate(service, out);
     TableRules.generate(service, out);
+    if (written.isStrict()) {
+      new TransactionRules(service, out).generate();
+    }
     RuleOrigins.generate(service, out);
     declareInputs(service, out);
     includeLibrary(service, out);
@@ -102,6 +105,12 @@ public final class Expansion {
     out.include(SERVICE);
     if (service.hasReads()) {
       out.include("lib/raft/reads.ded");
+    }
+    if (service.written().isStrict()) {
+      out.include("lib/raft/transactions.ded");
+    }
+    if (service.written().isStrict() && service.hasReads()) {
+      out.include("lib/raft/strict-reads.ded");
     }
     out.include(SERVER);
     out.include("lib/raft/unkeyed.ded");

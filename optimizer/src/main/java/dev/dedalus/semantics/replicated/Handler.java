@@ -5,6 +5,7 @@ import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ReplicatedService.ServiceRule;
 import dev.dedalus.syntax.Span;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
@@ -40,7 +41,8 @@ record Handler(Trigger trigger, OptionalInt key, List<ServiceRule> rules, List<E
   }
 
   /** A request of a client, which waits for one of these replies. They include {@code reject}. */
-  record Request(Message message, List<Message> replies) implements Trigger {
+  record Request(Message message, List<Message> replies, Optional<Message> otherwise)
+      implements Trigger {
     Request {
       replies = List.copyOf(replies);
     }

@@ -1,5 +1,6 @@
 package dev.dedalus.semantics.replicated;
 
+import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
@@ -25,20 +26,22 @@ public final class LoweredService {
   private static final int FIRST_FIELD = 2;
 
   private final ReplicatedService written;
+  private final DeclaredTypes types;
   private final Map<String, Handler.Message> replies = new LinkedHashMap<>();
   private final List<Handler> handlers = new ArrayList<>();
 
   /** Lowers a service without errors. */
   public LoweredService(ReplicatedService written) {
     this.written = written;
+    this.types = new DeclaredTypes(written.source().declarations());
     addReply(RejectReply.relation(), Outcomes.REJECTED, component().nameSpan());
     for (Declaration.Reply declared : written.source().declarations(Declaration.Reply.class)) {
       Relation reply = written.typed().global(declared.name());
-      addReply(reply, Names.tag(reply), declared.span());
+      addReply(reply, Names.tag(reply, types.structured(declared.columns())), declared.span());
     }
     List<Declaration.Request> declared = written.source().declarations(Declaration.Request.class);
     for (int i = 0; i < declared.size(); i++) {
-      handlers.add(handler(written.requests().get(i), declared.get(i).span()));
+      handlers.add(handler(written.requests().get(i), declared.get(i)));
     }
   }
 
@@ -48,7 +51,7 @@ public final class LoweredService {
         new Handler.Message(reply.name(), tag, reply.columns().subList(1, reply.arity()), span));
   }
 
-  private Handler handler(ServiceRequest request, Span span) {
+  private Handler handler(ServiceRequest request, Declaration.Request declared) {
     Relation relation = written.typed().global(request.name());
     List<Relation.Column> fields = relation.columns().subList(FIRST_FIELD, relation.arity());
     List<Handler.Message> expected =
@@ -57,7 +60,13 @@ public final class LoweredService {
             .toList();
     return new Handler(
         new Handler.Request(
-            new Handler.Message(request.name(), Names.tag(relation), fields, span), expected),
+            new Handler.Message(
+                request.name(),
+                Names.tag(relation, types.structured(declared.columns())),
+                fields,
+                declared.span()),
+            expected,
+            declared.otherwise().map(replies::get)),
         request.shardKey().stream().map(column -> column - FIRST_FIELD).findFirst(),
         request.caused(),
         request.caused().stream().flatMap(LoweredService::effect).distinct().toList());

@@ -1,7 +1,10 @@
 package dev.dedalus.semantics.replicated;
 
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.RowRules;
+import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Sha256;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The names in an expansion. Those of tables and columns are stored data. */
@@ -13,10 +16,10 @@ public final class Names {
   static final String COLUMN_PREFIX = "raft_";
 
   /** The column with the log index of the command that wrote a row. */
-  static final String INDEX = COLUMN_PREFIX + "index";
+  static final String INDEX = RowRules.ADDED_COLUMNS.getFirst();
 
   /** The column that numbers the rows that one command wrote to a table. */
-  static final String ORDINAL = COLUMN_PREFIX + "ordinal";
+  static final String ORDINAL = RowRules.ADDED_COLUMNS.getLast();
 
   /** Tags below this one are those of the protocol's own operations and outcomes. */
   public static final int FIRST_TAG = 10;
@@ -30,9 +33,17 @@ public final class Names {
    * It changes with the columns, so that stored bytes are never read as other columns.
    */
   public static long tag(Relation message) {
+    return tag(message, Map.of());
+  }
+
+  /** Returns the tag of a message, some of whose columns have these declared types. */
+  static long tag(Relation message, Map<String, DeclaredType> declared) {
     String signature =
         message.columns().stream()
-            .map(column -> column.name() + ": " + column.type())
+            .map(column ->
+                column.name()
+                    + ": "
+                    + declared.getOrDefault(column.name(), DeclaredType.of(column.type())))
             .collect(Collectors.joining(", ", message.name() + "(", ")"));
     return FIRST_TAG + Long.parseLong(Sha256.hex(signature, TAG_BYTES), 16);
   }

@@ -7,6 +7,7 @@ import static dev.dedalus.semantics.replicated.Trees.tuple;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Term;
+import dev.dedalus.value.Value;
 
 /**
  * The possible outcomes of a transaction, among which {@code lib/raft/service.ded} and {@code
@@ -14,7 +15,8 @@ import dev.dedalus.syntax.Term;
  */
 final class Outcomes {
 
-  static final int REJECT_RANK = 0;
+  /** The ranks of {@code transactions.ded} follow this one. */
+  static final int REJECT_RANK = -3;
 
   /** The rank of a command that writes too large a row. The declared replies follow it. */
   static final int OVERSIZED_RANK = 1;
@@ -37,5 +39,10 @@ final class Outcomes {
     packing
         .exceeds(row.arguments(), ReplicatedService.ROW_BYTES_MAX)
         .ifPresent(tooLarge -> out.derive(said(rank, OVERSIZED, NO_BYTES), row, tooLarge));
+  }
+
+  /** Returns the message of an aborted transaction. */
+  static Term detail(String cause) {
+    return Trees.constant(Value.of(cause + "; the request had no effect"));
   }
 }

@@ -11,10 +11,12 @@ import static dev.dedalus.semantics.replicated.Trees.tuple;
 import static dev.dedalus.semantics.replicated.Trees.variable;
 import static dev.dedalus.semantics.replicated.Trees.variables;
 
+import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Term;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Generates the rules that propose a reply as one of the {@link Outcomes}, and send it if it is
@@ -51,11 +53,16 @@ final class ReplyRules {
   }
 
   private void generate(LoweredService service) {
+    boolean isExclusive = service.written().isStrict() && !name.equals(RejectReply.NAME);
     if (service.commandsHave(new Handler.Reply(name))) {
-      ofCommands();
+      ofCommands(isExclusive);
     }
     if (service.readsHave(new Handler.Reply(name))) {
-      ofReads();
+      ofReads(isExclusive);
+    }
+    if (service.written().requests().stream()
+        .anyMatch(request -> request.isRead() && request.otherwise().equals(Optional.of(name)))) {
+      send(raft("default_answer", CLIENT, ID, code));
     }
     // An earlier version of the program may have stored a reply that no command gives now.
     send(raft("result", CLIENT, ID, code, BYTES), packing.unpack(fields, BYTES));
@@ -65,13 +72,20 @@ final class ReplyRules {
     out.send(CLIENT, atom(name, ID, fields), body);
   }
 
-  private void ofCommands() {
+  private void ofCommands(boolean isExclusive) {
     BodyItem.Literal least = atom(Names.of("least", name), fields);
-    out.derive(
-        atom(least.relation(), chosen),
-        atom(Names.of("reply", name), CLIENT, ID, fields),
-        raft("executes", ANY, CLIENT, ID, tuple(TAG, ANY, ANY)),
-        raft("expects", TAG, code));
+    List<BodyItem> given =
+        List.of(
+            atom(Names.of("reply", name), CLIENT, ID, fields),
+            raft("executes", ANY, CLIENT, ID, tuple(TAG, ANY, ANY)),
+            raft("expects", TAG, code));
+    out.derive(atom(least.relation(), chosen), given);
+    if (isExclusive) {
+      out.derive(raft("gives", code), least);
+    }
+    if (isExclusive && !fields.isEmpty()) {
+      out.derive(raft("ambiguous"), given, Trees.not(least));
+    }
     out.derive(
         Outcomes.said(rank, code, packing.pack(fields)),
         least,
@@ -79,13 +93,20 @@ final class ReplyRules {
     Outcomes.limitSize(least, packing, rank, out);
   }
 
-  private void ofReads() {
+  private void ofReads(boolean isExclusive) {
     BodyItem.Literal best = atom(Names.of("best", name), READ, CLIENT, ID, fields);
-    out.derive(
-        atom(best.relation(), READ, CLIENT, ID, chosen),
-        atom(Names.of("answer", name), READ, CLIENT, ID, fields),
-        raft("reader", READ, CLIENT, ID, TAG),
-        raft("expects", TAG, code));
+    List<BodyItem> given =
+        List.of(
+            atom(Names.of("answer", name), READ, CLIENT, ID, fields),
+            raft("reader", READ, CLIENT, ID, TAG),
+            raft("expects", TAG, code));
+    out.derive(atom(best.relation(), READ, CLIENT, ID, chosen), given);
+    if (isExclusive) {
+      out.derive(raft("offers", READ, code), best);
+    }
+    if (isExclusive && !fields.isEmpty()) {
+      out.derive(raft("ambiguous_read", READ), given, Trees.not(best));
+    }
     out.derive(raft("told", READ, rank), best);
     send(best, raft("first", READ, rank));
   }

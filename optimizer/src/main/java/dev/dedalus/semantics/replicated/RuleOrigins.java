@@ -1,15 +1,15 @@
 package dev.dedalus.semantics.replicated;
 
+import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ReplicatedService.Effect;
 import dev.dedalus.semantics.ReplicatedService.ServiceRule;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Rule;
+import dev.dedalus.syntax.Span;
 import dev.dedalus.value.Value;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -29,10 +29,15 @@ final class RuleOrigins {
     for (Declaration statement : List.copyOf(out.body())) {
       if (statement instanceof Declaration.RuleStatement(Rule rule)) {
         number++;
-        int[] places =
-            IntStream.range(0, written.size()).filter(i -> causes(written.get(i), rule)).toArray();
-        if (places.length > 0) {
-          out.fact(origin("r" + number, position(service, places)));
+        String position =
+            position(
+                service.written(),
+                written.stream()
+                    .filter(one -> causes(one, rule))
+                    .map(one -> one.rule().span())
+                    .toList());
+        if (!position.isEmpty()) {
+          out.fact(origin("r" + number, position));
         }
       }
     }
@@ -47,17 +52,25 @@ final class RuleOrigins {
                     role -> generated.head().relation().equals(Names.of(role, original.head()))));
   }
 
-  private static String position(LoweredService service, int[] places) {
-    List<ServiceRule> written = service.written().rules();
-    ServiceRule first = written.get(places[0]);
-    // The further rules of a reply with rows share the position of its first rule.
-    String numbers =
-        Arrays.stream(places)
-            .limit(first.effect() == Effect.WRITE ? places.length : 1)
-            .mapToObj(place -> String.valueOf(place + 1))
-            .collect(Collectors.joining(" or "));
-    return " in rule %s of `%s` (for `%s`)"
-        .formatted(numbers, service.component().name(), CollectedReplies.writtenName(first.head()));
+  /**
+   * Returns a phrase such as {@code " in rule 3 of `db` (for `people`)"}, or nothing if the author
+   * has no rule at these places.
+   */
+  static String position(ReplicatedService service, List<Span> rules) {
+    List<ReplicatedService.Origin> origins =
+        rules.stream().flatMap(rule -> service.origin(rule).stream()).distinct().toList();
+    return origins.isEmpty()
+        ? ""
+        : " in rule %s of `%s` (for `%s`)"
+            .formatted(
+                origins.stream()
+                    .map(one -> String.valueOf(one.number()))
+                    .collect(Collectors.joining(" or ")),
+                service.component().name(),
+                origins.stream()
+                    .map(ReplicatedService.Origin::head)
+                    .distinct()
+                    .collect(Collectors.joining("` or `")));
   }
 
   private static BodyItem.Literal origin(String rule, String position) {

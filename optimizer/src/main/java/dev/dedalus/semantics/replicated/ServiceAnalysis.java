@@ -1,5 +1,6 @@
 package dev.dedalus.semantics.replicated;
 
+import dev.dedalus.function.FunctionException;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.RejectReply;
@@ -7,6 +8,8 @@ import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ReplicatedService.Effect;
 import dev.dedalus.semantics.ReplicatedService.ServiceRequest;
 import dev.dedalus.semantics.ReplicatedService.ServiceRule;
+import dev.dedalus.semantics.RowRules;
+import dev.dedalus.semantics.StrictMatcher;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
@@ -14,6 +17,7 @@ import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
+import dev.dedalus.value.Row;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -51,8 +55,9 @@ public final class ServiceAnalysis {
    *
    * @param typed its checked {@link OneNodeForm}
    */
-  public static Result of(ParsedProgram source, CheckedProgram typed) {
-    return new ServiceAnalysis(source, typed).run();
+  public static Result of(
+      ParsedProgram written, ParsedProgram source, CheckedProgram typed, RowRules rowRules) {
+    return new ServiceAnalysis(source, typed).run(written, rowRules);
   }
 
   private static List<ServiceRule> rules(Declaration.Component declared, Component typed) {
@@ -89,7 +94,7 @@ public final class ServiceAnalysis {
     return found;
   }
 
-  private Result run() {
+  private Result run(ParsedProgram written, RowRules rowRules) {
     Component component = typed.components().getFirst();
     List<ReplicatedService.Table> tables = new ArrayList<>();
     for (Declaration.Table table : declared.statements(Declaration.Table.class)) {
@@ -105,13 +110,35 @@ public final class ServiceAnalysis {
           "a replicated service needs a request",
           "declare one with `request`");
     }
+    tables.forEach(table -> checkInit(table, rowRules));
     rules.forEach(this::checkCause);
     if (errors.isEmpty()) {
       rules.forEach(rule -> checkUse(rule, requests));
       requests.forEach(this::checkRevision);
     }
     return new Result(
-        new ReplicatedService(source, typed, tables, rules, requests, events), errors);
+        new ReplicatedService(written, source, typed, rowRules, tables, rules, requests, events),
+        errors);
+  }
+
+  private void checkInit(ReplicatedService.Table table, RowRules rowRules) {
+    for (Row row : table.init()) {
+      try {
+        rowRules
+            .violated(table.name(), row.values())
+            .ifPresent(check ->
+                refuse(
+                    check.span(),
+                    "the `init` row " + row + " violates this check",
+                    "correct the row or the condition"));
+      } catch (FunctionException | StrictMatcher.LimitException failed) {
+        refuse(
+            table.span(),
+            "a check fails on the `init` row " + row + ": " + failed.getMessage(),
+            "correct the row or the condition");
+        return;
+      }
+    }
   }
 
   private ServiceRequest request(Declaration.Request request) {
@@ -119,6 +146,7 @@ public final class ServiceAnalysis {
     return new ServiceRequest(
         request.name(),
         request.replies(),
+        request.otherwise(),
         typed.sharding().requestKey(request.name()),
         rules.stream().filter(rule -> fires(rule, reached)).toList());
   }
@@ -146,7 +174,8 @@ public final class ServiceAnalysis {
       refuse(
           head,
           "no request causes this rule, and a replicated service acts only on requests",
-          "add a request to the body; use `init` for the first rows, and `expires at` for deadlines");
+          "add a request to the body; use `init` for the first rows, `expires at` for deadlines,"
+              + " and `converts` in a `service` to fill a table from an earlier one");
     } else if (events.stream().anyMatch(rule::reads)) {
       refuse(
           head,
@@ -232,6 +261,22 @@ public final class ServiceAnalysis {
       }
     }
     return warnings;
+  }
+
+  /**
+   * Adapts the errors of a {@link OneNodeForm} to the service, whose requests have only one tick.
+   */
+  public static List<Diagnostic> errors(List<Diagnostic> ofOneNodeForm) {
+    String help =
+        "test the condition itself, instead of a relation that this one helps to derive;"
+            + " a request has only one tick";
+    return ofOneNodeForm.stream()
+        .map(error ->
+            error.code() == DiagnosticCode.UNSTRATIFIABLE
+                ? new Diagnostic(
+                    error.code(), error.span(), error.message(), Optional.of(help), error.related())
+                : error)
+        .toList();
   }
 
   private static boolean onlyGrows(ReplicatedService service, ReplicatedService.Table table) {

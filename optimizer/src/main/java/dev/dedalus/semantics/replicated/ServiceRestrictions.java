@@ -82,7 +82,7 @@ public final class ServiceRestrictions {
             refuse(
                 count.span(),
                 "a replicated component has no number of instances",
-                "write `replicated survives f`, which runs 2f + 1 servers"));
+                "write `survives f`, which runs 2f + 1 servers"));
     if (component.keeps().isPresent() || component.ready().isPresent()) {
       refuse(
           component.nameSpan(),
@@ -178,6 +178,7 @@ public final class ServiceRestrictions {
               "a replicated component has no `forget`, because all servers must have the same rows",
               "write `delete " + forget.relation() + "(..) :+ ..`, or declare `expires at`");
       case Declaration.Rename rename -> rename(rename);
+      case Declaration.Convert conversion -> name(conversion.former(), conversion.span());
       case Declaration.PeerRecovery _, Declaration.TableRole _, Declaration.TableKey _ ->
           refuse(
               statement.span(),

@@ -82,7 +82,8 @@ public final class ServiceTests {
         request.target(),
         Stream.concat(request.replies().stream(), Stream.of(RejectReply.NAME)).distinct().toList(),
         request.exemptFromQuota(),
-        request.ranges());
+        request.ranges(),
+        request.defaults());
   }
 
   /**

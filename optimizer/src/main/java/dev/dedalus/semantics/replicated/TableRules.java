@@ -55,6 +55,10 @@ public final class TableRules {
   private final int stream;
   private final boolean isWritten;
   private final boolean isDeleted;
+
+  /** Whether the rows that win are needed to decide if the command commits. */
+  private final boolean findsConflicts;
+
   private final List<Term> row;
   private final List<Term> key;
   private final List<Term> onlyKey;
@@ -67,6 +71,7 @@ public final class TableRules {
     this.stream = stream;
     this.isWritten = service.commandsHave(new Handler.Write(table.name()));
     this.isDeleted = service.commandsHave(new Handler.Delete(table.name()));
+    this.findsConflicts = service.written().isStrict() && table.canConflict();
     this.row = variables(table.columns());
     this.key = table.key().stream().map(row::get).toList();
     this.onlyKey = outsideKey(_ -> ANY);
@@ -101,14 +106,15 @@ public final class TableRules {
     BodyItem.Literal until =
         new BodyItem.Literal(false, false, Names.of("stale", table.name()), key, List.of(), span);
     return new Declaration.Table(
-        table.name(),
-        columns,
-        Optional.of(until),
-        init,
-        Optional.empty(),
-        Optional.empty(),
-        declared.shardedBy(),
-        span);
+            table.name(),
+            columns,
+            Optional.of(until),
+            init,
+            Optional.empty(),
+            Optional.empty(),
+            declared.shardedBy(),
+            span)
+        .withChecks(declared.checks());
   }
 
   static List<String> keyNames(ReplicatedService.Table table) {
@@ -156,7 +162,10 @@ public final class TableRules {
     if (table.register().isPresent()) {
       bestWins(table.register().get());
     } else {
-      out.derive(own("winner", outsideKey(Trees::choose)), COMMITS, own("write", row));
+      out.derive(
+          own("winner", outsideKey(Trees::choose)),
+          onlyIf(!findsConflicts, COMMITS),
+          own("write", row));
     }
     List<BodyItem> unexpired =
         table.deadline().isPresent()
@@ -164,10 +173,11 @@ public final class TableRules {
                 raft("now", TIME), compare(row.get(table.deadline().getAsInt()), GREATER, TIME))
             : List.of();
     Term entry = variable("s");
-    out.derive(own("kept", row, INDEX), own("winner", row), unexpired);
+    out.derive(
+        own("kept", row, INDEX), own("winner", row), onlyIf(findsConflicts, COMMITS), unexpired);
     out.store(
         atom(table.name(), row, entry, ORDINAL), own("kept", row, ORDINAL), raft("commits", entry));
-    stale(own("winner", onlyKey));
+    stale(own("winner", onlyKey), onlyIf(findsConflicts, COMMITS));
   }
 
   /** In a register, the writes compete with the stored row, unless the command deletes that. */

@@ -60,7 +60,11 @@ public final class WorkWarnings {
         .flatMap(rule -> service.table(rule.head()).stream())
         .forEach(
             table -> search.shapes.put(table.name(), Shape.ofTable(table.columns(), table.key())));
-    return search.find();
+    // The rules that combine updates join one value for each column and key, or the request fails.
+    return search.find().stream()
+        .filter(warning ->
+            service.tables().stream().noneMatch(table -> table.span().hasSameStart(warning.span())))
+        .toList();
   }
 
   /** Returns the warnings about the components of a protocol that receive requests. */

@@ -1,6 +1,7 @@
 package dev.dedalus.testing.service;
 
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.semantics.IntRange;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
@@ -13,7 +14,9 @@ import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
+import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
+import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -32,7 +35,15 @@ public final class GeneratedTest {
   public static final String NAME = "generated_clients";
 
   private static final int CLIENTS = 3;
-  private static final int REQUESTS = 8;
+
+  /** The requests of each client in a search for faults. */
+  static final int REQUESTS = 8;
+
+  /**
+   * On one node, a {@code service} gets longer runs, which reach the states in which it computes.
+   */
+  private static final int STRICT_REQUESTS = 24;
+
   private static final int TEMPLATES_PER_COMMAND = 48;
   private static final int TEMPLATES_PER_READ = 32;
   private static final List<Long> WAITS_MILLIS = List.of(1L, 2L, 50L, 1_000L, 60_000L, 86_400_000L);
@@ -40,10 +51,14 @@ public final class GeneratedTest {
   private final CheckedProgram program;
   private final SplittableRandom random = new SplittableRandom(1);
   private final SampleValues samples;
+  private final DeclaredTypes types;
+  private final boolean isStrict;
   private final List<Relation.Column> replyColumns;
 
   private GeneratedTest(ReplicatedService service) {
     this.program = service.typed();
+    this.types = new DeclaredTypes(service.source().declarations());
+    this.isStrict = service.isStrict();
     this.samples = new SampleValues(service, random);
     this.replyColumns =
         service.requests().stream()
@@ -63,21 +78,32 @@ public final class GeneratedTest {
 
   /**
    * Returns the tests of a program. A service also gets the generated test, unless one of its own
-   * tests has generated clients, or has taken the name.
+   * tests has taken the name or, in a {@code replicated} component, has generated clients.
    */
   public static List<ScriptedTest> addedTo(CheckedProgram program, List<ScriptedTest> own) {
     List<ScriptedTest> tests = new ArrayList<>(own);
-    if (own.stream().noneMatch(test -> test.clients().isPresent() || test.name().equals(NAME))) {
+    if (own.stream()
+        .noneMatch(test ->
+            (test.clients().isPresent() && !alwaysRuns(program)) || test.name().equals(NAME))) {
       program.service().map(GeneratedTest::of).ifPresent(tests::add);
     }
     return tests;
+  }
+
+  /** Whether the test runs even beside the program's own tests. */
+  public static boolean alwaysRuns(CheckedProgram program) {
+    return program.service().filter(ReplicatedService::isStrict).isPresent();
   }
 
   /** Returns the generated test of a service. */
   public static ScriptedTest of(ReplicatedService service) {
     List<ScriptEvent> script = new ArrayList<>();
     List<ScriptEvent.Template> templates = new GeneratedTest(service).templates(service);
-    script.add(event(0, new ScriptEvent.Clients(CLIENTS, REQUESTS, true, templates)));
+    script.add(
+        event(
+            0,
+            new ScriptEvent.Clients(
+                CLIENTS, service.isStrict() ? STRICT_REQUESTS : REQUESTS, true, templates)));
     for (long millis : service.isTimed() ? WAITS_MILLIS : List.<Long>of()) {
       script.add(event(script.size(), new ScriptEvent.Wait(OptionalLong.of(millis))));
     }
@@ -116,7 +142,41 @@ public final class GeneratedTest {
         terms.add(term(column, declared.range(column.name()), usesReplies));
       }
     }
-    return new ScriptEvent.Template(request.name(), terms, Span.NONE);
+    return new ScriptEvent.Template(request.name(), adjusted(declared, terms), Span.NONE);
+  }
+
+  /**
+   * Makes lists and optional values valid, and in a {@code service} sometimes repeats an earlier
+   * field.
+   */
+  private List<Term> adjusted(Request request, List<Term> drawn) {
+    List<Declaration.Column> fields =
+        program.source().declarations(Declaration.Request.class).stream()
+            .filter(one -> one.name().equals(request.relation()))
+            .flatMap(one -> one.columns().stream().skip(1))
+            .toList();
+    List<DeclaredType> declared = types.of(fields);
+    List<Term> terms = new ArrayList<>();
+    for (int i = 0; i < drawn.size(); i++) {
+      DeclaredType type = declared.get(i);
+      int earlier = declared.subList(0, i).lastIndexOf(type);
+      Term term =
+          isStrict
+                  && earlier >= 0
+                  && random.nextInt(6) == 0
+                  && terms.get(earlier) instanceof Term.Constant same
+              ? same
+              : drawn.get(i);
+      if (!type.isPlain() && !(term instanceof Term.Constant)) {
+        term = new Term.Constant(samples.any(type.stored(), Optional.empty()), Span.NONE);
+      }
+      terms.add(
+          term instanceof Term.Constant(Value value, _)
+              ? new Term.Constant(
+                  request.fitted(fields.get(i).name(), type.normalized(value)), Span.NONE)
+              : term);
+    }
+    return terms;
   }
 
   private Term term(Relation.Column column, Optional<IntRange> range, boolean usesReplies) {

@@ -65,7 +65,7 @@ public final class ServerTest {
             new Declaration.Test(test.name(), List.of(), derived.rules, stated, Span.NONE));
     return new ScriptedTest(
         test.name(),
-        test.script().stream().map(ServerTest::withLow).toList(),
+        test.script().stream().map(ServerTest::withLow).map(ServerTest::shortened).toList(),
         checked.observer(),
         checked.forbidding(),
         stated,
@@ -90,6 +90,18 @@ public final class ServerTest {
         event.time(),
         new ScriptEvent.Ask(ask.client(), ask.request(), columns, ask.to()),
         event.span());
+  }
+
+  /** The clients of the generated test have no position in the text. */
+  private static ScriptEvent shortened(ScriptEvent event) {
+    return event.span().line() == 0
+            && event.action()
+                instanceof ScriptEvent.Clients(var count, _, var retries, var templates)
+        ? new ScriptEvent(
+            event.time(),
+            new ScriptEvent.Clients(count, GeneratedTest.REQUESTS, retries, templates),
+            event.span())
+        : event;
   }
 
   private void addProgress(String ready) {

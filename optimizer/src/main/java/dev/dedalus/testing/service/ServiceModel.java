@@ -9,6 +9,9 @@ import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ReplicatedService.Effect;
 import dev.dedalus.semantics.ReplicatedService.ServiceRequest;
 import dev.dedalus.semantics.ReplicatedService.ServiceRule;
+import dev.dedalus.semantics.RowRules;
+import dev.dedalus.semantics.StrictMatcher;
+import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.testing.service.ServiceRules.Tick;
@@ -17,10 +20,12 @@ import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -86,9 +91,20 @@ public final class ServiceModel {
     return rules.placement();
   }
 
-  /** Returns the rules that can fire, in the order of the text. */
+  /** Returns one rule for each of the author's that can fire, in the order of the text. */
   public List<Rule> changingRules() {
-    return rules.changing();
+    Set<ReplicatedService.Origin> seen = new HashSet<>();
+    return rules.changing().stream()
+        .filter(rule -> service.origin(rule.span()).filter(seen::add).isPresent())
+        .map(this::underWrittenName)
+        .toList();
+  }
+
+  private Rule underWrittenName(Rule rule) {
+    String head = service.origin(rule.span()).orElseThrow().head();
+    return rule.head().relation().matches("(self|raft)::.*")
+        ? rule.with(Rule.Head.of(BodyItem.Literal.of(head, List.of(), rule.span())), rule.body())
+        : rule;
   }
 
   /** Returns the declaration of a request. */
@@ -138,7 +154,7 @@ public final class ServiceModel {
     given.add(new Fact(ReplicatedService.REVISION, Row.of(Value.of(stamp.revision()))));
     try {
       return conclude(before, request, stamp, rules.tick(given));
-    } catch (StepException | FunctionException failure) {
+    } catch (StepException | FunctionException | StrictMatcher.LimitException failure) {
       return refused(
           before, request, RejectReply.Kind.FAILED, String.valueOf(failure.getMessage()));
     }
@@ -148,6 +164,22 @@ public final class ServiceModel {
     List<Fact> answers =
         tick.replies().stream().filter(one -> answers(one, request)).sorted(precedence).toList();
     List<Mistake> mistakes = mistakes(request, answers, tick);
+    if (service.isStrict() && answers.stream().noneMatch(ServiceModel::isRejection)) {
+      Optional<Fact> error = abort(request, tick, mistakes);
+      if (error.isPresent()) {
+        return new Outcome(before, error.get(), true, mistakes, tick.rows(), tick.fired());
+      }
+    }
+    Optional<String> otherwise = request(request.relation()).otherwise();
+    if (answers.isEmpty() && otherwise.isPresent()) {
+      return new Outcome(
+          before,
+          new Fact(otherwise.get(), request.row().slice(0, HEADER_COLUMNS)),
+          false,
+          mistakes,
+          tick.rows(),
+          tick.fired());
+    }
     if (answers.isEmpty()) {
       Fact failed = rejection(request, RejectReply.Kind.FAILED, "no rule has replied");
       return new Outcome(before, failed, true, mistakes, tick.rows(), tick.fired());
@@ -169,6 +201,36 @@ public final class ServiceModel {
     return new Outcome(next, reply, false, mistakes, tick.rows(), fired);
   }
 
+  /**
+   * Returns the error with which a transaction aborts, and adds a failed operation to the mistakes.
+   */
+  private Optional<Fact> abort(Fact request, Tick tick, List<Mistake> mistakes) {
+    FailedOperations.find(service, request(request.relation()), tick)
+        .ifPresent(failure ->
+            mistakes.addFirst(
+                new Mistake(
+                    Mistake.Kind.FAILED_OPERATION,
+                    List.of(),
+                    List.of(failure.rule()),
+                    failure.cause())));
+    return mistakes.stream()
+        .filter(mistake ->
+            mistake.kind() != Mistake.Kind.STRAY_REPLY && mistake.kind() != Mistake.Kind.NO_REPLY)
+        .findFirst()
+        .map(mistake ->
+            rejection(request, RejectReply.Kind.FAILED, "the request " + mistake.predicate()))
+        .or(() ->
+            tick.writes().stream()
+                .flatMap(write ->
+                    service.rowRules().violated(write.relation(), write.row().values()).stream())
+                .findFirst()
+                .map(check ->
+                    rejection(
+                        request,
+                        RejectReply.Kind.CONSTRAINT,
+                        "a row would violate " + RowRules.shown(check))));
+  }
+
   private boolean answers(Fact reply, Fact request) {
     return reply.row().slice(0, HEADER_COLUMNS).equals(request.row().slice(0, HEADER_COLUMNS))
         && (isRejection(reply) || request(request.relation()).replies().contains(reply.relation()));
@@ -182,14 +244,19 @@ public final class ServiceModel {
     if (!stray.isEmpty()) {
       mistakes.add(mistake(Mistake.Kind.STRAY_REPLY, stray, tick));
     }
-    if (answers.isEmpty()) {
+    List<Fact> changes = Stream.concat(tick.writes().stream(), tick.deletions().stream()).toList();
+    boolean hasDefault = request(request.relation()).otherwise().isPresent();
+    if (answers.isEmpty() && hasDefault && !changes.isEmpty()) {
+      mistakes.add(mistake(Mistake.Kind.UNANSWERED_CHANGE, changes, tick));
+    } else if (answers.isEmpty() && !hasDefault) {
       List<Rule> replying =
           request(request.relation()).caused().stream()
               .filter(rule -> rule.effect() == Effect.REPLY)
               .map(ServiceRule::rule)
               .toList();
-      mistakes.add(new Mistake(Mistake.Kind.NO_REPLY, List.of(), replying));
-    } else if (!isRejection(answers.getFirst())) {
+      mistakes.add(new Mistake(Mistake.Kind.NO_REPLY, List.of(), replying, ""));
+    }
+    if (answers.isEmpty() ? service.isStrict() : !isRejection(answers.getFirst())) {
       if (answers.size() > 1) {
         mistakes.add(mistake(Mistake.Kind.SEVERAL_REPLIES, answers, tick));
       }
@@ -209,12 +276,21 @@ public final class ServiceModel {
     return byKey.values().stream().filter(rows -> rows.size() > 1).findFirst();
   }
 
-  private static Mistake mistake(Mistake.Kind kind, List<Fact> rows, Tick tick) {
+  private Mistake mistake(Mistake.Kind kind, List<Fact> rows, Tick tick) {
     List<String> heads = rows.stream().map(Fact::relation).toList();
     return new Mistake(
         kind,
         rows,
-        tick.fired().stream().filter(rule -> heads.contains(rule.head().relation())).toList());
+        tick.fired().stream()
+            .filter(rule ->
+                heads.contains(rule.head().relation())
+                    || (service.isStrict()
+                        && service
+                            .origin(rule.span())
+                            .filter(origin -> heads.contains(origin.head()))
+                            .isPresent()))
+            .toList(),
+        "");
   }
 
   private static boolean isTooLarge(Fact reply, List<Fact> writes) {

@@ -68,7 +68,7 @@ final class ServiceRules {
 
   ServiceRules(ReplicatedService service) {
     CheckResult checked =
-        Checker.checkForErrors(ordinary(service.source()), service.typed().parameters());
+        Checker.checkLowered(ordinary(service.source()), service.typed().parameters());
     CheckedProgram program =
         checked
             .program()
@@ -110,7 +110,7 @@ final class ServiceRules {
     StepCounts counts = function.tick(given, rows);
     List<Rule> fired =
         changing.stream()
-            .filter(rule -> counts.derived().containsKey(rule.id()))
+            .filter(rule -> counts.fired().contains(rule.id()))
             .map(CheckedRule::shown)
             .toList();
     return new Tick(rows.rows, rows.constants, rows.writes, rows.deletions, rows.replies, fired);

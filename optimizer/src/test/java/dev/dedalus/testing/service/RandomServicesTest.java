@@ -3,11 +3,13 @@ package dev.dedalus.testing.service;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.history.RandomService;
+import dev.dedalus.history.RandomTransactions;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.testing.Tested;
 import java.util.List;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -21,13 +23,32 @@ class RandomServicesTest {
 
   @Test
   void aFewPassAVeryShortSearch() {
-    explore(SEEDS.quick(), Integer.getInteger("services.runs", 3));
+    explore(SEEDS.quick(), Integer.getInteger("services.runs", 3), RandomService::text);
   }
 
   @Test
   @Tag("slow-explore")
   void allPassAShortSearch() {
-    SEEDS.slow().forEach(seeds -> explore(seeds, 24));
+    SEEDS.slow().forEach(seeds -> explore(seeds, 24, RandomService::text));
+  }
+
+  @Test
+  @Tag("slow-explore")
+  void transactionsPassAShortSearch() {
+    TestSeeds.of("transactions", 1, 30)
+        .withDatedCount(4)
+        .slow()
+        .forEach(seeds ->
+            explore(
+                seeds,
+                12,
+                seed ->
+                    seed % 3 > 0
+                        ? RandomTransactions.text(seed, seed, 1)
+                        : RandomService.text(seed)
+                            .replace("component service replicated", "service db")
+                            .replace("sum(v; a)", "count(v)")
+                            .replace("count(*)", "count(k)")));
   }
 
   @Test
@@ -67,9 +88,9 @@ class RandomServicesTest {
     }
   }
 
-  private static void explore(Seeds seeds, int runs) {
+  private static void explore(Seeds seeds, int runs, LongFunction<String> programs) {
     for (long seed : seeds) {
-      String text = RandomService.text(seed);
+      String text = programs.apply(seed);
       try {
         CheckedProgram program =
             seed % 2 == 0 ? Tested.program(text) : Services.withSmallLimits(text);

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -44,7 +45,10 @@ public final class ConversionLines {
     return table
         .columns()
         .map(columns -> columns.stream().map(index -> " " + index).collect(Collectors.joining()))
-        .map(columns -> TransferProtocol.CONVERT + names + columns)
+        .map(columns ->
+            table.statement().isPresent()
+                ? TransferProtocol.COMPUTE + names + " " + table.statement().getAsInt() + columns
+                : TransferProtocol.CONVERT + names + columns)
         .orElse(TransferProtocol.REPLACE + names);
   }
 
@@ -62,6 +66,14 @@ public final class ConversionLines {
       } else if (line.startsWith(TransferProtocol.CONVERT)) {
         List<Integer> columns = rest.stream().skip(2).map(Integer::valueOf).toList();
         tables.put(rest.get(0), new Conversion.Table(rest.get(1), Optional.of(columns)));
+      } else if (line.startsWith(TransferProtocol.COMPUTE)) {
+        List<Integer> columns = rest.stream().skip(3).map(Integer::valueOf).toList();
+        tables.put(
+            rest.get(0),
+            new Conversion.Table(
+                rest.get(1),
+                Optional.of(columns),
+                OptionalInt.of(Integer.parseUnsignedInt(rest.get(2)))));
       } else if (line.startsWith(TransferProtocol.REPLACE)) {
         tables.put(rest.get(0), new Conversion.Table(rest.get(1), Optional.empty()));
       } else if (line.startsWith(TransferProtocol.CLONE)) {

@@ -89,6 +89,12 @@ public final class TransferProtocol {
   public static final String REPLACE = "replace ";
 
   /**
+   * Coordinator: like {@link #CONVERT}, with the number of the table's {@code converts} statement
+   * before the indexes.
+   */
+  public static final String COMPUTE = "compute ";
+
+  /**
    * Coordinator: the component whose name follows has another number of logical nodes, and the
    * copies are those of its first old node.
    */

@@ -1,0 +1,57 @@
+package dev.dedalus.function;
+
+import dev.dedalus.value.Type;
+import dev.dedalus.value.Value;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * {@code self::add_fails(a, b) -> (fails: bool)} and the like: whether an operation has no exact
+ * result of 64 bits.
+ */
+public record ArithmeticFailure(Kind kind) implements ProgramFunction {
+  /** The operations. */
+  public enum Kind {
+    ADD,
+    SUBTRACT,
+    MULTIPLY,
+    DIVIDE,
+    REMAINDER
+  }
+
+  @Override
+  public String name() {
+    return kind.name().toLowerCase(Locale.ROOT) + "_fails";
+  }
+
+  @Override
+  public List<Optional<Type>> arguments() {
+    return Collections.nCopies(2, Optional.of(Type.Basic.INT));
+  }
+
+  @Override
+  public List<Type> results() {
+    return List.of(Type.Basic.BOOL);
+  }
+
+  @Override
+  public Optional<List<Value>> apply(List<Value> arguments) {
+    return arguments.getFirst() instanceof Value.IntValue(long a)
+            && arguments.getLast() instanceof Value.IntValue(long b)
+        ? Optional.of(List.of(Value.of(fails(a, b))))
+        : Optional.empty();
+  }
+
+  /** Returns the result of the function. */
+  public boolean fails(long a, long b) {
+    return switch (kind) {
+      case ADD -> ((a ^ (a + b)) & (b ^ (a + b))) < 0;
+      case SUBTRACT -> ((a ^ b) & (a ^ (a - b))) < 0;
+      case MULTIPLY -> Math.multiplyHigh(a, b) != (a * b) >> (Long.SIZE - 1);
+      case DIVIDE -> b == 0 || (a == Long.MIN_VALUE && b == -1);
+      case REMAINDER -> b == 0;
+    };
+  }
+}

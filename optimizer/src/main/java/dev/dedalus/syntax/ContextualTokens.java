@@ -1,0 +1,142 @@
+package dev.dedalus.syntax;
+
+import dev.dedalus.syntax.grammar.DedalusLexer;
+import dev.dedalus.syntax.grammar.DedalusParser;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.antlr.v4.runtime.CommonTokenStream;
+import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.WritableToken;
+
+/**
+ * Sets the types of the tokens whose meaning depends on their neighbours. The grammar then needs
+ * one token of lookahead, and no word is reserved, although a statement can end without a
+ * terminator.
+ */
+final class ContextualTokens {
+  private static final Set<Integer> ARROWS =
+      Set.of(DedalusLexer.NOW, DedalusLexer.NEXT, DedalusLexer.SEND);
+  private static final Set<Integer> SCRIPT_KEYWORDS =
+      Set.of(
+          DedalusLexer.CRASH,
+          DedalusLexer.START,
+          DedalusLexer.LOSE,
+          DedalusLexer.HEAL,
+          DedalusLexer.CLIENTS,
+          DedalusLexer.NEVER,
+          DedalusLexer.EVENTUALLY,
+          DedalusLexer.LINEARIZABLE,
+          DedalusLexer.WAIT,
+          DedalusLexer.TIMED);
+  private static final Set<Integer> BEFORE_VALUE =
+      Set.of(DedalusLexer.LEFT_PARENTHESIS, DedalusLexer.LEFT_BRACE, DedalusLexer.COMMA);
+  private static final Set<Integer> ENDS =
+      Set.of(
+          DedalusLexer.SEMICOLON,
+          DedalusLexer.DOT,
+          DedalusLexer.RIGHT_BRACE,
+          DedalusLexer.AT,
+          Token.EOF);
+
+  private final CommonTokenStream tokens;
+  private final Recovery recovery;
+
+  ContextualTokens(CommonTokenStream tokens, Recovery recovery) {
+    this.tokens = tokens;
+    this.recovery = recovery;
+  }
+
+  /** Passes over all tokens once. */
+  void assign() {
+    Deque<Integer> open = new ArrayDeque<>();
+    for (int at = 0; at < tokens.size(); at++) {
+      int next = type(at + 1);
+      switch (type(at)) {
+        case DedalusLexer.LIST -> nameIf(next != DedalusLexer.LESS, at);
+        case DedalusLexer.STATUS -> nameIf(next != DedalusLexer.INTEGER, at);
+        case DedalusLexer.CHECK ->
+            nameIf(next == DedalusLexer.AT || next == DedalusLexer.DOUBLE_COLON, at);
+        case DedalusLexer.LEFT_PARENTHESIS, DedalusLexer.LEFT_BRACE -> open.push(at);
+        case DedalusLexer.RIGHT_PARENTHESIS, DedalusLexer.RIGHT_BRACE -> {
+          int name = open.isEmpty() ? -1 : open.pop() - 1;
+          nameIf(type(name) == DedalusLexer.CHECK && ARROWS.contains(next), name);
+        }
+        case DedalusLexer.ARROW -> replies(at);
+        case DedalusLexer.DOT ->
+            set(at, selectsMember(at) ? DedalusParser.MEMBER_DOT : DedalusLexer.DOT);
+        default -> {}
+      }
+    }
+  }
+
+  /**
+   * Reads the head of a component, in which {@code survives f} and the brace after it are no
+   * literal.
+   */
+  <T> T beforeBlock(Supplier<T> head) {
+    int brace = tokens.index();
+    while (type(brace) != DedalusLexer.LEFT_BRACE || BEFORE_VALUE.contains(type(brace - 1))) {
+      if (type(brace++) == Token.EOF) {
+        return head.get();
+      }
+    }
+    set(brace, DedalusParser.BLOCK_BRACE);
+    try {
+      return head.get();
+    } finally {
+      set(brace, DedalusLexer.LEFT_BRACE);
+    }
+  }
+
+  private void replies(int arrow) {
+    int at = arrow;
+    do {
+      at++;
+      if (type(at) == DedalusLexer.IDENTIFIER
+          && tokens.get(at).getText().equals("otherwise")
+          && TokenText.isName(type(at + 1))
+          && !(recovery.isDeclaration(at + 1) && TokenText.isName(type(at + 2)))) {
+        set(at++, DedalusParser.OTHERWISE);
+      }
+      at++;
+    } while (TokenText.isName(type(at - 1))
+        && (type(at) == DedalusLexer.COMMA || type(at) == DedalusLexer.DOUBLE_COLON));
+  }
+
+  private boolean selectsMember(int dot) {
+    return TokenText.isName(type(dot - 1))
+        && TokenText.isName(type(dot + 1))
+        && tokens.get(dot - 1).getStopIndex() + 2 == tokens.get(dot + 1).getStartIndex()
+        && !beginsStatement(dot + 1);
+  }
+
+  private boolean beginsStatement(int word) {
+    int next = type(word + 1);
+    boolean hasOperand =
+        TokenText.isName(next)
+            || next == DedalusLexer.INTEGER
+            || next == DedalusLexer.STRING
+            || next == DedalusLexer.NOT;
+    boolean standsAlone = type(word) == DedalusLexer.WAIT || type(word) == DedalusLexer.TIMED;
+    return Recovery.followsName(next)
+        || next == DedalusLexer.COLON
+        || (hasOperand && (recovery.isDeclaration(word) || SCRIPT_KEYWORDS.contains(type(word))))
+        || (standsAlone && ENDS.contains(next));
+  }
+
+  private void nameIf(boolean isName, int index) {
+    if (isName) {
+      set(index, DedalusLexer.IDENTIFIER);
+    }
+  }
+
+  private void set(int index, int type) {
+    ((WritableToken) tokens.get(index)).setType(type);
+  }
+
+  private int type(int index) {
+    return index >= 0 && index < tokens.size() ? tokens.get(index).getType() : Token.EOF;
+  }
+}
