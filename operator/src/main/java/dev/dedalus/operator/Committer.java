@@ -42,6 +42,10 @@ record Committer(MigrationTasks migrations, InstantSource clock) {
     }
     Timeline timeline = StageTimes.timeline(migration, clock.instant());
     CutoverJournal journal = new CutoverJournal(protocol, context, clock, change);
+    if (!journal.isCurrent()) {
+      // The first write would fail the whole migration. The next reconcile decides again.
+      return false;
+    }
     try {
       if (change.kind() == ReconcileAction.Commit.Kind.FENCE) {
         migrations

@@ -13,6 +13,7 @@ import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.apply.EventWriter;
 import dev.dedalus.operator.apply.ProtocolEvent;
 import dev.dedalus.operator.decide.ReconcileAction;
+import dev.dedalus.operator.fetch.Fetch;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.io.IOException;
@@ -85,6 +86,16 @@ public final class CutoverJournal implements CutoverAttempt.Journal {
   private CutoverStatus attempt(long number) {
     String target = change.to().getMetadata().getName();
     return CutoverStatus.of(String.valueOf(before.activePlan()), target, number, State.Running);
+  }
+
+  /**
+   * Whether the status on which the reconcile has decided is still the current one. A cache can lag
+   * behind.
+   */
+  public boolean isCurrent() {
+    return Fetch.live(protocol, context.getClient())
+        .filter(live -> !ProtocolStatusWriter.differ(live.getStatus(), before, context))
+        .isPresent();
   }
 
   /** Returns the number of the latest attempt, or 0. */

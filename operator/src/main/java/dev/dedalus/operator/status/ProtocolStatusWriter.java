@@ -218,7 +218,7 @@ public final class ProtocolStatusWriter {
   }
 
   /** Compares JSON, because numbers come back from the API server as different Java types. */
-  private static boolean differ(
+  static boolean differ(
       ProtocolStatus one, ProtocolStatus other, Context<ProtocolResource> context) {
     var serialization = context.getClient().getKubernetesSerialization();
     return !serialization.asJson(one).equals(serialization.asJson(other));
