@@ -4,6 +4,7 @@ import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
+import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
@@ -46,13 +47,33 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
    * expiry that fails a view never ends under the old program.
    */
   private ReplicatedLog allowingUnfinishedExpiry(ReplicatedLog log) {
-    if (!deadlines(before).equals(deadlines(after))) {
+    if (!deadlines(before).equals(deadlines(after)) || convertsRows(log.component())) {
       return log;
     }
     List<String> transfers =
         log.transfers().stream().filter(table -> !table.equals("raft::expiring")).toList();
     return new ReplicatedLog(
         log.component(), log.position(), log.initial(), transfers, log.starts(), log.state());
+  }
+
+  /**
+   * Whether a {@code converts} statement can apply. It could move the deadlines of rows that only
+   * some servers still have.
+   */
+  private boolean convertsRows(String component) {
+    return !after.source().statements(component, Declaration.Convert.class).isEmpty()
+        && !tables(after, component).containsAll(tables(before, component));
+  }
+
+  private static List<String> tables(CheckedProgram program, String component) {
+    DeclaredTypes types = new DeclaredTypes(program.source().declarations());
+    return program.source().statements(component, Declaration.Table.class).stream()
+        .map(table ->
+            table.name()
+                + table.columns().stream()
+                    .map(one -> one.name() + ": " + types.of(one.type()))
+                    .toList())
+        .toList();
   }
 
   /** Returns the columns of {@code expires at}, which a plan has only in their expanded form. */

@@ -33,8 +33,8 @@ class ProgramLibraryTest {
               "benchmark/set-monotone",
               List.of(
                   "DED-0904 the program 16", "DED-0904 the program 21", "DED-0904 the program 28")),
-          // Keys.
-          entry("chain", List.of("DED-0904 the program 45")));
+          // Keys, and a count that must ignore a chunk that arrives twice.
+          entry("chain", List.of("DED-0904 the program 45", "DED-0914 the program 185")));
 
   @Test
   void listsExactlyTheFilesThatThereAre() throws IOException {

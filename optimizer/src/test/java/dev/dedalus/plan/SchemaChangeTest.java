@@ -123,8 +123,8 @@ class SchemaChangeTest {
     assertEquals(
         Optional.of(
             "the rows of store.open(key: int), now store.open(key: int, n: int) would be lost;"
-                + " spec.plan.discard: [store.open] allows the loss; to retain the rows, add a"
-                + " default to the new column, as in `n: int = VALUE`"),
+                + " to retain the rows, add a default to the new column, as in `n: int = VALUE`;"
+                + " spec.plan.discard: [store.open] allows the loss"),
         refusal("open(key: int)", "open(key: int, n: int)"));
     assertEquals(Conversion.NONE, to(BEFORE.replace("n: int)", "n: int = 0)")).conversion());
   }

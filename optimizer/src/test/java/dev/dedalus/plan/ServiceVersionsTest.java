@@ -1,10 +1,13 @@
 package dev.dedalus.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.replication.RuleChange;
+import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
@@ -123,5 +126,51 @@ class ServiceVersionsTest {
                 withTable("table t(k: int, p: {a: int, b: int}) key (k);"), withTable(statements))
             .losses()
             .keySet());
+  }
+
+  @Test
+  void aConversionWaitsForAnUnfinishedExpiry() {
+    String before =
+        TEXT.replace("component server replicated", "service server")
+            .replace("key (key);", "key (key) expires at value;");
+    String after =
+        before
+            .replace(
+                "data(key: int, value: int) key (key)", "data(name: int, value: int) key (name)")
+            .replace(
+                "  table", "converts data(key: int, value: int) to data(key, value + 1000); table");
+    assertTrue(transfers(before, after).contains("raft::expiring"));
+    assertFalse(
+        transfers(after, after.replace("data(k, v)", "data(k, v + 1)")).contains("raft::expiring"));
+  }
+
+  private static List<String> transfers(String before, String after) {
+    return new RuleChange(
+            check(before).program().orElseThrow(), check(after).program().orElseThrow())
+        .logs()
+        .getFirst()
+        .transfers();
+  }
+
+  @Test
+  void theTextInAPlanKeepsItsTypesAndConversions() {
+    CheckedProgram program =
+        check(
+                """
+                program p;
+                type inner = {s: set<int>, n: int?};
+                request go(x: {only: inner} = {only: {s: {}}}) -> otherwise done;
+                reply done() status 201;
+                service db {
+                  table t(k: int, i: inner, l: list<inner>) init (1, {s: {1, 2}}, [{s: {}}, {s: {3}}]) key (k) check size(i.s) < 3;
+                  converts t(k: int, x: {only: inner}) to t{i: x.only, l: [x.only]};
+                  update t{k: 1, i: x.only} :+ go{x}.
+                }
+                """)
+            .program()
+            .orElseThrow();
+    String text = ProgramText.of(program);
+    assertEquals(DurableSchema.of(Placement.asWritten(program)), schema(text));
+    assertEquals(text, ProgramText.of(check(text).program().orElseThrow()));
   }
 }

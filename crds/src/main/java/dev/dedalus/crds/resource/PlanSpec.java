@@ -256,8 +256,8 @@ public record PlanSpec(
       @JsonPropertyDescription(
               "The relation's columns, key, `keep` clause and former name. A migration retains the"
                   + " rows if the new program only renames the relation or adds columns with"
-                  + " defaults.")
-          @Size(max = 8192)
+                  + " defaults. For a table of a service, it also describes `init`, expiry and `converts`.")
+          @Size(max = 262_144)
           String declaration) {}
 
   /** The values that change in place while a plan runs. */

@@ -72,7 +72,8 @@ public final class SampleProgram {
                 Target.ANY,
                 List.of("stored"),
                 false,
-                new TreeMap<>(Map.of("k", new IntRange(-100, 1_000_000)))),
+                new TreeMap<>(Map.of("k", new IntRange(-100, 1_000_000))),
+                Map.of()),
             new Request("note", "store", Target.ALL, List.of())),
         new TreeMap<>(),
         List.of(component("leader", 1, "command"), component("store", stores, "put", "note")));

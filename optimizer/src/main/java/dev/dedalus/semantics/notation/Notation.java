@@ -165,7 +165,7 @@ public final class Notation {
     return switch (statement) {
       case Declaration.Fact(var relation, var row, var span) ->
           new Declaration.Fact(relation, constants(row, List.of()), span);
-      case Declaration.Convert(var former, var columns, var rule) ->
+      case Declaration.Convert(var former, var columns, var rule) when isService ->
           new Declaration.Convert(
               former, columns, StructuredValues.lower(rule, columns, scope, inner));
       case Declaration.Table table ->
@@ -179,7 +179,9 @@ public final class Notation {
               table.shardedBy(),
               table.storesAnswers(),
               table.expiresAt(),
-              table.checks().stream().map(check -> check(check, table)).toList(),
+              table.checks().stream()
+                  .map(check -> isService ? check(check, table) : check)
+                  .toList(),
               table.span());
       default -> statement;
     };

@@ -131,8 +131,10 @@ final class StructuredValues {
       return record(record.get(), expected.kind() == Kind.RECORD ? expected : shape(term), use);
     }
     if (term instanceof Term.Tuple tuple) {
+      List<DeclaredType> parts =
+          expected.parts().size() == tuple.elements().size() ? expected.parts() : List.of();
       return new Term.Tuple(
-          terms(tuple.elements(), i -> ValueShapes.at(expected.parts(), i), use), tuple.span());
+          terms(tuple.elements(), i -> ValueShapes.at(parts, i), use), tuple.span());
     }
     if (term instanceof Term.Sugar sugar) {
       return sugar(sugar, expected, use);

@@ -119,7 +119,7 @@ class OneNodeTestsTest {
             "absent@client(2)",
             "line 17: found@c(id, v) :~ get(c, id, k), data(k, v, _)",
             "line 18: absent@c(id) :~ get(c, id, k), !data(k, \"\", _)",
-            Mistake.Kind.SEVERAL_REPLIES.advice()),
+            "The client gets only the first of these. Make the rules exclude each other."),
         failure.lacking());
   }
 
