@@ -42,7 +42,7 @@ class InitCommandTest {
     assertTrue(check.out().contains("proved"), check.out());
     Outcome tests = Outcome.of("test", made + "/our-names.ded");
     assertEquals(0, tests.status(), tests.toString());
-    assertEquals(2, tests.out().lines().filter(line -> line.contains(": ok")).count(), tests.out());
+    assertEquals(3, tests.out().lines().filter(line -> line.contains(": ok")).count(), tests.out());
   }
 
   @Test

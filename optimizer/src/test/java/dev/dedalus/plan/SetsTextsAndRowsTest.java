@@ -86,7 +86,7 @@ class SetsTextsAndRowsTest {
           "hidden" notin | 1 notin      | an element of the set is string, but this value is int
           "hidden" notin s | _ notin s  | `_` cannot be used as a value
           "hidden" notin s | x in k     | `in` needs a set, but this value is string
-          root, {}      | root, {1}     | but this value is
+          root, {}      | root, {1}     | is not a valid value for column `tags`
           location: string | rows: int     | `rows`
           """)
   void reportsOneErrorForAMistake(String correct, String wrong, String message) {
