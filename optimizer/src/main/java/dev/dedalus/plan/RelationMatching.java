@@ -67,7 +67,7 @@ final class RelationMatching {
     OptionalInt statement =
         IntStream.range(0, sources.size()).filter(i -> fits(sources.get(i), name)).findFirst();
     if (renames.keySet().stream()
-            .filter(before.relations()::containsKey)
+            .filter(former -> before.relations().containsKey(former))
             .map(this::successor)
             .filter(successor::equals)
             .count()

@@ -16,9 +16,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * The {@code check} clauses and {@code converts} statements of a service, as checked rules. The
- * first literal of each rule has a variable for every column of the row that it applies to, without
- * the {@link #ADDED_COLUMNS}.
+ * The constraints and {@code converts} statements of a service, as checked rules. The first literal
+ * of each rule has a variable for every column of the row that it applies to, without the {@link
+ * #ADDED_COLUMNS}.
  *
  * @param checks by table
  * @param conversions by the table that receives the rows, in the order of the text

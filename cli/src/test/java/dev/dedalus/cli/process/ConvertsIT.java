@@ -41,7 +41,7 @@ class ConvertsIT {
         given(user, concat("u", to_string(user)), zip) :- put{from, count, zip}, user in from..from + count - 1.
         wanted(user) :- list{from}, user in from..from + 4999.
         done{} :~ put{}.
-        %s
+        VERSION
       }
       """;
 
@@ -108,7 +108,7 @@ class ConvertsIT {
   private String file(String version) throws IOException {
     return Files.writeString(
             Files.createTempDirectory(work, "version").resolve("users.ded"),
-            PROGRAM.formatted(version))
+            PROGRAM.replace("VERSION", version))
         .toString();
   }
 

@@ -117,8 +117,7 @@ class GeneratedClientIT {
     var _ = run("python3", "-m", "venv", "venv");
     Files.writeString(folder.resolve("calls.py"), PYTHON_USERS);
     Files.writeString(folder.resolve("calls.ts"), TYPESCRIPT_USERS);
-    try (Running users =
-        Running.start(temporary, "--base", "--threads", "crds/samples/users.yaml")) {
+    try (Running users = Running.start(temporary, "--base", "crds/samples/users.yaml")) {
       assertEquals(
           "b,a,b True\n404 missing\nb,a,b true\n404 missing\n",
           run("sh", "-ec", USERS_SCRIPT, "sh", users.url()));

@@ -34,8 +34,7 @@ class ServiceApiIT {
 
   @Test
   void allClientsSendAndReceiveTheDeclaredTypes() throws Exception {
-    try (Running users =
-            Running.start(temporary, "--base", "--threads", "crds/samples/users.yaml");
+    try (Running users = Running.start(temporary, "--base", "crds/samples/users.yaml");
         DedalusClient client =
             DedalusClient.connect(
                 users.router(), ClientOptions.newSession().withTimeout(Duration.ofSeconds(60)))) {

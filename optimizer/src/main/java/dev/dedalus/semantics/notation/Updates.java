@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -72,8 +73,10 @@ final class Updates {
     for (Declaration statement : body) {
       out.add(
           statement instanceof Declaration.Update(Rule rule)
-                  && tables.get(rule.head().relation()) instanceof Updates updates
-              ? new Declaration.RuleStatement(updates.lower(rule, callers.of(rule), out.size()))
+                  && tables.containsKey(rule.head().relation())
+              ? new Declaration.RuleStatement(
+                  Objects.requireNonNull(tables.get(rule.head().relation()))
+                      .lower(rule, callers.of(rule), out.size()))
               : statement);
     }
     tables
