@@ -28,18 +28,22 @@ class ConvertsIT {
   private static final int USERS = 100_000;
   private static final int PAGE = 5_000;
 
-  /** Both versions have the same requests, so that one client serves throughout. */
+  /**
+   * Both versions have the same requests, so that one client serves throughout. The field {@code
+   * by} spares the planner the simulation of requests with thousands of rows.
+   */
   private static final String PROGRAM =
       """
       // allow DED-0904: users are kept
       program users;
-      request put(from: int in 0..1000000, count: int in 1..5000, zip: int in -9..1000000) -> done;
-      request list(from: int in 0..1000000) -> page;
+      request put(by: string, from: int in 0..1000000, count: int in 1..5000, zip: int in -9..1000000) -> done;
+      request list(by: string, from: int in 0..1000000) -> page;
       reply done();
       reply page(| user: int, email: string, zip: string);
       service db survives 1 {
-        given(user, concat("u", to_string(user)), zip) :- put{from, count, zip}, user in from..from + count - 1.
-        wanted(user) :- list{from}, user in from..from + 4999.
+        given(user, concat("u", to_string(user)), zip) :-
+          put{by: "test", from, count, zip}, user in from..from + count - 1.
+        wanted(user) :- list{by: "test", from}, user in from..from + 4999.
         done{} :~ put{}.
         VERSION
       }
@@ -79,9 +83,10 @@ class ConvertsIT {
 
       put(http, 77_777, 1, -1);
       assertRefused(
+          running,
           SECOND.replace("zip: to_string(zip)};", "zip: to_string(9 / (zip + 1))};"),
           "people{user: 77777} cannot be converted, because `9 / (zip + 1)` divides by zero");
-      assertRefused(SECOND, "people{user: 77777} violates `check");
+      assertRefused(running, SECOND, "people{user: 77777} violates `check");
       put(http, 77_777, 1, 1);
 
       try (Load writer =
@@ -115,19 +120,21 @@ class ConvertsIT {
   private void put(RetryingClient http, int from, int count, int zip) throws Exception {
     assertEquals(
         "done",
-        http.ask("put", Map.of("from", from, "count", count, "zip", zip)).path("reply").asText());
+        http.ask("put", Map.of("by", "test", "from", from, "count", count, "zip", zip))
+            .path("reply")
+            .asText());
     Arrays.fill(zips, from, from + count, zip);
   }
 
-  private void assertRefused(String version, String error) throws Exception {
+  private void assertRefused(Running running, String version, String error) throws Exception {
     CliProcess applied = CliProcess.run(temporary, "apply", "--base", file(version));
     assertNotEquals(0, applied.status());
-    assertTrue(applied.errors().contains(error), applied.errors());
+    assertTrue(running.command().errors().contains(error), running.command().errors());
   }
 
   private static void assertRows(RetryingClient http, int[] expected) throws Exception {
     for (int from = 0; from < USERS; from += PAGE) {
-      JsonNode rows = http.ask("list", Map.of("from", from)).at("/fields/rows");
+      JsonNode rows = http.ask("list", Map.of("by", "test", "from", from)).at("/fields/rows");
       for (int user = from; user < from + PAGE; user++) {
         assertEquals(
             "{\"user\":%d,\"email\":\"u%d\",\"zip\":\"%d\"}".formatted(user, user, expected[user]),
