@@ -135,12 +135,7 @@ public final class JsonValues {
 
   private static Value readBasic(JsonNode json, Type.Basic type) {
     return switch (type) {
-      case INT -> {
-        if (!json.isIntegralNumber() || !json.canConvertToLong()) {
-          throw expected("int, a 64-bit integer");
-        }
-        yield Value.of(json.longValue());
-      }
+      case INT -> Value.of(integer(json));
       case BOOL -> {
         if (!json.isBoolean()) {
           throw expected("bool, true or false");
@@ -152,6 +147,25 @@ public final class JsonValues {
       case NODE -> node(text(json, "node, a string such as \"acceptor[1]\""));
       case CLIENT -> client(text(json, "client, a string such as \"client:\" and 32 hex digits"));
     };
+  }
+
+  /**
+   * As in JSON Schema, {@code 7.0} is an integer. A double is not, because it may have been
+   * rounded.
+   */
+  private static long integer(JsonNode json) {
+    if (json.isIntegralNumber() && json.canConvertToLong()) {
+      return json.longValue();
+    }
+    String wanted = "int, a 64-bit integer";
+    if (!json.isBigDecimal()) {
+      throw expected(wanted);
+    }
+    try {
+      return json.decimalValue().longValueExact();
+    } catch (ArithmeticException inexact) {
+      throw expected(wanted);
+    }
   }
 
   private static byte[] base64(String text) {

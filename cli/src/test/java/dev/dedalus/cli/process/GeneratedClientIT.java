@@ -88,6 +88,17 @@ class GeneratedClientIT {
       schemathesis run "$1/openapi.json" --max-examples 50 --seed 1 --suppress-health-check too_slow >&2
       """;
 
+  /**
+   * Schemathesis reuses idempotency keys and sets timeouts of 1 ms, for which 422 and 504 are
+   * correct.
+   */
+  private static final String SCHEMATHESIS_SETTINGS =
+      """
+      [checks]
+      not_a_server_error.expected-statuses = ["2xx", "4xx", "504"]
+      positive_data_acceptance.expected-statuses = ["2xx", "404", "409", "422", "504"]
+      """;
+
   @TempDir private Path temporary = Path.of("");
   @TempDir private Path folder = Path.of("");
 
@@ -117,6 +128,7 @@ class GeneratedClientIT {
     var _ = run("python3", "-m", "venv", "venv");
     Files.writeString(folder.resolve("calls.py"), PYTHON_USERS);
     Files.writeString(folder.resolve("calls.ts"), TYPESCRIPT_USERS);
+    Files.writeString(folder.resolve("schemathesis.toml"), SCHEMATHESIS_SETTINGS);
     try (Running users = Running.start(temporary, "--base", "crds/samples/users.yaml")) {
       assertEquals(
           "b,a,b True\n404 missing\nb,a,b true\n404 missing\n",

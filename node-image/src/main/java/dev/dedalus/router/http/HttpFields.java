@@ -41,6 +41,7 @@ final class HttpFields {
                   .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                   .build())
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
           .build();
 
   /**
@@ -134,7 +135,7 @@ final class HttpFields {
     } catch (JsonProcessingException e) {
       throw new ProblemException(
           Problem.body("the body is not valid JSON: " + e.getOriginalMessage()));
-    } catch (IOException e) {
+    } catch (IOException | NumberFormatException e) {
       throw new ProblemException(Problem.body("the body is not valid JSON"));
     }
     throw new ProblemException(Problem.body("expected a JSON object with the request's fields"));

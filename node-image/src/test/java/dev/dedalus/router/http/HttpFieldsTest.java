@@ -58,4 +58,21 @@ class HttpFieldsTest {
     assertEquals(415, problem("put", "text/plain", "1").status());
     assertEquals(415, problem("command", "application/xml", "<a/>").status());
   }
+
+  @Test
+  void acceptsADecimalOnlyIfItIsExactlyAnInteger() throws ProblemException {
+    assertEquals(List.of(Value.of(4500)), read("put", "", "{\"k\": 4.5e3}"));
+    assertEquals(
+        List.of(Value.of(Long.MAX_VALUE)), read("put", "", "{\"k\": 9223372036854775807.0}"));
+    for (String number :
+        List.of(
+            "1.00000000000000000001",
+            "9223372036854775808.0",
+            "1e999999999",
+            "1e-999999999",
+            "100e2147483647",
+            "1e99999999999")) {
+      assertEquals(400, problem("put", "", "{\"k\": " + number + "}").status(), number);
+    }
+  }
 }
