@@ -3,6 +3,7 @@ package dev.dedalus.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -176,5 +177,18 @@ class TransactionsTest {
     assertEquals("got(1080)", db.ask("go", 1, 1, 2));
     assertEquals("got(2)", db.ask("go", 2, 1, 1));
     assertEquals("got(3)", db.ask("go", 2, 1, 2));
+  }
+
+  @Test
+  void aSumIsNotConfusedWithOtherRowsOfItsRelation() {
+    for (String other :
+        List.of("fact total(7, -9000000000000000000).", "total(b, -a) :- t{k: 1, a, b}.")) {
+      TwinService db =
+          service("total(b, sum(a; k)) :- t{k, a, b}. got(max(n)) :~ go{b}, total(b, n). " + other);
+      db.ask("put", 1, MAX, 7);
+      assertEquals("got(" + MAX + ")", db.ask("go", 1, 0, 7));
+      db.ask("put", 2, 1, 7);
+      assertTrue(db.ask("go", 1, 0, 7).contains("overflows"));
+    }
   }
 }

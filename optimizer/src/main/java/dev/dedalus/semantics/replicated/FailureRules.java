@@ -116,7 +116,7 @@ public final class FailureRules {
     List<Rule> out = new ArrayList<>();
     for (Term column : rule.head().arguments()) {
       if (column instanceof Term.Aggregate sum && sum.kind() == Term.AggregateKind.SUM) {
-        cases.add(overflow(sum, rule, "self::sum::n" + number + "_" + out.size(), out));
+        cases.add(overflow(sum, guarded, "self::sum::n" + number + "_" + out.size(), out));
       }
     }
     for (FailureCases.Case one : cases) {
@@ -204,9 +204,12 @@ public final class FailureRules {
   /**
    * A wrapped sum is exact whenever the true sum fits, in any order of the additions. The sum of
    * the upper halves cannot overflow. It is within n + 1 of the upper half of an exact sum of n
-   * values, and otherwise about a multiple of 2^32 away.
+   * values, and otherwise about a multiple of 2^32 away. Values below 2^32 add nothing to it, and
+   * cannot overflow by themselves.
    */
-  private FailureCases.Case overflow(Term.Aggregate sum, Rule rule, String name, List<Rule> out) {
+  private FailureCases.Case overflow(
+      Term.Aggregate sum, ReplicatedService.ServiceRule guarded, String name, List<Rule> out) {
+    Rule rule = guarded.rule();
     List<Term> group =
         TermTree.of(rule.head()).stream()
             .filter(term -> !(term instanceof Term.Aggregate))
@@ -217,34 +220,61 @@ public final class FailureRules {
             List.of(upperHalf(sum.arguments().getFirst())),
             Trees.flatten(Term.class, sum.arguments(), sum.keys()),
             sum.span());
+    List<Term> keys = group.stream().map(FailureRules::withoutSets).toList();
+    // Each sum has a relation of its own, because only then does the engine maintain it without a
+    // scan of the group.
     out.add(
         Rule.deriving(
             BodyItem.Literal.of(
-                name,
-                Trees.flatten(
-                    Term.class,
-                    group.stream().map(FailureRules::withoutSets).toList(),
-                    sum,
-                    halves),
-                rule.span()),
-            rule.body()));
+                name + "::upper", Trees.flatten(Term.class, keys, halves), rule.span()),
+            Trees.flatten(
+                BodyItem.class, rule.body(), isNotZero(upperHalf(sum.arguments().getFirst())))));
+    List<Term> joined =
+        IntStream.range(0, group.size())
+            .<Term>mapToObj(
+                i -> isCopied(group.get(i)) ? group.get(i) : Trees.variable("self::group" + i))
+            .toList();
     Term wrapped = Trees.variable("self::wrapped");
     Term upper = Trees.variable("self::upper");
+    BodyItem.Literal total = Trees.atom(name, joined, wrapped);
+    if (holdsOnly(sum, guarded)) {
+      total =
+          Trees.atom(
+              guarded.head(),
+              rule.head().arguments().stream()
+                  .map(term -> term.equals(sum) ? wrapped : term)
+                  .toList());
+    } else {
+      out.add(
+          Rule.deriving(
+              BodyItem.Literal.of(name, Trees.flatten(Term.class, keys, sum), rule.span()),
+              rule.body()));
+    }
     Term distance =
         new Term.Arithmetic(Term.Operator.SUBTRACT, upper, upperHalf(wrapped), Span.NONE);
     return new FailureCases.Case(
         List.of(
-            Trees.atom(
-                name,
-                group.stream().map(term -> isCopied(term) ? term : Trees.ANY).toList(),
-                wrapped,
-                upper),
-            Trees.compare(
+            Trees.atom(name + "::upper", joined, upper),
+            total,
+            isNotZero(
                 new Term.Arithmetic(
-                    Term.Operator.DIVIDE, distance, Trees.tuple(HIGH_UNIT / 2), Span.NONE),
-                BodyItem.Comparator.NOT_EQUAL,
-                Trees.tuple(0))),
+                    Term.Operator.DIVIDE, distance, Trees.tuple(HIGH_UNIT / 2), Span.NONE))),
         detail(sum, rule));
+  }
+
+  /** Whether the rule's own relation has exactly one row for each group, with this sum. */
+  private boolean holdsOnly(Term sum, ReplicatedService.ServiceRule guarded) {
+    return guarded.effect() == ReplicatedService.Effect.DERIVE
+        && guarded.rule().head().arguments().stream()
+            .allMatch(term -> term.equals(sum) || isCopied(term))
+        && service.rules().stream().filter(other -> other.head().equals(guarded.head())).count()
+            == 1
+        && service.source().statements(service.component().name(), Declaration.Fact.class).stream()
+            .noneMatch(fact -> fact.relation().equals(guarded.head()));
+  }
+
+  private static BodyItem isNotZero(Term number) {
+    return Trees.compare(number, BodyItem.Comparator.NOT_EQUAL, Trees.tuple(0));
   }
 
   private static Term upperHalf(Term number) {
