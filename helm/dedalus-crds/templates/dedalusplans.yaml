@@ -168,8 +168,8 @@ spec:
                       items:
                         properties:
                           declaration:
-                            description: "The relation's columns, key, `keep` clause and former name. A migration retains the rows if the new program only renames the relation or adds columns with defaults."
-                            maxLength: 8192
+                            description: "The relation's columns, key, `keep` clause and former name. A migration retains the rows if the new program only renames the relation or adds columns with defaults. For a table of a service, it also describes `init`, expiry and `converts`."
+                            maxLength: 262144
                             type: string
                           name:
                             description: "The name of the relation, as `component.relation`."

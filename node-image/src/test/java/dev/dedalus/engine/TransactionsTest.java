@@ -3,7 +3,6 @@ package dev.dedalus.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -181,14 +180,16 @@ class TransactionsTest {
 
   @Test
   void aSumIsNotConfusedWithOtherRowsOfItsRelation() {
-    for (String other :
-        List.of("fact total(7, -9000000000000000000).", "total(b, -a) :- t{k: 1, a, b}.")) {
-      TwinService db =
-          service("total(b, sum(a; k)) :- t{k, a, b}. got(max(n)) :~ go{b}, total(b, n). " + other);
-      db.ask("put", 1, MAX, 7);
-      assertEquals("got(" + MAX + ")", db.ask("go", 1, 0, 7));
-      db.ask("put", 2, 1, 7);
-      assertTrue(db.ask("go", 1, 0, 7).contains("overflows"));
-    }
+    TwinService db =
+        service(
+            """
+            total(b, sum(a; k)) :- t{k, a, b}.
+            total(b, -a) :- t{k: 1, a, b}.
+            got(max(n)) :~ go{b}, total(b, n).
+            """);
+    db.ask("put", 1, MAX, 7);
+    assertEquals("got(" + MAX + ")", db.ask("go", 1, 0, 7));
+    db.ask("put", 2, 1, 7);
+    assertTrue(db.ask("go", 1, 0, 7).contains("overflows"));
   }
 }

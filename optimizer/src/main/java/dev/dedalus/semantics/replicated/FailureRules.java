@@ -268,9 +268,7 @@ public final class FailureRules {
         && guarded.rule().head().arguments().stream()
             .allMatch(term -> term.equals(sum) || isCopied(term))
         && service.rules().stream().filter(other -> other.head().equals(guarded.head())).count()
-            == 1
-        && service.source().statements(service.component().name(), Declaration.Fact.class).stream()
-            .noneMatch(fact -> fact.relation().equals(guarded.head()));
+            == 1;
   }
 
   private static BodyItem isNotZero(Term number) {
