@@ -83,7 +83,8 @@ class ReplicatedBenchmark {
             metadata: {name: ledger}
             spec:
               program: {inline: %s}
-              workload: {requests: [{name: open, share: 0.05}, {name: transfer, share: 0.75}, {name: lookup, share: 0.2}]}
+              workload:
+                requests: [{name: open, share: 0.05}, {name: transfer, share: 0.75}, {name: lookup, share: 0.2}]
               goals: {maxPods: 4}
             """
                 .formatted(

@@ -162,7 +162,8 @@ class ServiceVersionsTest {
                 request go(x: {only: inner} = {only: {s: {}}}) -> otherwise done;
                 reply done() status 201;
                 service db {
-                  table t(k: int, i: inner, l: list<inner>) init (1, {s: {1, 2}}, [{s: {}}, {s: {3}}]) key (k) check size(i.s) < 3;
+                  table t(k: int, i: inner, l: list<inner>) init (1, {s: {1, 2}}, [{s: {}}, {s: {3}}]) key (k)
+                    check size(i.s) < 3;
                   converts t(k: int, x: {only: inner}) to t{i: x.only, l: [x.only]};
                   update t{k: 1, i: x.only} :+ go{x}.
                 }
