@@ -88,6 +88,30 @@ groups:
       summary: "{{ $labels.namespace }}/{{ $labels.pod }} has exceeded its {{ $labels.resource }} quota."
       runbook_url: "docs/operate/troubleshooting.md#a-node-is-near-its-quota"
 
+  - alert: DedalusMessagesDelayed
+    expr: max by (namespace, protocol) (dedalus_messages_oldest_seconds) > 60
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: "Messages of {{ $labels.namespace }}/{{ $labels.protocol }} are not delivered."
+      runbook_url: "docs/operate/troubleshooting.md#messages-or-timers-are-stuck"
+
+  - alert: DedalusTimersOverdue
+    expr: max by (namespace, protocol) (dedalus_timers_overdue_seconds) > 60
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: "Timers of {{ $labels.namespace }}/{{ $labels.protocol }} do not fire on time."
+      runbook_url: "docs/operate/troubleshooting.md#messages-or-timers-are-stuck"
+
+  - alert: DedalusDeadLetters
+    expr: max by (namespace, protocol) (dedalus_dead_letters) > 0
+    for: 1m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.namespace }}/{{ $labels.protocol }} has dead letters."
+      runbook_url: "docs/operate/troubleshooting.md#messages-or-timers-are-stuck"
+
   - alert: DedalusSlowFsync
     expr: |
       histogram_quantile(0.99, sum by (namespace, protocol, pod, le) (rate(dedalus_wal_fsync_seconds_bucket[5m]))) > 0.25

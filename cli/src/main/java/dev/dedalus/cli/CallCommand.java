@@ -85,6 +85,14 @@ final class CallCommand implements Callable<Integer> {
       description = "Maximum time to wait for the reply (default: 10s).")
   private Duration timeout = Duration.ofSeconds(10);
 
+  @Option(
+      names = "--wait",
+      paramLabel = "TIME",
+      converter = DurationConverter.class,
+      description =
+          "How long a service may withhold a reply that is marked 'waits'. The timeout starts afterwards.")
+  private Duration wait = Duration.ZERO;
+
   @Mixin private CredentialOptions credentials = new CredentialOptions();
 
   @Option(
@@ -105,6 +113,9 @@ final class CallCommand implements Callable<Integer> {
     }
     if (timeout.compareTo(TIMEOUT_MAX) > 0) {
       throw CommandException.usage("--timeout is at most " + TIMEOUT_MAX.toMinutes() + "m");
+    }
+    if (wait.compareTo(TIMEOUT_MAX) > 0) {
+      throw CommandException.usage("--wait is at most " + TIMEOUT_MAX.toMinutes() + "m");
     }
     RunningProtocol protocol = running.require(name, terminal);
     InetSocketAddress router =
@@ -143,7 +154,7 @@ final class CallCommand implements Callable<Integer> {
     }
     Reply reply;
     try {
-      reply = client.send(form.name(), values).join();
+      reply = client.send(form.name(), wait, values).join();
     } catch (CompletionException e) {
       if (e.getCause() instanceof RequestException refused) {
         throw CommandException.failed(

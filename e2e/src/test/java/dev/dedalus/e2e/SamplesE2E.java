@@ -100,6 +100,8 @@ class SamplesE2E {
             List.of(
                 new Call("open", "{\"book\":1,\"account\":1}", "\"ok\""),
                 new Call("lookup", "{\"book\":1,\"account\":1}", "\"balances\""))),
+        new Sample("bank", List.of(new Call("totals", "{}", "\"figures\""))),
+        new Sample("shop", List.of(new Call("shows", "{}", "\"listing\""))),
         new Sample("users", List.of(new Call("in_city", "{\"city\":\"York\"}", "\"counted\""))),
         new Sample(
             "tickets",

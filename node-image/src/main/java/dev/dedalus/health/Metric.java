@@ -9,15 +9,8 @@ import static dev.dedalus.health.Metric.Type.COUNTER;
 import static dev.dedalus.health.Metric.Type.GAUGE;
 import static dev.dedalus.health.Metric.Type.HISTOGRAM;
 
-import io.micrometer.core.instrument.FunctionCounter;
-import io.micrometer.core.instrument.Gauge;
-import io.micrometer.core.instrument.MeterRegistry;
-import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
-import java.util.function.DoubleSupplier;
-
 /** The metrics of nodes and routers. docs/reference/metrics.md is generated from this list. */
-public enum Metric {
+public enum Metric implements Registrable {
   PEER_MESSAGES_SENT(ALL, COUNTER, "dedalus.peer.messages.sent", "peer", "Messages sent to a peer"),
   PEER_MESSAGES_RECEIVED(
       ALL, COUNTER, "dedalus.peer.messages.received", "peer", "Messages received from a peer"),
@@ -306,6 +299,34 @@ public enum Metric {
       "dedalus.router.evictions",
       "pool",
       "Bodies and frames rejected, or connections closed, to free memory in a pool"),
+  ROUTER_WAITERS(
+      ROUTER, GAUGE, "dedalus.router.waiters", "", "Requests whose clients have asked to wait"),
+  MESSAGES_DELIVERED(
+      ROUTER,
+      COUNTER,
+      "dedalus.messages.delivered",
+      "",
+      "Messages between keys whose execution this router has seen"),
+  MESSAGES_PENDING(
+      ROUTER, GAUGE, "dedalus.messages.pending", "shard", "Messages in a shard's outbox"),
+  MESSAGE_AGE(
+      ROUTER,
+      GAUGE,
+      "dedalus.messages.oldest.seconds",
+      "shard",
+      "Age of the oldest message in a shard's outbox"),
+  TIMER_DELAY(
+      ROUTER,
+      GAUGE,
+      "dedalus.timers.overdue.seconds",
+      "shard",
+      "Time for which a shard's earliest timer has been due"),
+  DEAD_LETTERS(
+      ROUTER,
+      GAUGE,
+      "dedalus.dead.letters",
+      "shard",
+      "Messages and timers whose transactions have failed"),
   ROUTER_SESSIONS(ROUTER, GAUGE, "dedalus.router.sessions", "Sessions in use"),
   ROUTER_SHARD_REQUESTS(
       SHARDED_ROUTER,
@@ -394,7 +415,7 @@ public enum Metric {
   }
 
   /** The Prometheus type of a metric. */
-  enum Type {
+  public enum Type {
     COUNTER,
     GAUGE,
     HISTOGRAM
@@ -421,69 +442,23 @@ public enum Metric {
     this.description = description;
   }
 
-  /** Returns the name that Prometheus sees. */
-  String exportedName() {
+  @Override
+  public String exportedName() {
     return id.replace('.', '_') + (type == COUNTER ? "_total" : "");
   }
 
-  /** Rejects a registration that contradicts the declaration, and with it the manual. */
-  private void requireDeclared(Type registered, String... tags) {
-    if (registered != type || !label.equals(tags.length == 0 ? "" : tags[0])) {
-      throw new IllegalArgumentException(id + " is declared with another type or label");
-    }
+  @Override
+  public String id() {
+    return id;
   }
 
-  /**
-   * Registers a count.
-   *
-   * @param tags names and values in turn
-   */
-  public void count(MeterRegistry registry, SingleWriterCounter counter, String... tags) {
-    count(registry, () -> counter.get(), tags);
+  @Override
+  public String description() {
+    return description;
   }
 
-  /**
-   * Registers a number that only grows.
-   *
-   * @param tags names and values in turn
-   */
-  public void count(MeterRegistry registry, DoubleSupplier number, String... tags) {
-    requireDeclared(COUNTER, tags);
-    // Micrometer holds the object weakly and the function strongly: the number must not vanish.
-    FunctionCounter.builder(id, registry, ignored -> number.getAsDouble())
-        .description(description)
-        .tags(tags)
-        .register(registry);
-  }
-
-  /** Registers times, which only Prometheus can read. */
-  public void times(PrometheusMeterRegistry registry, SingleWriterHistogram times) {
-    requireDeclared(HISTOGRAM);
-    registry
-        .getPrometheusRegistry()
-        .register(() ->
-            HistogramSnapshot.builder()
-                .name(exportedName())
-                .help(description)
-                .dataPoint(
-                    HistogramSnapshot.HistogramDataPointSnapshot.builder()
-                        .classicHistogramBuckets(times.buckets())
-                        .sum(times.sumSeconds())
-                        .build())
-                .build());
-  }
-
-  /**
-   * Registers a number that goes up and down.
-   *
-   * @param tags names and values in turn
-   */
-  public void gauge(MeterRegistry registry, DoubleSupplier number, String... tags) {
-    requireDeclared(GAUGE, tags);
-    Gauge.builder(id, number, DoubleSupplier::getAsDouble)
-        .description(description)
-        .tags(tags)
-        .strongReference(true)
-        .register(registry);
+  @Override
+  public boolean isDeclaredAs(Type other, String otherLabel) {
+    return type == other && label.equals(otherLabel);
   }
 }

@@ -6,6 +6,7 @@ import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ProgramRejection;
 import dev.dedalus.router.request.ReplyType;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.value.Row;
@@ -31,6 +32,9 @@ final class InboundDecoder implements RowSink {
 
     /** Receives a node's built-in error reply. */
     void rejected(int shard, ClientValue client, ProgramRejection rejection);
+
+    /** Receives a reply of the {@link RouterProtocol}. */
+    default void notified(int shard, ClientValue client, String reply, Row row) {}
 
     /** Receives a message that is not a reply. */
     void arrived(String relation, Row row);
@@ -77,7 +81,7 @@ final class InboundDecoder implements RowSink {
     long id = 0;
     ReplyType reply = replies[relation];
     if (reply == null) {
-      in.skip(isRejection(relation) ? SESSION_BYTES : 0);
+      in.skip(isBuiltInReply(relation) ? SESSION_BYTES : 0);
       relations.rows(relation).pass(in);
     } else {
       in.skip(SESSION_BYTES);
@@ -127,17 +131,23 @@ final class InboundDecoder implements RowSink {
       if (reply != null) {
         ClientValue client = session(in.readLong(), in.readLong());
         taker.replied(shard, client, found[at + 3], answer(relation, reply, in));
-      } else if (isRejection(relation)) {
+      } else if (isBuiltInReply(relation)) {
         ClientValue client = session(in.readLong(), in.readLong());
-        taker.rejected(shard, client, ProgramRejection.of(relations.rows(relation).row(in)));
+        String name = relations.relation(relation).name();
+        Row row = relations.rows(relation).row(in);
+        if (RouterProtocol.isReply(name)) {
+          taker.notified(shard, client, name, row);
+        } else {
+          taker.rejected(shard, client, ProgramRejection.of(row));
+        }
       } else {
         taker.arrived(relations.relation(relation).name(), relations.rows(relation).row(in));
       }
     }
   }
 
-  /** Returns whether a relation is the built-in error reply, the only one not in the catalogue. */
-  private boolean isRejection(int relation) {
+  /** Returns whether a relation is a reply that the catalogue lacks. */
+  private boolean isBuiltInReply(int relation) {
     return replies[relation] == null && relations.relation(relation).kind() == Relation.Kind.REPLY;
   }
 

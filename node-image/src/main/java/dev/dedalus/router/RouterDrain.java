@@ -3,6 +3,7 @@ package dev.dedalus.router;
 import dev.dedalus.health.Log;
 import dev.dedalus.router.request.RequestForwarder;
 import dev.dedalus.router.request.RequestTracker;
+import dev.dedalus.router.request.WaitingRequests;
 import dev.dedalus.transport.PeerNetwork;
 import dev.dedalus.transport.RouterChannels;
 import io.netty.channel.EventLoop;
@@ -35,6 +36,7 @@ final class RouterDrain {
   private final EventLoop loop;
   private final ClientServer clients;
   private final RequestTracker tracker;
+  private final WaitingRequests waiting;
   private final RequestForwarder forwarder;
   private final PeerNetwork network;
   private final RouterChannels channels;
@@ -52,6 +54,7 @@ final class RouterDrain {
       EventLoop loop,
       ClientServer clients,
       RequestTracker tracker,
+      WaitingRequests waiting,
       RequestForwarder forwarder,
       PeerNetwork network,
       Consumer<String> announceExit,
@@ -59,6 +62,7 @@ final class RouterDrain {
     this.loop = loop;
     this.clients = clients;
     this.tracker = tracker;
+    this.waiting = waiting;
     this.forwarder = forwarder;
     this.network = network;
     this.channels = new RouterChannels(network);
@@ -91,6 +95,7 @@ final class RouterDrain {
     log.info("shutting down; requests in flight: " + tracker.unanswered());
     usedNanos = System.nanoTime();
     clients.retire();
+    waiting.drain();
   }
 
   private void noteActivity() {
@@ -105,6 +110,7 @@ final class RouterDrain {
     return tracker.isStopping()
         || !clients.hasConnections()
         || (now - usedNanos >= IDLE.toNanos()
+            && waiting.size() == 0
             && forwarder.isIdle()
             && !tracker.hasRequestFromBefore(usedNanos + IDLE.toNanos() / 2));
   }

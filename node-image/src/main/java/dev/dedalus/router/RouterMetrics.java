@@ -2,6 +2,7 @@ package dev.dedalus.router;
 
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.client.RefusalReason;
+import dev.dedalus.courier.Courier;
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.health.SingleWriterCounter;
@@ -11,8 +12,10 @@ import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.RequestCounters;
 import dev.dedalus.router.request.RequestTracker;
+import dev.dedalus.router.request.ServiceSink;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Registers a router's metrics, other than those of its peer channels. */
 final class RouterMetrics {
@@ -64,6 +67,25 @@ final class RouterMetrics {
     Metric.CLIENT_WRITES.count(registry, clients.writes);
     if (counters.shards.size() > 1) {
       registerShards(registry, counters);
+    }
+  }
+
+  /** Every router reports every shard, whether or not it is its courier. */
+  static void registerService(PrometheusMeterRegistry registry, ServiceSink service, int shards) {
+    Metric.ROUTER_WAITERS.gauge(registry, service.waiters::get);
+    if (service.courier().isEmpty()) {
+      return;
+    }
+    Courier courier = service.courier().get();
+    Metric.MESSAGES_DELIVERED.count(registry, service.delivered);
+    for (int shard : IntStream.range(0, shards).toArray()) {
+      String[] label = {"shard", String.valueOf(shard)};
+      Metric.MESSAGES_PENDING.gauge(registry, () -> courier.status(shard).messages(), label);
+      Metric.MESSAGE_AGE.gauge(
+          registry, () -> courier.status(shard).messageAgeMillis() / 1e3, label);
+      Metric.TIMER_DELAY.gauge(
+          registry, () -> courier.status(shard).timerDelayMillis() / 1e3, label);
+      Metric.DEAD_LETTERS.gauge(registry, () -> courier.status(shard).deadLetters(), label);
     }
   }
 

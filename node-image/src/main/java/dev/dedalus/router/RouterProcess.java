@@ -21,11 +21,11 @@ import dev.dedalus.router.request.ProgramCatalogue;
 import dev.dedalus.router.request.ProgramRejection;
 import dev.dedalus.router.request.ReplyType;
 import dev.dedalus.router.request.RequestForwarder;
-import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestTracker;
 import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.RoutingRequestSink;
+import dev.dedalus.router.request.ServiceSink;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.TimerWheel;
 import dev.dedalus.router.succession.PredecessorConnection;
@@ -89,6 +89,7 @@ final class RouterProcess
   private final RequestTracker tracker;
   private final RequestForwarder forwarder;
   private final ForwardedRequests forwarded;
+  private final ServiceSink sink;
   private final Successors successors;
   private final Supplier<ChannelHandler> predecessors;
   private final ClientServer clients;
@@ -139,7 +140,16 @@ final class RouterProcess
         new Successors(settings.name(), loop, channels, pass, greeting, replies, tracker.cutover());
     ClientCounters counters = new ClientCounters();
     registerMetrics(registry, counters);
-    RequestSink sink = new RoutingRequestSink(tracker, numbers, forwarder);
+    this.sink =
+        new ServiceSink(
+            settings.placement(),
+            new RoutingRequestSink(tracker, numbers, forwarder),
+            tracker,
+            numbers,
+            peers,
+            credit,
+            pass);
+    RouterMetrics.registerService(registry, sink, settings.placement().shards());
     this.predecessors =
         () -> new PredecessorConnection(greeting, entries, sink, pass, tracker.memory().unread());
     network.listen();
@@ -157,7 +167,7 @@ final class RouterProcess
     if (!settings.listensLater() || settings.clientPort() == 0) {
       clients.listenNow();
     }
-    settings.security().start(catalogue.requestNames());
+    settings.security().start(sink.permissions(catalogue));
     this.health = startHealthServer(peerTls, registry);
     startClock(startNanos);
   }
@@ -209,6 +219,9 @@ final class RouterProcess
       credit.advance(nowMillis);
     }
     tracker.advance(nowMillis);
+    if (hasAddresses) {
+      sink.advance();
+    }
     forwarder.review();
   }
 
@@ -393,7 +406,8 @@ final class RouterProcess
             IntStream.of(peers.routerNumber(name))
                 .filter(router -> router >= 0)
                 .forEach(forwarded::announceExit);
-    new RouterDrain(loop, clients, tracker, forwarder, network, announceExit, log).run(answersMax);
+    new RouterDrain(loop, clients, tracker, sink.waiting(), forwarder, network, announceExit, log)
+        .run(answersMax);
   }
 
   @Override
@@ -421,6 +435,11 @@ final class RouterProcess
   @Override
   public void replied(int shard, ClientValue client, long id, Answer.Replied answer) {
     tracker.replied(sender, shard, client, id, answer);
+  }
+
+  @Override
+  public void notified(int shard, ClientValue client, String reply, Row row) {
+    sink.received(sender, shard, client, reply, row);
   }
 
   @Override

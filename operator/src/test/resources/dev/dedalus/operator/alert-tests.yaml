@@ -137,6 +137,26 @@ tests:
     expr: count by (protocol) (ALERTS{alertname="DedalusSlowFsync", alertstate="firing"})
     exp_samples: [{labels: '{protocol="bad"}', value: 1}]
 
+- name: messages and timers
+  interval: 1m
+  input_series:
+  - {series: 'dedalus_messages_oldest_seconds{namespace="shop", protocol="bad", shard="1"}', values: 61+0x20}
+  - {series: 'dedalus_messages_oldest_seconds{namespace="shop", protocol="good", shard="1"}', values: 60+0x20}
+  - {series: 'dedalus_timers_overdue_seconds{namespace="shop", protocol="bad", shard="1"}', values: 61+0x20}
+  - {series: 'dedalus_timers_overdue_seconds{namespace="shop", protocol="good", shard="1"}', values: 60+0x20}
+  - {series: 'dedalus_dead_letters{namespace="shop", protocol="bad", shard="1"}', values: 1+0x20}
+  - {series: 'dedalus_dead_letters{namespace="shop", protocol="good", shard="1"}', values: 0+0x20}
+  promql_expr_test:
+  - eval_time: 10m
+    expr: count by (protocol) (ALERTS{alertname="DedalusMessagesDelayed", alertstate="firing"})
+    exp_samples: [{labels: '{protocol="bad"}', value: 1}]
+  - eval_time: 10m
+    expr: count by (protocol) (ALERTS{alertname="DedalusTimersOverdue", alertstate="firing"})
+    exp_samples: [{labels: '{protocol="bad"}', value: 1}]
+  - eval_time: 10m
+    expr: count by (protocol) (ALERTS{alertname="DedalusDeadLetters", alertstate="firing"})
+    exp_samples: [{labels: '{protocol="bad"}', value: 1}]
+
 - name: migration
   interval: 1m
   input_series:

@@ -191,6 +191,7 @@ final class CarriedColumn {
         table.shardedBy(),
         table.storesAnswers(),
         table.expiresAt(),
+        table.firesAt(),
         table.checks(),
         table.span());
   }

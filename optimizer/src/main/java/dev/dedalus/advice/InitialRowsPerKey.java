@@ -99,6 +99,7 @@ final class InitialRowsPerKey {
         table.shardedBy(),
         table.storesAnswers(),
         table.expiresAt(),
+        table.firesAt(),
         table.checks(),
         table.span());
   }

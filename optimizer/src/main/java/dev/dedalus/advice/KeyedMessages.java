@@ -75,7 +75,7 @@ final class KeyedMessages {
       case Declaration.Component component ->
           CandidateEdit.withBody(
               component, component.body().stream().map(this::statement).toList());
-      case Declaration.Channel(var name, var columns, var rows, var mayRepeat, var span)
+      case Declaration.Channel(var name, var columns, var rows, var mayRepeat, _, var span)
           when keys.containsKey(name) ->
           new Declaration.Channel(
               name, withKey(name, columns, rows), withoutKey(name, rows), mayRepeat, span);

@@ -187,6 +187,7 @@ final class KeyedTimers {
         table.shardedBy(),
         table.storesAnswers(),
         table.expiresAt(),
+        table.firesAt(),
         table.checks(),
         table.span());
   }

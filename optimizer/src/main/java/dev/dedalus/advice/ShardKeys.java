@@ -110,7 +110,7 @@ final class ShardKeys {
         Optional.of(new Declaration.ColumnName(column, request.span())),
         request.target(),
         request.replies(),
-        request.otherwise(),
+        request.handling(),
         request.exemptFromQuota(),
         request.span());
   }
@@ -126,6 +126,7 @@ final class ShardKeys {
         Optional.of(new Declaration.ColumnName(column, table.span())),
         table.storesAnswers(),
         table.expiresAt(),
+        table.firesAt(),
         table.checks(),
         table.span());
   }

@@ -104,7 +104,11 @@ final class ShardingCheck {
       requestKey(program, request.relation())
           .ifPresent(key -> keyed.add(request.relation() + "(" + key + ")"));
     }
-    if (keyed.isEmpty() || keyed.size() != program.requests().size()) {
+    long spanning =
+        program.source().declarations(Declaration.Request.class).stream()
+            .filter(one -> one.handling().spansShards() && KeyLocality.isRequired(program))
+            .count();
+    if (keyed.isEmpty() || keyed.size() + spanning != program.requests().size()) {
       throw UnprovenException.of("declaration", "not every request declares `sharded by`");
     }
     return List.copyOf(keyed);

@@ -172,7 +172,7 @@ final class ProgramBuilder {
     return message.request()
         ? new Declaration.Request(
             relation, columns, Optional.empty(), message.target(), List.of(), false, Span.NONE)
-        : new Declaration.Channel(relation, columns, List.of(), Span.NONE);
+        : new Declaration.Channel(relation, columns, List.of(), false, Span.NONE);
   }
 
   /** Columns with their types, named as variables are where those have different names. */

@@ -99,6 +99,15 @@ public final class Meter {
         atRouters(0, perRequest, relation);
       }
     }
+    // A parcel is one message, but its letters pass through a node, a router and a node one by one.
+    double letters =
+        placement.part(node.part()).rules().stream()
+            .filter(rule -> rule.rule().head().relation().equals("raft::enclosed"))
+            .mapToDouble(rule -> counts.perRequest(nodeCounts.derived(rule.id())))
+            .sum();
+    received += letters;
+    sent += letters;
+    router = NodeWork.of(router.received() + letters, router.sent() + letters, router.bytes());
     for (Map.Entry<String, Long> left : nodeCounts.sent().entrySet()) {
       Relation relation = relation(node, left.getKey());
       double perRequest = counts.perRequest(left.getValue());

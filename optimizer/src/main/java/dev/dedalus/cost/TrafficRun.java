@@ -1,8 +1,10 @@
 package dev.dedalus.cost;
 
+import dev.dedalus.courier.Courier;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.sim.Cardinalities;
 import dev.dedalus.evaluate.sim.NetworkListener;
+import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.placement.DeclaredTimers;
@@ -10,11 +12,13 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
@@ -35,6 +39,10 @@ final class TrafficRun {
   private static final int SETTLING_FIRINGS = 3;
 
   private static final long DEFERRAL_MILLIS_MAX = 50;
+
+  /** The exchanges of the courier after a wave. A cycle of messages would never end. */
+  private static final int COURIER_ROUNDS = 24;
+
   private static final long SEED = 20;
   private static final long EVENTS_PER_WAVE = 20_000;
   private static final long ARRIVALS_ENOUGH = 20_000;
@@ -46,6 +54,8 @@ final class TrafficRun {
   private final double[] behind;
   private final int[] sentOf;
   private final Set<List<Value>> answered = new HashSet<>();
+  private final Optional<Courier> courier;
+  private long courierMillis;
   private int sent;
   private int repliesSeen;
 
@@ -60,6 +70,16 @@ final class TrafficRun {
                 .withFixedBudget()
                 .withMaxEvents(EVENTS_PER_WAVE),
             listener);
+    this.courier =
+        Optional.of(program)
+            .filter(Courier::isNeededBy)
+            .map(_ ->
+                new Courier(
+                    1,
+                    ShardedNetwork.links(program, _ -> network),
+                    _ -> true,
+                    _ -> false,
+                    () -> courierMillis));
     this.behind = new double[traffic.kinds().size()];
     this.sentOf = new int[traffic.kinds().size()];
   }
@@ -123,17 +143,31 @@ final class TrafficRun {
       network.armTimers(1);
       quiet = network.runInTurns(beforeStep);
     }
+    courierMillis += 1_000;
+    for (int round = 0; round < COURIER_ROUNDS && quiet && courier.isPresent(); round++) {
+      readReplies();
+      courier.get().advance();
+      quiet = network.runInTurns(beforeStep);
+    }
     return quiet;
   }
 
   /** Requests with a reply; several nodes may have answered one. */
   private int answered() {
+    readReplies();
+    return answered.size();
+  }
+
+  private void readReplies() {
     List<Message> replies = network.replies();
     for (; repliesSeen < replies.size(); repliesSeen++) {
       Message reply = replies.get(repliesSeen);
-      answered.add(List.of(reply.location(), id(reply)));
+      if (courier.isPresent() && RouterProtocol.isReply(reply.relation())) {
+        courier.get().received(0, reply.relation(), reply.row());
+      } else {
+        answered.add(List.of(reply.location(), id(reply)));
+      }
     }
-    return answered.size();
   }
 
   /**

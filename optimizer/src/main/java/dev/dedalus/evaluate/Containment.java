@@ -4,7 +4,9 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Type;
@@ -47,6 +49,12 @@ public record Containment(
     NavigableMap<String, String> requests = new TreeMap<>();
     for (CheckedRule rule : part.rules()) {
       if (rule.reads(Relation.BUDGET) && relations.contains(head(rule))) {
+        rule.literals().stream()
+            .map(BodyItem.Literal::relation)
+            .filter(read -> read.startsWith(RouterProtocol.TRIGGER))
+            .forEach(read ->
+                requests.put(
+                    head(rule), Handling.shown(read.substring(RouterProtocol.TRIGGER.length()))));
         placement.program().requests().stream()
             .map(request -> request.relation())
             .filter(name -> head(rule).endsWith("::" + name) || rule.reads(name))

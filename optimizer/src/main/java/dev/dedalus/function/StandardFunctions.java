@@ -39,7 +39,7 @@ final class StandardFunctions {
   /** The functions of generated rules, which have only their names with {@code self::}. */
   static List<ProgramFunction> internal() {
     return Stream.<ProgramFunction>concat(
-            Stream.of(new SetInsertion()),
+            Stream.of(new SetInsertion(), new SlotFunction()),
             Stream.of(ArithmeticFailure.Kind.values()).map(ArithmeticFailure::new))
         .toList();
   }

@@ -7,7 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The programs that manifests name by {@code program: {library: benchmark/voting}}, and the files
@@ -48,10 +50,12 @@ public final class ProgramLibrary {
           "lib/paxos/reads/replica.ded",
           "lib/paxos/replica.ded",
           "lib/quorum.ded",
+          "lib/raft/background.ded",
           "lib/raft/balancing.ded",
           "lib/raft/clock.ded",
           "lib/raft/compaction.ded",
           "lib/raft/containment.ded",
+          "lib/raft/courier.ded",
           "lib/raft/election.ded",
           "lib/raft/failures.ded",
           "lib/raft/joining.ded",
@@ -70,7 +74,9 @@ public final class ProgramLibrary {
           "lib/raft/timed.ded",
           "lib/raft/transactions.ded",
           "lib/raft/unkeyed.ded",
-          "lib/raft/untimed.ded");
+          "lib/raft/untimed.ded",
+          "lib/raft/waiting-reads.ded",
+          "lib/raft/waiting.ded");
 
   /** The revision that added each program that the first revision lacks. */
   private static final Map<String, Integer> ADDED_IN =
@@ -82,25 +88,21 @@ public final class ProgramLibrary {
 
   /** The revision that added each file that is newer than its folder. */
   private static final Map<String, Integer> FILE_ADDED_IN =
-      Map.of(
-          "lib/raft/containment.ded",
-          5,
-          "lib/raft/pacing.ded",
-          5,
-          "lib/raft/reads.ded",
-          5,
-          "lib/raft/repair.ded",
-          5,
-          "lib/raft/service.ded",
-          5,
-          "lib/raft/strict-reads.ded",
-          5,
-          "lib/raft/timed.ded",
-          5,
-          "lib/raft/transactions.ded",
-          5,
-          "lib/raft/untimed.ded",
-          5);
+      Stream.of(
+              "background",
+              "containment",
+              "courier",
+              "pacing",
+              "reads",
+              "repair",
+              "service",
+              "strict-reads",
+              "timed",
+              "transactions",
+              "untimed",
+              "waiting-reads",
+              "waiting")
+          .collect(Collectors.toUnmodifiableMap(name -> "lib/raft/" + name + ".ded", _ -> 5));
 
   private ProgramLibrary() {}
 

@@ -12,7 +12,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -131,7 +130,7 @@ public record ShardScheme(int count, String hash, SortedMap<String, String> keys
         .filter(name -> isRequest(name) && next.keys.containsKey(name))
         .forEach(changed::add);
     changed.removeIf(name -> Objects.equals(keys.get(name), next.keys.get(name)));
-    if (changed.isEmpty() && !keyType().equals(next.keyType())) {
+    if (changed.isEmpty() && Collections.disjoint(keyTypes(), next.keyTypes())) {
       return List.of(stored + "so the type of the requests' `sharded by` column cannot change");
     }
     return changed.stream()
@@ -149,13 +148,13 @@ public record ShardScheme(int count, String hash, SortedMap<String, String> keys
     return !name.contains(".");
   }
 
-  /** All requests of a program have keys of one type. */
-  private Optional<String> keyType() {
+  /** Only a service with channels can have several. */
+  private List<String> keyTypes() {
     return keys.entrySet().stream()
         .filter(key -> isRequest(key.getKey()))
         .map(Map.Entry::getValue)
         .map(key -> key.substring(key.indexOf(TYPE_SEPARATOR) + 1))
-        .findFirst();
+        .toList();
   }
 
   /** Adds the fields with which WAL headers and backups store the scheme. */

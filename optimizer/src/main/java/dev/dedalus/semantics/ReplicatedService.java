@@ -2,6 +2,7 @@ package dev.dedalus.semantics;
 
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
@@ -48,6 +49,9 @@ public record ReplicatedService(
    */
   public static final int ROW_BYTES_MAX = 2 << 20;
 
+  /** A transaction fails if it sends more messages on one channel. */
+  public static final int MESSAGES_MAX = 1 << 16;
+
   public ReplicatedService {
     tables = List.copyOf(tables);
     rules = List.copyOf(rules);
@@ -62,6 +66,7 @@ public record ReplicatedService(
    *     a register
    * @param register present if a write replaces only a worse row
    * @param deadline the column of {@code expires at}
+   * @param due the column of {@code fires at}
    * @param shardKey the column of {@code sharded by}
    */
   public record Table(
@@ -70,6 +75,7 @@ public record ReplicatedService(
       List<Integer> key,
       Optional<Relation.Register> register,
       OptionalInt deadline,
+      OptionalInt due,
       OptionalInt shardKey,
       List<Row> init,
       Span span) {
@@ -94,6 +100,8 @@ public record ReplicatedService(
     WRITE,
     /** Deletes a row of a table. The head is the whole row, which the first literal reads. */
     DELETE,
+    /** Sends a message. The head has the prefix {@link Handling#SENT}. */
+    SEND,
     /** Sends a reply, or {@link RejectReply#NAME}. */
     REPLY
   }
@@ -118,7 +126,7 @@ public record ReplicatedService(
   }
 
   /**
-   * A request.
+   * A request, a channel or a table of timers.
    *
    * @param replies its declared replies
    * @param shardKey the column of {@code sharded by}, where the client is column 0
@@ -127,7 +135,7 @@ public record ReplicatedService(
   public record ServiceRequest(
       String name,
       List<String> replies,
-      Optional<String> otherwise,
+      Handling handling,
       OptionalInt shardKey,
       List<ServiceRule> caused) {
 
@@ -138,7 +146,24 @@ public record ReplicatedService(
 
     /** Whether it is a read, which bypasses the log. Any other request is a command. */
     public boolean isRead() {
-      return !has(Effect.WRITE) && !has(Effect.DELETE);
+      return !handling.isBackground()
+          && !has(Effect.WRITE)
+          && !has(Effect.DELETE)
+          && !has(Effect.SEND);
+    }
+
+    /** Returns the reply if no rule gives one. */
+    public Optional<String> otherwise() {
+      return handling.otherwise();
+    }
+
+    /** Returns a phrase such as {@code request `pay`}. */
+    public String title() {
+      return switch (handling.kind()) {
+        case REQUEST, ALL_SHARDS -> "request `" + name + "`";
+        case MESSAGE -> "message `" + name + "`";
+        case TIMER -> "`" + Handling.shown(name) + "`";
+      };
     }
 
     /** Whether a rule with this effect can fire. */
@@ -204,9 +229,15 @@ public record ReplicatedService(
         .toList();
   }
 
-  /** Whether the service depends on the time, through a deadline or a built-in relation. */
+  /** Whether the service has channels or timers. */
+  public boolean hasBackground() {
+    return requests.stream().anyMatch(one -> one.handling().isBackground());
+  }
+
+  /** Whether the service depends on the time. Messages do, because their age is measured. */
   public boolean isTimed() {
-    return tables.stream().anyMatch(table -> table.deadline().isPresent())
+    return hasBackground()
+        || tables.stream().anyMatch(table -> table.deadline().isPresent())
         || rules.stream().anyMatch(rule -> rule.reads(NOW) || rule.reads(REVISION));
   }
 }

@@ -40,8 +40,16 @@ final class ContextualTokens {
           DedalusLexer.AT,
           Token.EOF);
 
+  private static final Set<Integer> BEFORE_COLUMN =
+      Set.of(DedalusLexer.LEFT_PARENTHESIS, DedalusLexer.COMMA, DedalusLexer.BAR);
+  private static final Set<Integer> BEFORE_ITEM =
+      Set.of(DedalusLexer.COMMA, DedalusLexer.NEGATION, DedalusLexer.NOT);
+
   private final CommonTokenStream tokens;
   private final Recovery recovery;
+
+  /** Whether the arrow of a rule is more recent than the start of a declaration. */
+  private boolean isInBody;
 
   ContextualTokens(CommonTokenStream tokens, Recovery recovery) {
     this.tokens = tokens;
@@ -53,6 +61,13 @@ final class ContextualTokens {
     Deque<Integer> open = new ArrayDeque<>();
     for (int at = 0; at < tokens.size(); at++) {
       int next = type(at + 1);
+      isInBody =
+          ARROWS.contains(type(at))
+              || (isInBody
+                  && !(type(at) == DedalusLexer.ARROW
+                      || (recovery.isDeclaration(at)
+                          && TokenText.isName(next)
+                          && next != DedalusLexer.ELSE)));
       switch (type(at)) {
         case DedalusLexer.LIST -> nameIf(next != DedalusLexer.LESS, at);
         case DedalusLexer.STATUS -> nameIf(next != DedalusLexer.INTEGER, at);
@@ -64,6 +79,7 @@ final class ContextualTokens {
           nameIf(type(name) == DedalusLexer.CHECK && ARROWS.contains(next), name);
         }
         case DedalusLexer.ARROW -> replies(at);
+        case DedalusLexer.IDENTIFIER -> set(at, typeOfWord(at));
         case DedalusLexer.DOT ->
             set(at, selectsMember(at) ? DedalusParser.MEMBER_DOT : DedalusLexer.DOT);
         default -> {}
@@ -90,6 +106,38 @@ final class ContextualTokens {
     }
   }
 
+  private int typeOfWord(int at) {
+    boolean beforeName = TokenText.isName(type(at + 1));
+    return switch (tokens.get(at).getText()) {
+      case String word
+          when word.equals("sum")
+              && beforeName
+              && type(at + 2) == DedalusLexer.COLON
+              && BEFORE_COLUMN.contains(type(at - 1)) ->
+          DedalusParser.SUM;
+      case String word
+          when word.equals("limit")
+              && type(at - 1) == DedalusLexer.RIGHT_PARENTHESIS
+              && type(at + 1) == DedalusLexer.INTEGER ->
+          DedalusParser.LIMIT;
+      case String word when word.equals("fired") && beforeName && beginsItem(at) ->
+          DedalusParser.FIRED;
+      default -> DedalusLexer.IDENTIFIER;
+    };
+  }
+
+  /** A list of names can end with `fired` too, just before a rule. */
+  private boolean beginsItem(int at) {
+    int before = type(at - 1);
+    boolean isInList = before == DedalusLexer.COMMA && TokenText.isName(type(at - 2)) && !isInBody;
+    return type(at + 1) != DedalusLexer.ELSE
+        && Recovery.followsName(type(at + 2))
+        && !isInList
+        && (ARROWS.contains(before)
+            || BEFORE_ITEM.contains(before)
+            || (before == DedalusLexer.NOTIN && !TokenText.isName(type(at - 2))));
+  }
+
   private void replies(int arrow) {
     int at = arrow;
     do {
@@ -101,7 +149,12 @@ final class ContextualTokens {
         set(at++, DedalusParser.OTHERWISE);
       }
       at++;
-    } while (TokenText.isName(type(at - 1))
+      if (type(at) == DedalusLexer.IDENTIFIER
+          && tokens.get(at).getText().equals("waits")
+          && !Recovery.followsName(type(at + 1))) {
+        set(at++, DedalusParser.WAITS);
+      }
+    } while ((TokenText.isName(type(at - 1)) || type(at - 1) == DedalusParser.WAITS)
         && (type(at) == DedalusLexer.COMMA || type(at) == DedalusLexer.DOUBLE_COLON));
   }
 

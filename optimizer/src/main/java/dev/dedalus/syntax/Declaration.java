@@ -81,31 +81,34 @@ public sealed interface Declaration {
    * @param rows the columns after {@code |}
    * @param mayRepeat whether the program tolerates a message that is delivered several times
    */
-  record Channel(String name, List<Column> columns, List<Column> rows, boolean mayRepeat, Span span)
+  record Channel(
+      String name,
+      List<Column> columns,
+      List<Column> rows,
+      boolean mayRepeat,
+      Optional<ColumnName> shardedBy,
+      Span span)
       implements Declaration {
     public Channel {
       columns = List.copyOf(columns);
       rows = List.copyOf(rows);
     }
 
-    /** Creates a channel whose messages are delivered at most once. */
-    public Channel(String name, List<Column> columns, List<Column> rows, Span span) {
-      this(name, columns, rows, false, span);
+    /** Creates a channel between nodes. */
+    public Channel(
+        String name, List<Column> columns, List<Column> rows, boolean mayRepeat, Span span) {
+      this(name, columns, rows, mayRepeat, Optional.empty(), span);
     }
   }
 
-  /**
-   * {@code request get(id: int, k: int) sharded by k to any store -> found exempt from quota;}.
-   *
-   * @param otherwise the one among the replies that a service gives if no rule replies
-   */
+  /** {@code request get(id: int, k: int) sharded by k to any store -> found exempt from quota;}. */
   record Request(
       String name,
       List<Column> columns,
       Optional<ColumnName> shardedBy,
       Optional<Target> target,
       List<String> replies,
-      Optional<String> otherwise,
+      Handling handling,
       boolean exemptFromQuota,
       Span span)
       implements Declaration {
@@ -114,7 +117,7 @@ public sealed interface Declaration {
       replies = List.copyOf(replies);
     }
 
-    /** Creates a request without {@code otherwise}. */
+    /** Creates a request without the clauses of a service. */
     public Request(
         String name,
         List<Column> columns,
@@ -123,12 +126,12 @@ public sealed interface Declaration {
         List<String> replies,
         boolean exemptFromQuota,
         Span span) {
-      this(name, columns, shardedBy, target, replies, Optional.empty(), exemptFromQuota, span);
+      this(name, columns, shardedBy, target, replies, Handling.PLAIN, exemptFromQuota, span);
     }
 
     /** Returns this request with other columns. */
     public Request withColumns(List<Column> other) {
-      return new Request(name, other, shardedBy, target, replies, otherwise, exemptFromQuota, span);
+      return new Request(name, other, shardedBy, target, replies, handling, exemptFromQuota, span);
     }
   }
 
@@ -147,6 +150,7 @@ public sealed interface Declaration {
       List<Column> columns,
       List<Column> rows,
       List<ColumnName> perShard,
+      Merging merging,
       int status,
       Span span)
       implements Declaration {
@@ -164,7 +168,7 @@ public sealed interface Declaration {
 
     /** Creates a reply without rows. */
     public Reply(String name, List<Column> columns, List<ColumnName> perShard, Span span) {
-      this(name, columns, List.of(), perShard, OK, span);
+      this(name, columns, List.of(), perShard, Merging.NONE, OK, span);
     }
 
     /** Returns the columns before {@code |}. */
@@ -191,6 +195,7 @@ public sealed interface Declaration {
       Optional<ColumnName> shardedBy,
       boolean storesAnswers,
       Optional<ColumnName> expiresAt,
+      Optional<ColumnName> firesAt,
       List<Check> checks,
       Span span)
       implements Declaration {
@@ -221,6 +226,7 @@ public sealed interface Declaration {
           shardedBy,
           false,
           Optional.empty(),
+          Optional.empty(),
           List.of(),
           span);
     }
@@ -228,7 +234,18 @@ public sealed interface Declaration {
     /** Returns this table with other {@code check} clauses. */
     public Table withChecks(List<Check> other) {
       return new Table(
-          name, columns, until, init, key, keep, shardedBy, storesAnswers, expiresAt, other, span);
+          name,
+          columns,
+          until,
+          init,
+          key,
+          keep,
+          shardedBy,
+          storesAnswers,
+          expiresAt,
+          firesAt,
+          other,
+          span);
     }
   }
 

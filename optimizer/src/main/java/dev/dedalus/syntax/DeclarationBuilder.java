@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.antlr.v4.runtime.RuleContext;
 import org.jspecify.annotations.Nullable;
@@ -173,7 +174,12 @@ final class DeclarationBuilder {
     String name = channel.relation().getText();
     rules.arity(name, columns.size() + rows.size(), spans.of(channel.relation()));
     return new Declaration.Channel(
-        name, columns, rows, channel.MAY_REPEAT() != null, spans.of(channel));
+        name,
+        columns,
+        rows,
+        channel.MAY_REPEAT() != null,
+        Optional.ofNullable(channel.shardKey()).map(key -> columnName(key.name())),
+        spans.of(channel));
   }
 
   private Declaration reply(DedalusParser.ReplyContext reply) {
@@ -189,20 +195,42 @@ final class DeclarationBuilder {
           new Declaration.Column(Declaration.Reply.ROWS, new TypeName.SetOf(row, span), span));
     }
     List<Declaration.ColumnName> perShard = reply.name().stream().map(this::columnName).toList();
-    return new Declaration.Reply(name, columns, rows, perShard, status(reply), spans.of(reply));
+    return new Declaration.Reply(
+        name, columns, rows, perShard, merging(reply), status(reply), spans.of(reply));
+  }
+
+  private Merging merging(DedalusParser.ReplyContext reply) {
+    List<String> sums =
+        reply.columns().stream()
+            .flatMap(list -> list.column().stream())
+            .filter(column -> column.SUM() != null)
+            .map(column -> column.name().getText())
+            .toList();
+    if (reply.limit == null) {
+      return new Merging(sums, OptionalInt.empty());
+    }
+    if (reply.rows != null && reply.limit.getText().matches("[1-9][0-9]{0,4}")) {
+      return new Merging(sums, OptionalInt.of(Integer.parseInt(reply.limit.getText())));
+    }
+    errors.add(
+        DiagnosticCode.OUT_OF_RANGE,
+        spans.of(reply.limit),
+        "this reply cannot have this limit",
+        "limit a reply that has rows after `|`, to between 1 and 99999 rows");
+    return Merging.NONE;
   }
 
   private int status(DedalusParser.ReplyContext reply) {
-    if (reply.INTEGER() == null) {
+    if (reply.status == null) {
       return Declaration.Reply.OK;
     }
-    String status = reply.INTEGER().getText();
+    String status = reply.status.getText();
     if (status.matches("20[01]|4[0-9][0-9]") && !RESERVED_STATUSES.contains(status)) {
       return Integer.parseInt(status);
     }
     errors.add(
         DiagnosticCode.OUT_OF_RANGE,
-        spans.of(reply.INTEGER().getSymbol()),
+        spans.of(reply.status),
         "a reply cannot have this status",
         "use 200, 201, or a final error such as 400, 403, 404 or 409; other statuses tell clients to retry,"
             + " leave the outcome open, or allow no body");
@@ -232,7 +260,13 @@ final class DeclarationBuilder {
                 new Declaration.Target(
                     target.ALL() != null, target.relation().getText(), spans.of(target))),
         request.answer().stream().map(answer -> answer.relation().getText()).toList(),
-        otherwise(request),
+        new Handling(
+            request.FROM_ALL_SHARDS() == null ? Handling.Kind.REQUEST : Handling.Kind.ALL_SHARDS,
+            otherwise(request),
+            request.answer().stream()
+                .filter(answer -> answer.WAITS() != null)
+                .map(answer -> answer.relation().getText())
+                .toList()),
         request.EXEMPT_FROM_QUOTA() != null,
         spans.of(request));
   }
@@ -274,12 +308,21 @@ final class DeclarationBuilder {
   private Declaration.Column column(DedalusParser.ColumnContext column, RuleContext declaration) {
     if (column.value != null
         && !(declaration instanceof DedalusParser.TableContext
-            || declaration instanceof DedalusParser.RequestContext)) {
+            || declaration instanceof DedalusParser.RequestContext
+            || (declaration instanceof DedalusParser.ChannelContext channel
+                && channel.shardKey() != null))) {
       errors.add(
           DiagnosticCode.SYNTAX,
           spans.of(column.value),
           "only a column of a table or a request can have a default",
           "remove the `=` and the value");
+    }
+    if (column.SUM() != null && !(declaration instanceof DedalusParser.ReplyContext)) {
+      errors.add(
+          DiagnosticCode.SYNTAX,
+          spans.of(column),
+          "only a column of a reply can be a `sum`",
+          "remove `sum`");
     }
     if (column.low != null && !(declaration instanceof DedalusParser.RequestContext)) {
       errors.add(

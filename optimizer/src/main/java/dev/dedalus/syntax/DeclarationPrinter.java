@@ -84,18 +84,37 @@ final class DeclarationPrinter {
   private void channel(Declaration.Channel channel) {
     out.append("channel ").append(channel.name());
     columns(channel.columns(), channel.rows());
-    out.append(channel.mayRepeat() ? " may repeat;" : ";");
+    out.append(channel.mayRepeat() ? " may repeat" : "");
+    channel.shardedBy().ifPresent(this::shardKey);
+    out.append(';');
   }
 
   private void reply(Declaration.Reply reply) {
     out.append("reply ").append(reply.name());
-    columns(reply.writtenColumns(), reply.rows());
+    columns(marked(reply.writtenColumns(), reply), marked(reply.rows(), reply));
     if (!reply.perShard().isEmpty()) {
       List<String> names = reply.perShard().stream().map(Declaration.ColumnName::name).toList();
       out.append(" per shard (").append(String.join(", ", names)).append(')');
     }
+    reply.merging().limit().ifPresent(rows -> out.append(" limit ").append(rows));
     out.append(reply.status() == Declaration.Reply.OK ? "" : " status " + reply.status())
         .append(';');
+  }
+
+  private static List<Declaration.Column> marked(
+      List<Declaration.Column> columns, Declaration.Reply reply) {
+    return columns.stream()
+        .map(one ->
+            reply.merging().sums().contains(one.name())
+                ? new Declaration.Column("sum " + one.name(), one.type(), one.span())
+                : one)
+        .toList();
+  }
+
+  private static String answer(String reply, Handling handling) {
+    return (handling.otherwise().equals(Optional.of(reply)) ? "otherwise " : "")
+        + reply
+        + (handling.waits().contains(reply) ? " waits" : "");
   }
 
   private void shardKey(Declaration.ColumnName key) {
@@ -186,6 +205,7 @@ final class DeclarationPrinter {
     out.append("request ").append(request.name());
     columns(request.columns(), List.of());
     request.shardedBy().ifPresent(this::shardKey);
+    out.append(request.handling().spansShards() ? " from all shards" : "");
     request
         .target()
         .ifPresent(target ->
@@ -193,8 +213,7 @@ final class DeclarationPrinter {
     if (!request.replies().isEmpty()) {
       out.append(
           request.replies().stream()
-              .map(reply ->
-                  request.otherwise().equals(Optional.of(reply)) ? "otherwise " + reply : reply)
+              .map(reply -> answer(reply, request.handling()))
               .collect(Collectors.joining(", ", " -> ", "")));
     }
     out.append(request.exemptFromQuota() ? " exempt from quota;" : ";");
@@ -219,6 +238,7 @@ final class DeclarationPrinter {
         .ifPresent(keep ->
             out.append(keep.max() ? " keep max(" : " keep min(").append(keep.column()).append(')'));
     table.expiresAt().ifPresent(column -> out.append(" expires at ").append(column.name()));
+    table.firesAt().ifPresent(column -> out.append(" fires at ").append(column.name()));
     table.shardedBy().ifPresent(this::shardKey);
     table.checks().forEach(check -> RulePrinter.print(check.condition(), out.append(" check ")));
     out.append(table.storesAnswers() ? " stores answers;" : ";");

@@ -69,6 +69,7 @@ public enum DiagnosticCode {
   REQUEST_RANGE("DED-0625", Severity.ERROR, "invalid range of a request's column"),
   TABLE_MIGRATION("DED-0627", Severity.ERROR, "invalid rename, conversion or default"),
   KEYS_SHARE_STATE("DED-0628", Severity.ERROR, "keys of a replicated component share state"),
+  NOT_MERGEABLE("DED-0629", Severity.ERROR, "replies of several shards cannot be merged"),
   TEST_OUTCOME("DED-1101", Severity.ERROR, "test cannot fail"),
   FAULT_ORDER("DED-1102", Severity.ERROR, "fault events out of order"),
   TEST_STATEMENT("DED-1103", Severity.ERROR, "invalid property, model or client of a test"),

@@ -90,7 +90,16 @@ final class RuleBuilder {
   private BodyItem item(DedalusParser.ItemContext item) {
     if (item.atom() != null) {
       boolean negated = item.NEGATION() != null || item.NOT() != null || item.NOTIN() != null;
-      return literal(negated, item.NEW() != null, item.atom(), spans.of(item));
+      BodyItem.Literal read = literal(negated, item.NEW() != null, item.atom(), spans.of(item));
+      return item.FIRED() == null
+          ? read
+          : new BodyItem.Literal(
+              negated,
+              false,
+              Handling.FIRED + read.relation(),
+              read.arguments(),
+              read.rows(),
+              read.span());
     }
     return item.test() != null
         ? test(item.term(), item.test(), spans.of(item))

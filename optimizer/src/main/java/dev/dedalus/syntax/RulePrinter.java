@@ -34,7 +34,10 @@ final class RulePrinter {
     switch (item) {
       case BodyItem.Literal literal -> {
         out.append(literal.negated() ? "!" : "").append(literal.fresh() ? "new " : "");
-        out.append(literal.relation());
+        out.append(
+            literal.relation().startsWith(Handling.FIRED)
+                ? Handling.shown(literal.relation())
+                : literal.relation());
         TermPrinter.columns(literal.arguments(), literal.rows(), out);
       }
       case BodyItem.Comparison test when test.negatedElement().isPresent() -> {

@@ -34,6 +34,7 @@ final class TableBuilder {
     Optional<Declaration.ColumnName> shardedBy = Optional.empty();
     boolean storesAnswers = false;
     Optional<Declaration.ColumnName> expiresAt = Optional.empty();
+    Optional<Declaration.ColumnName> firesAt = Optional.empty();
     List<Declaration.Check> checks = new ArrayList<>();
     Set<String> seen = new HashSet<>();
     for (DedalusParser.TableClauseContext clause : table.tableClause()) {
@@ -53,6 +54,9 @@ final class TableBuilder {
         expiresAt =
             Optional.of(
                 new Declaration.ColumnName(clause.expiry.getText(), spans.of(clause.expiry)));
+      } else if (clause.due != null) {
+        firesAt =
+            Optional.of(new Declaration.ColumnName(clause.due.getText(), spans.of(clause.due)));
       } else if (clause.shardKey() != null) {
         DedalusParser.NameContext column = clause.shardKey().name();
         shardedBy = Optional.of(new Declaration.ColumnName(column.getText(), spans.of(column)));
@@ -71,6 +75,7 @@ final class TableBuilder {
         shardedBy,
         storesAnswers,
         expiresAt,
+        firesAt,
         checks,
         spans.of(table));
   }

@@ -44,6 +44,7 @@ final class TokenText {
           case DedalusLexer.SHARDED_BY -> "sharded by";
           case DedalusLexer.MAY_REPEAT -> "may repeat";
           case DedalusLexer.EXPIRES_AT -> "expires at";
+          case DedalusLexer.FIRES_AT -> "fires at";
           default -> token.getText();
         };
     if (text.length() > LONGEST) {
@@ -157,6 +158,8 @@ final class TokenText {
       case DedalusLexer.STORES_ANSWERS -> "`stores answers`";
       case DedalusLexer.MAY_REPEAT -> "`may repeat`";
       case DedalusLexer.EXPIRES_AT -> "`expires at`";
+      case DedalusLexer.FIRES_AT -> "`fires at`";
+      case DedalusLexer.FROM_ALL_SHARDS -> "`from all shards`";
       case DedalusLexer.PER_SHARD -> "`per shard`";
       default ->
           Optional.ofNullable(DedalusLexer.VOCABULARY.getLiteralName(type))

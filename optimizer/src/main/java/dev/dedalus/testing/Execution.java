@@ -16,12 +16,9 @@ import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -75,7 +72,7 @@ final class Execution {
     this.clients = new GeneratedClients(setup, history, narration);
     this.script = new ScriptProgress(setup, history, faults, clients, narration);
     this.monitor = new PropertyMonitor(setup, cluster, faults, history);
-    this.service = setup.service.map(checker -> new ServiceMonitor(checker, cluster, history));
+    this.service = setup.service.map(checker -> new ServiceMonitor(checker, this));
     this.fair = new FairScheduler(this);
   }
 
@@ -126,6 +123,7 @@ final class Execution {
   private void observe() {
     history.collectReplies();
     service.ifPresent(ServiceMonitor::update);
+    service.flatMap(one -> one.router).ifPresent(router -> router.react(disturbed && !finishing));
     monitor.update();
   }
 
@@ -181,9 +179,9 @@ final class Execution {
     SimulatedProcess process = cluster.processes().get(step.process());
     List<InFlight> waiting = process.scheduling().waiting();
     List<NodeTimers.Timer> armed = process.timers.armed();
-    int[] messages = found(step.messages(), pick -> pick.findMessage(waiting));
+    int[] messages = Pick.found(step.messages(), pick -> pick.findMessage(waiting));
     int[] timers =
-        setup.isTimed() ? due(armed) : found(step.timers(), pick -> findTimer(pick, armed));
+        setup.isTimed() ? due(armed) : Pick.found(step.timers(), pick -> findTimer(pick, armed));
     if (messages.length + timers.length == 0) {
       return false;
     }
@@ -230,20 +228,6 @@ final class Execution {
     int index = pick.findTimer(armed);
     boolean isEarly = index >= 0 && armed.get(index).dueMillis() > cluster.nowMillis();
     return isEarly && !setup.mayFireEarly(armed.get(index)) ? -1 : index;
-  }
-
-  private static int[] found(List<Pick> picks, ToIntFunction<Pick> search) {
-    int[] indexes = new int[picks.size()];
-    BitSet seen = new BitSet();
-    int count = 0;
-    for (Pick pick : picks) {
-      int index = search.applyAsInt(pick);
-      if (index >= 0 && !seen.get(index)) {
-        seen.set(index);
-        indexes[count++] = index;
-      }
-    }
-    return Arrays.copyOf(indexes, count);
   }
 
   /** Returns the indexes of the timers whose deadline has passed. */
@@ -423,7 +407,13 @@ final class Execution {
     if (disturbed) {
       narration.note(() -> "the injected faults have stopped");
     }
-    Optional<Violation> stalled = fair.awaitProgress(progressStepsMax);
+    // No action can repeat the end of the waits.
+    logging &= !setup.needsRouter;
+    Optional<Violation> stalled =
+        service
+            .flatMap(one -> one.router)
+            .flatMap(router -> fair.awaitRouter(router, progressStepsMax))
+            .or(() -> fair.awaitProgress(progressStepsMax));
     checkHistory();
     if (stalled.isPresent()) {
       throw stalled.get();
@@ -445,10 +435,11 @@ final class Execution {
 
   /** Checks that the requests and replies so far are linearizable, if the test has a model. */
   void checkHistory() {
-    if (checkedVersion == history.version()) {
+    int version = history.version() + service.map(ServiceMonitor::version).orElse(0);
+    if (checkedVersion == version) {
       return;
     }
-    checkedVersion = history.version();
+    checkedVersion = version;
     coverage.historyUndecided |= !service.map(ServiceMonitor::checkHistory).orElse(true);
     if (setup.model.isEmpty()) {
       return;

@@ -210,6 +210,27 @@ final class FairScheduler {
         .or(() -> Optional.of(Violation.afterFaults("replies", UNANSWERED, open)));
   }
 
+  /**
+   * Runs until the messages are executed, the due timers have fired and the waiters are woken. Then
+   * ends all waits.
+   */
+  Optional<Violation> awaitRouter(SimulatedRouter router, long stepsMax) {
+    long time = run.cluster.clocks().correctMillis();
+    boolean isDone =
+        runUntil(
+            () -> router.outstanding(time).isEmpty(),
+            attempt -> retryClients(new BitSet(), attempt),
+            stepsMax);
+    router.endWaits();
+    return isDone
+        ? Optional.empty()
+        : Optional.of(
+            Violation.afterFaults(
+                "background",
+                "a message, a timer or a wake-up is missing after the faults have stopped",
+                router.outstanding(time)));
+  }
+
   /** Lets idle clients send their last request, and returns whether all clients are done. */
   private boolean finishClients(BitSet sentLast) {
     boolean done = true;

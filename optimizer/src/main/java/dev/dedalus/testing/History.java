@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
 /** The requests and replies of one run, in order. Moments count these events from 1. */
@@ -38,6 +39,7 @@ final class History {
   private final Map<RequestId, Set<Fact>> answers = new HashMap<>();
   private final Set<Fact> requests = new LinkedHashSet<>();
   private final Set<Fact> replies = new LinkedHashSet<>();
+  private BiPredicate<Fact, NodeValue> router = (_, _) -> false;
   private int heard;
   private long moment;
 
@@ -89,6 +91,9 @@ final class History {
     ClientValue client = (ClientValue) request.row().get(0);
     List<Value> columns = request.row().slice(1, request.row().arity()).values();
     Optional<NodeValue> receiver = to.or(() -> receiver(request.relation(), target));
+    if (receiver.isPresent() && router.test(request, receiver.get())) {
+      return;
+    }
     if (receiver.isPresent()) {
       cluster.network().submit(client, request.relation(), columns, receiver.get());
     } else {
@@ -125,11 +130,20 @@ final class History {
   void collectReplies() {
     List<Message> sent = cluster.network().replies();
     for (; heard < sent.size(); heard++) {
-      Message message = sent.get(heard);
-      Fact reply = withClient(message.relation(), message.location(), message.row().values());
-      replies.add(reply);
-      id(message.relation(), message.location(), message.row()).ifPresent(id -> answer(id, reply));
+      add(sent.get(heard));
     }
+  }
+
+  /** Offers each request to a router first, which returns whether it has taken it. */
+  void routeThrough(BiPredicate<Fact, NodeValue> simulated) {
+    router = simulated;
+  }
+
+  /** Records a reply. */
+  void add(Message message) {
+    Fact reply = withClient(message.relation(), message.location(), message.row().values());
+    replies.add(reply);
+    id(message.relation(), message.location(), message.row()).ifPresent(id -> answer(id, reply));
   }
 
   private void answer(RequestId id, Fact reply) {

@@ -1,8 +1,10 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.courier.Columns;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.sim.SimulatedClocks;
 import dev.dedalus.semantics.ObservedRelations;
+import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ScriptPhase;
 import dev.dedalus.semantics.ScriptedTest;
@@ -11,7 +13,9 @@ import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.TestProperties;
+import dev.dedalus.testing.service.GeneratedTest;
 import dev.dedalus.testing.service.Mistake;
+import dev.dedalus.testing.service.PendingMessages;
 import dev.dedalus.testing.service.ServiceModel;
 import dev.dedalus.testing.service.ServiceState;
 import dev.dedalus.testing.service.ServiceTrace;
@@ -27,17 +31,26 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 
 /**
  * One run of a test of a replicated service on its one-node meaning. The seed determines the order
- * of statements with the same time, and the requests of generated clients. Only {@code wait}
- * advances the clock.
+ * of statements with the same time, the order of messages and timers, and the requests of generated
+ * clients. Only {@code wait} advances the clock.
  */
 final class OneNodeRun {
 
+  /** The limit of the messages and firings in a row. */
+  private static final int BACKGROUND_MAX = 2_000;
+
+  /** The generated test waits for a day, in which it lets periodic timers fall behind. */
+  private static final int GENERATED_FIRINGS_MAX = 64;
+
+  private final PendingMessages messages;
+  private long firingsLeft;
   private final ServiceModel model;
   private final ScriptedTest test;
   private final Observer observer;
@@ -75,6 +88,9 @@ final class OneNodeRun {
       RunCoverage coverage,
       Optional<RunRecorder> recorder) {
     this.model = model;
+    this.messages = new PendingMessages(model);
+    this.firingsLeft =
+        test.name().equals(GeneratedTest.NAME) ? GENERATED_FIRINGS_MAX : Long.MAX_VALUE;
     this.test = test;
     this.observer = observer;
     this.names = new ScriptClients(test);
@@ -105,10 +121,14 @@ final class OneNodeRun {
       Collections.shuffle(events, random);
       for (ScriptEvent event : events) {
         sendGenerated(random.nextInt(2 * requestsLeft() / (phases.size() - index + 1) + 1));
+        if (phases.get(index).afterQuiet()) {
+          settle(latest.now());
+        }
         execute(event);
       }
     }
     sendGenerated(requestsLeft());
+    settle(latest.now());
     checkEnd();
   }
 
@@ -119,12 +139,52 @@ final class OneNodeRun {
     }
     narration.note(() -> Narration.statement(event));
     if (event.action() instanceof ScriptEvent.Wait wait) {
-      wait.millis().ifPresent(this::advance);
+      long end = latest.now() + wait.millis().orElse(0);
+      settle(end);
+      wait.millis().ifPresent(_ -> advance(end - latest.now()));
     } else if (event.action() instanceof ScriptEvent.Clients clients) {
       while (unfinished.size() < clients.count()) {
         unfinished.add(new Client(unfinished.size()));
       }
     }
+  }
+
+  /** Executes all messages, and fires each timer up to a time at its deadline. */
+  private void settle(long end) {
+    for (int count = 0; count < BACKGROUND_MAX; count++) {
+      while (!runBackground()) {
+        NavigableMap<Long, List<Fact>> timers = model.timers(state).headMap(end, true);
+        if (timers.isEmpty() || firingsLeft == 0) {
+          return;
+        }
+        advance(timers.firstKey() - latest.now());
+      }
+    }
+    throw Violation.ofSafety(
+        "quiet",
+        "the service is not quiet after " + BACKGROUND_MAX + " messages and timers",
+        List.of(
+            "Look for a cycle of messages, or for a timer that is due again at once. A periodic timer needs a shorter `wait`."));
+  }
+
+  /** Executes a random message or one of the earliest timers, and returns whether there was any. */
+  private boolean runBackground() {
+    List<Fact> due =
+        model.timers(state).headMap(latest.now(), true).values().stream()
+            .findFirst()
+            .filter(_ -> firingsLeft > 0)
+            .orElse(List.of());
+    if (due.size() + messages.choices() == 0) {
+      return false;
+    }
+    int choice = random.nextInt(due.size() + messages.choices());
+    firingsLeft -= choice < due.size() ? 1 : 0;
+    Fact next = choice < due.size() ? due.get(choice) : messages.take(choice - due.size());
+    // The id lets a test count equal messages.
+    List<Value> columns = new ArrayList<>(next.row().values());
+    columns.set(1, Value.of(moment));
+    var _ = transact(new Fact(next.relation(), Row.of(columns)));
+    return true;
   }
 
   private void advance(long millis) {
@@ -166,6 +226,14 @@ final class OneNodeRun {
 
   /** Executes a request, and returns its reply. */
   private Fact send(Fact request) {
+    for (int count = model.service().hasBackground() ? random.nextInt(3) : 0; count > 0; count--) {
+      var _ = runBackground();
+    }
+    coverage.answeredRequests++;
+    return transact(request);
+  }
+
+  private Fact transact(Fact request) {
     narration.request(() -> show(request), request, Optional.empty());
     boolean isRead = model.request(request.relation()).isRead();
     latest = isRead ? latest : latest.next(latest.now());
@@ -173,10 +241,18 @@ final class OneNodeRun {
     trace.ifPresent(one -> one.executed(request, outcome));
     state = outcome.next();
     coverage.steps++;
-    coverage.answeredRequests++;
+    messages.add(request, outcome.sent());
     outcome.fired().forEach(rule -> coverage.firedRules.add(key(rule)));
     if (!outcome.mistakes().isEmpty()) {
       throw violation(request, outcome.mistakes().getFirst());
+    }
+    if (model.isBackground(request) && outcome.isBuiltIn()) {
+      throw Violation.ofSafety(
+          "mistake",
+          "`" + title(request) + "` becomes a dead letter",
+          List.of(
+              new Columns(outcome.reply().row().values()).text(1 + RejectReply.DETAIL_COLUMN),
+              "Handle this case in a rule, or send `reject` if it should be a dead letter."));
     }
     history.addAll(List.of(request, outcome.reply()));
     for (String relation : List.of(ObservedRelations.SENT, ObservedRelations.ANSWERED)) {
@@ -194,12 +270,16 @@ final class OneNodeRun {
       lines.add(
           mistake.kind() == Mistake.Kind.CONFLICTING_WRITES
                   || mistake.kind() == Mistake.Kind.UNANSWERED_CHANGE
+                  || mistake.kind() == Mistake.Kind.WAITING_CHANGE
               ? fact.relation() + names.show(row)
               : fact.relation() + "@" + names.show(row.get(0)) + columns(row));
     }
     mistake.rules().stream().flatMap(rule -> line(rule).stream()).distinct().forEach(lines::add);
-    lines.add(mistake.advice(model.service().isStrict()));
-    String shown = request.relation() + columns(request.row());
+    lines.add(
+        model.isBackground(request)
+            ? "It becomes a dead letter. " + mistake.remedy()
+            : mistake.advice(model.service().isStrict()));
+    String shown = title(request);
     return Violation.ofSafety("mistake", "`" + shown + "` " + mistake.predicate(), lines);
   }
 
@@ -213,7 +293,14 @@ final class OneNodeRun {
   }
 
   private String show(Fact request) {
-    return names.show(request.row().get(0)) + ": " + request.relation() + columns(request.row());
+    return (model.isBackground(request) ? "" : names.show(request.row().get(0)) + ": ")
+        + title(request);
+  }
+
+  private String title(Fact request) {
+    return model.isBackground(request)
+        ? Transactions.show(request)
+        : request.relation() + columns(request.row());
   }
 
   private String columns(Row withClient) {

@@ -31,6 +31,7 @@ final class OneNodeRunner {
   TestResult run(long first, long seeds, LongConsumer beforeRun) {
     boolean varies =
         test.clients().isPresent()
+            || model.service().hasBackground()
             || ScriptPhase.of(test.script()).stream().anyMatch(phase -> phase.events().size() > 1);
     long runs = varies ? seeds : 1;
     boolean held = false;

@@ -3,6 +3,8 @@ package dev.dedalus.testing;
 import dev.dedalus.evaluate.sim.InFlight;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
@@ -74,5 +76,20 @@ record Pick(int group, int rank, int content) {
       }
     }
     return byContent >= 0 ? byContent : byRank;
+  }
+
+  /** Returns the distinct indexes that a search finds for some picks. */
+  static int[] found(List<Pick> picks, ToIntFunction<Pick> search) {
+    int[] indexes = new int[picks.size()];
+    BitSet seen = new BitSet();
+    int count = 0;
+    for (Pick pick : picks) {
+      int index = search.applyAsInt(pick);
+      if (index >= 0 && !seen.get(index)) {
+        seen.set(index);
+        indexes[count++] = index;
+      }
+    }
+    return Arrays.copyOf(indexes, count);
   }
 }

@@ -44,6 +44,10 @@ final class ScriptClients {
     return session(Optional.of(generatedName(client)));
   }
 
+  boolean isGenerated(Value session) {
+    return names.getOrDefault(session, "").startsWith(UNNAMED + "-");
+  }
+
   private static String name(Optional<String> written) {
     return written.orElse(UNNAMED);
   }

@@ -11,8 +11,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Compares a run of the servers of a replicated service with its one-node meaning. */
 final class ServiceMonitor {
@@ -22,10 +23,21 @@ final class ServiceMonitor {
   private final History history;
   private final Map<History.RequestId, List<Stamp>> stamps = new HashMap<>();
 
-  ServiceMonitor(ServiceHistory checker, SimulatedCluster cluster, History history) {
+  private final Transactions transactions;
+
+  /** Present if the service needs more of a router than the transport of its requests. */
+  final Optional<SimulatedRouter> router;
+
+  ServiceMonitor(ServiceHistory checker, Execution run) {
     this.checker = checker;
-    this.cluster = cluster;
-    this.history = history;
+    this.cluster = run.cluster;
+    this.history = run.history;
+    this.transactions = new Transactions(checker);
+    this.router =
+        run.setup.needsRouter
+            ? Optional.of(new SimulatedRouter(run, transactions))
+            : Optional.empty();
+    router.ifPresent(one -> history.routeThrough(one::take));
   }
 
   /**
@@ -34,7 +46,24 @@ final class ServiceMonitor {
    * @throws Violation if one breaks a promise
    */
   void update() {
+    for (StampRecorder.Applied applied : cluster.stamps().takeApplied()) {
+      applied
+          .background()
+          .or(() -> history.request(applied.id()).map(ServerTest::withoutLow))
+          .filter(_ -> router.isPresent())
+          .ifPresent(request -> transactions.add(request, applied));
+      if (applied.background().isPresent()
+          && applied.stamp().now() > cluster.clocks().correctMillis()) {
+        throw Violation.ofSafety(
+            "now",
+            "`now` is ahead of the correct clocks",
+            List.of(Transactions.show(applied.background().get())));
+      }
+    }
     for (StampRecorder.Use use : cluster.stamps().take()) {
+      router
+          .filter(_ -> !use.isCommand())
+          .ifPresent(one -> one.served(use).forEach(request -> add(request, use)));
       // After a split, each child also executes the remaining commands for the other's keys.
       history
           .request(use.id())
@@ -46,7 +75,8 @@ final class ServiceMonitor {
 
   private void add(Fact request, StampRecorder.Use use) {
     Stamp stamp = use.stamp();
-    List<Stamp> known = stamps.computeIfAbsent(use.id(), _ -> new ArrayList<>());
+    List<Stamp> known =
+        stamps.computeIfAbsent(history.id(request).orElseThrow(), _ -> new ArrayList<>());
     if (known.contains(stamp)) {
       return;
     }
@@ -84,9 +114,11 @@ final class ServiceMonitor {
    */
   boolean checkHistory() {
     Map<ServiceHistory.Call, History.Operation> operations = new HashMap<>();
-    List<ServiceHistory.Call> calls = new ArrayList<>();
+    transactions.check();
+    List<ServiceHistory.Call> calls = new ArrayList<>(transactions.calls());
     for (History.Operation operation : history.operations()) {
-      if (isExcused(operation)) {
+      if (isExcused(operation)
+          || checker.model().request(operation.request().relation()).handling().spansShards()) {
         continue;
       }
       calls.add(
@@ -103,9 +135,7 @@ final class ServiceMonitor {
       throw Violation.ofSafety(
           "linearizable",
           reason,
-          own.stream()
-              .map(call -> show(Objects.requireNonNull(operations.get(call)), call))
-              .toList());
+          own.stream().map(call -> show(operations.get(call), call)).toList());
     }
     history.operations().forEach(this::checkRetries);
     return result instanceof ServiceHistory.Linearizable;
@@ -124,8 +154,8 @@ final class ServiceMonitor {
             .anyMatch(reply -> reply.row().get(1 + RejectReply.KIND_COLUMN).equals(failed));
   }
 
-  private String show(History.Operation operation, ServiceHistory.Call call) {
-    return history.show(operation)
+  private String show(History.@Nullable Operation operation, ServiceHistory.Call call) {
+    return (operation == null ? Transactions.show(call.request()) : history.show(operation))
         + call.stamps().stream().map(stamp -> "; " + show(stamp)).collect(Collectors.joining());
   }
 
@@ -137,5 +167,10 @@ final class ServiceMonitor {
       replies.forEach(reply -> lines.add(history.show(reply)));
       throw Violation.ofSafety("retry", "a command has received different replies", lines);
     }
+  }
+
+  /** Returns a number that grows with each transaction that {@link #checkHistory} sees. */
+  int version() {
+    return transactions.size();
   }
 }

@@ -178,7 +178,7 @@ final class SimulatedCluster {
     public TickListener stepping(
         PhysicalNode node, NodeState before, List<Fact> arrivals, StepBatch batch) {
       TickListener rows = recorder.stepping(node, before, arrivals, batch);
-      return setup.hasTimedService() ? stamps.listen(shard, node, rows) : rows;
+      return setup.hasTimedService() || setup.needsRouter ? stamps.listen(shard, node, rows) : rows;
     }
 
     @Override

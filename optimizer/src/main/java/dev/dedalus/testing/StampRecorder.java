@@ -4,13 +4,20 @@ import dev.dedalus.evaluate.TickListener;
 import dev.dedalus.evaluate.ir.Catalog;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.testing.service.ServiceModel;
 import dev.dedalus.testing.service.Stamp;
+import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /** Collects the values of {@code now} and {@code revision} that the servers of a service use. */
 final class StampRecorder {
@@ -21,7 +28,36 @@ final class StampRecorder {
   /** Has the row (client, id, now) in the tick in which a server answers a read. */
   static final String SERVED = "raft::served";
 
+  private static final Set<String> WATCHED =
+      Set.of(
+          EXECUTED,
+          "raft::executes",
+          "raft::withheld",
+          "raft::handled",
+          "raft::buries",
+          "raft::current",
+          "raft::now",
+          "raft::revision",
+          Relation.ABANDONED);
+
   private final List<Use> uses = new ArrayList<>();
+  private final List<Applied> applied = new ArrayList<>();
+
+  /**
+   * A server has applied a transaction.
+   *
+   * @param background the message or the firing; otherwise the id names a request
+   * @param source the slot of a message's sender
+   */
+  record Applied(
+      Shard shard,
+      long index,
+      History.RequestId id,
+      Optional<Fact> background,
+      long source,
+      Stamp stamp,
+      boolean isDeadLetter,
+      boolean isSkipped) {}
 
   /** A server has executed a command, or answered a read. */
   record Use(Shard shard, NodeValue server, History.RequestId id, Stamp stamp, boolean isCommand) {}
@@ -29,27 +65,85 @@ final class StampRecorder {
   /** Returns the listener for one step, which also passes all changes on to another listener. */
   TickListener listen(Shard shard, PhysicalNode node, TickListener next) {
     return new TickListener() {
+      private final Map<String, Row> rows = new HashMap<>();
+
       @Override
-      public void constants(Map<String, List<Row>> rows) {
-        next.constants(rows);
+      public void constants(Map<String, List<Row>> all) {
+        next.constants(all);
       }
 
       @Override
       public void changed(Catalog.Role role, String relation, Row row, int sign) {
         next.changed(role, relation, row, sign);
-        boolean isCommand = relation.equals(EXECUTED);
-        if (sign > 0 && role == Catalog.Role.RELATION && (isCommand || relation.equals(SERVED))) {
-          History.RequestId id = new History.RequestId(row.get(0), row.get(1));
-          Stamp stamp = new Stamp(number(row, 2), isCommand ? number(row, 3) : 0);
-          uses.add(new Use(shard, node.logical(), id, stamp, isCommand));
+        if (role != Catalog.Role.RELATION) {
+          return;
+        }
+        if (sign > 0 && relation.equals(SERVED)) {
+          uses.add(
+              new Use(
+                  shard,
+                  node.logical(),
+                  new History.RequestId(row.get(0), row.get(1)),
+                  new Stamp(number(row, 2), 0),
+                  false));
+        } else if (sign < 0) {
+          rows.remove(relation, row);
+        } else if (WATCHED.contains(relation) || relation.startsWith(RouterProtocol.TRIGGER)) {
+          rows.put(relation, row);
         }
       }
 
       @Override
       public void tickEnded() {
         next.tickEnded();
+        if (!rows.containsKey("raft::withheld") && !rows.containsKey(Relation.ABANDONED)) {
+          record(shard, node.logical(), rows);
+        }
       }
     };
+  }
+
+  private void record(Shard shard, NodeValue server, Map<String, Row> tick) {
+    Row executes = tick.get("raft::executes");
+    Row entry = tick.containsKey("raft::handled") ? tick.get("raft::current") : executes;
+    if (entry == null) {
+      return;
+    }
+    History.RequestId id = new History.RequestId(entry.get(1), entry.get(2));
+    Row none = Row.of(Value.of(0));
+    Stamp stamp =
+        new Stamp(
+            number(tick.getOrDefault("raft::now", none), 0),
+            number(tick.getOrDefault("raft::revision", none), 0));
+    Optional<Fact> background =
+        tick.entrySet().stream()
+            .filter(one -> one.getKey().startsWith(RouterProtocol.TRIGGER))
+            .findFirst()
+            .map(one ->
+                ServiceModel.withoutClient(
+                    one.getKey().substring(RouterProtocol.TRIGGER.length()), one.getValue()));
+    Row executed = tick.get(EXECUTED);
+    if (executed != null && background.isEmpty()) {
+      uses.add(
+          new Use(shard, server, id, new Stamp(number(executed, 2), number(executed, 3)), true));
+    }
+    applied.add(
+        new Applied(
+            shard,
+            number(entry, 0),
+            id,
+            background,
+            background.isPresent() ? number(entry, 4) : 0,
+            stamp,
+            tick.containsKey("raft::buries"),
+            executes == null));
+  }
+
+  /** Returns the transactions since the last call. */
+  List<Applied> takeApplied() {
+    List<Applied> taken = List.copyOf(applied);
+    applied.clear();
+    return taken;
   }
 
   private static long number(Row row, int column) {

@@ -14,6 +14,7 @@ import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.ScriptPhase;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.syntax.Declaration;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.ScriptEvent;
 import dev.dedalus.syntax.TestProperties;
 import dev.dedalus.testing.service.ServerTest;
@@ -64,6 +65,9 @@ final class TestSetup {
   /** The median period of the program's timers, which scales delays and the durations of faults. */
   final long timeScaleMillis;
 
+  /** Whether the program is a service with waiters, messages, timers or reads from all shards. */
+  final boolean needsRouter;
+
   private final boolean hasTimedService;
   private final Map<String, Map<String, Declaration.Timer>> timers = new HashMap<>();
   private final Map<String, List<String>> periodicTimers = new HashMap<>();
@@ -74,6 +78,12 @@ final class TestSetup {
     this.test = program.service().isPresent() ? ServerTest.of(program, written) : written;
     this.service = program.service().map(ServiceModel::new).map(ServiceHistory::new);
     this.hasTimedService = program.service().filter(ReplicatedService::isTimed).isPresent();
+    this.needsRouter =
+        program.service().stream()
+            .flatMap(one -> one.requests().stream())
+            .anyMatch(one ->
+                one.handling().kind() != Handling.Kind.REQUEST
+                    || !one.handling().waits().isEmpty());
     this.functions = new StepFunctionCache(placement);
     this.observer = new Observer(placement, test);
     this.clients = new ScriptClients(test);

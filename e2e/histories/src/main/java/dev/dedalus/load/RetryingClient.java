@@ -77,7 +77,7 @@ public final class RetryingClient implements AutoCloseable {
     while (true) {
       int router = (int) ((policy.failover() ? failures.size() : number) % routers.size());
       Attempt attempt = transport.post(routers.get(router) + path, headers, body);
-      if (attempt.status() == 200) {
+      if (attempt.status() == 200 || attempt.status() == 201) {
         JsonNode reply = json.readTree(attempt.body());
         if (isFinal.test(reply)) {
           return reply;

@@ -6,6 +6,8 @@ import dev.dedalus.value.Value.ClientValue;
 import io.netty.channel.EventLoop;
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +55,11 @@ final class ClientSession {
   /** The requests whose futures have not completed, by id. */
   private final SortedMap<Long, Request> unanswered = new TreeMap<>();
 
+  /** The same for the requests that may wait, which must not hold down the others' {@code low}. */
+  private final Map<Long, Request> waiters = new LinkedHashMap<>();
+
+  private final BitSet lanes = new BitSet();
+
   /** The requests that wait for the next connection, by id. */
   private final SortedMap<Long, Request> unsent = new TreeMap<>();
 
@@ -73,6 +81,8 @@ final class ClientSession {
     @Nullable Connection connection;
     boolean hasDeadline;
     boolean isOverdue;
+    int lane = -1;
+    long waitEndNanos;
 
     Request(
         long id,
@@ -121,19 +131,31 @@ final class ClientSession {
   }
 
   /** Sends a request with the next id. */
-  void send(RequestForm form, FieldDetails details, Row fields, CompletableFuture<Reply> future) {
+  void send(
+      RequestForm form,
+      FieldDetails details,
+      Row fields,
+      Duration wait,
+      CompletableFuture<Reply> future) {
     if (!closedWhy.isEmpty()) {
       future.completeExceptionally(new RequestException(RefusalReason.UNREACHABLE, closedWhy));
-    } else if (unanswered.size() >= options.outstandingMax()) {
+    } else if (unanswered.size() + waiters.size() >= options.outstandingMax()) {
       future.completeExceptionally(
           new RequestException(
               RefusalReason.BUSY,
               "this client already has "
-                  + unanswered.size()
+                  + options.outstandingMax()
                   + " requests in flight; the request was not sent, retry it later"));
     } else {
       Request request = new Request(++lastId, form, details, fields, future);
-      unanswered.put(request.id, request);
+      if (wait.isZero()) {
+        unanswered.put(request.id, request);
+      } else {
+        request.lane = lanes.nextClearBit(0);
+        request.waitEndNanos = System.nanoTime() + wait.toNanos();
+        lanes.set(request.lane);
+        waiters.put(request.id, request);
+      }
       submit(request);
     }
   }
@@ -179,8 +201,7 @@ final class ClientSession {
       return;
     }
     try {
-      long low = unanswered.isEmpty() ? request.id : Math.min(request.id, unanswered.firstKey());
-      link.send(number, request.id, low, request.fields);
+      link.send(number, request.id, low(request), request.fields);
     } catch (IllegalArgumentException removedNode) {
       fail(request, RefusalReason.INVALID, removedNode.getMessage() + " in the new program");
       return;
@@ -188,6 +209,24 @@ final class ClientSession {
     if (request.future != null) {
       request.connection = current;
       current.inFlight++;
+    }
+  }
+
+  private long low(Request request) {
+    if (request.lane >= 0) {
+      return new Wait(
+              request.lane,
+              Math.max(0, TimeUnit.NANOSECONDS.toMillis(request.waitEndNanos - System.nanoTime())))
+          .low();
+    }
+    return unanswered.isEmpty() ? request.id : Math.min(request.id, unanswered.firstKey());
+  }
+
+  private void forget(Request request) {
+    if (request.lane < 0) {
+      unanswered.remove(request.id);
+    } else if (waiters.remove(request.id) != null) {
+      lanes.clear(request.lane);
     }
   }
 
@@ -200,7 +239,9 @@ final class ClientSession {
   }
 
   private void expire(Request request) {
-    request.isOverdue = true;
+    // A wait can outlast several routers.
+    request.isOverdue = request.lane < 0 || System.nanoTime() - request.waitEndNanos > 0;
+    request.hasDeadline = request.isOverdue;
     if (unsent.containsKey(request.id)) {
       fail(
           request,
@@ -210,7 +251,7 @@ final class ClientSession {
   }
 
   private void fail(Request request, RefusalReason reason, String detail) {
-    unanswered.remove(request.id);
+    forget(request);
     unsent.remove(request.id);
     if (request.future != null) {
       request.future.completeExceptionally(new RequestException(reason, detail));
@@ -305,7 +346,7 @@ final class ClientSession {
       if (reply.idColumn() >= 0 && row.get(reply.idColumn()) instanceof Value.IntValue id) {
         Request request = take(id.value());
         if (request != null && request.future != null) {
-          unanswered.remove(request.id);
+          forget(request);
           request.future.complete(new Reply(reply, row));
         }
       }
@@ -333,7 +374,7 @@ final class ClientSession {
      * Returns the request with this id, if this connection carries it, and no longer carries it.
      */
     private @Nullable Request take(long id) {
-      Request request = unanswered.get(id);
+      Request request = waiters.containsKey(id) ? waiters.get(id) : unanswered.get(id);
       if (request == null || !equals(request.connection)) {
         return null;
       }
@@ -366,7 +407,8 @@ final class ClientSession {
       } else if (equals(current)) {
         later(patience.toMillis(), this::giveUp);
       }
-      for (Request request : List.copyOf(unanswered.values())) {
+      for (Request request :
+          Stream.concat(unanswered.values().stream(), waiters.values().stream()).toList()) {
         if (equals(request.connection)) {
           fail(request, RefusalReason.UNREACHABLE, why);
         }

@@ -99,11 +99,23 @@ public final class DedalusClient implements AutoCloseable {
    *     request declares no reply
    */
   public CompletableFuture<Reply> send(String request, Value... fields) {
-    return send(session.description(), request, fields);
+    return send(session.description(), request, Duration.ZERO, fields);
+  }
+
+  /**
+   * Sends a request, and lets the service withhold a reply that {@code waits} for up to five
+   * minutes. The timeout starts after the wait. Closing the client ends the wait, but cancelling
+   * the future does not.
+   */
+  public CompletableFuture<Reply> send(String request, Duration wait, Value... fields) {
+    return send(session.description(), request, wait, fields);
   }
 
   private CompletableFuture<Reply> send(
-      ClientSession.Description known, String request, Value... fields) {
+      ClientSession.Description known, String request, Duration wait, Value... fields) {
+    if (wait.isNegative() || wait.compareTo(Duration.ofMillis(Wait.MILLIS_MAX)) > 0) {
+      throw new IllegalArgumentException("a wait must be between 0 and 5 minutes, not " + wait);
+    }
     RequestForm form = known.catalogue().request(request);
     if (!form.answered()) {
       throw new IllegalArgumentException(request + " declares no reply; use post() to send it");
@@ -111,7 +123,7 @@ public final class DedalusClient implements AutoCloseable {
     Row row = known.details(request).completed(form, Row.of(fields));
     known.codecs().check(known.catalogue().requestNumber(request), row);
     CompletableFuture<Reply> future = new CompletableFuture<>();
-    loop.execute(() -> session.send(form, known.details(request), row, future));
+    loop.execute(() -> session.send(form, known.details(request), row, wait, future));
     return future;
   }
 
@@ -128,6 +140,13 @@ public final class DedalusClient implements AutoCloseable {
    * @throws IllegalArgumentException if a field is unknown, missing or of the wrong type
    */
   public CompletableFuture<NamedReply> call(String request, Map<String, ?> fields) {
+    return call(request, fields, Duration.ZERO);
+  }
+
+  /**
+   * Like {@link #call(String, Map)}, but {@linkplain #send(String, Duration, Value...) may wait}.
+   */
+  public CompletableFuture<NamedReply> call(String request, Map<String, ?> fields, Duration wait) {
     ClientSession.Description known = session.description();
     List<Field> declared = known.catalogue().request(request).fields();
     List<String> names = declared.stream().map(Field::name).toList();
@@ -146,7 +165,7 @@ public final class DedalusClient implements AutoCloseable {
                   : JavaValues.value(fields.get(field.name()), details.type(field), field.name());
             })
             .toArray(Value[]::new);
-    return send(known, request, values).thenApply(reply -> named(reply, known));
+    return send(known, request, wait, values).thenApply(reply -> named(reply, known));
   }
 
   /**

@@ -6,10 +6,12 @@ import dev.dedalus.client.Open;
 import dev.dedalus.client.Opened;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Refused;
+import dev.dedalus.client.Wait;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.request.Answer;
+import dev.dedalus.router.request.AnswerSize;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestTracker;
@@ -170,7 +172,21 @@ public final class BinaryApi {
       waiter.ended(id, violation.get());
       return;
     }
-    sink.submit(client, entry, new Submission(id, low, fields, timeoutMillis, waiter));
+    if (Wait.is(low) && sink.waiting(entry).isPresent()) {
+      Wait wait = Wait.of(low);
+      sink.waiting(entry)
+          .orElseThrow()
+          .submit(
+              Optional.of(SessionNumbers.ofLane(wait.lane(), client)),
+              entry,
+              new Submission(id, id, fields, timeoutMillis, waiter),
+              wait.millis());
+      return;
+    }
+    // Only a router may let an attempt wait.
+    boolean isReserved = Wait.is(low) || (low < 0 && entry.answerSize() != AnswerSize.NONE);
+    sink.submit(
+        client, entry, new Submission(id, isReserved ? 0 : low, fields, timeoutMillis, waiter));
   }
 
   /** Unbinds a closed connection from its session. */

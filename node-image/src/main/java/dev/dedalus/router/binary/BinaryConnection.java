@@ -31,6 +31,7 @@ import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -344,6 +345,7 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
 
   @Override
   public void channelInactive(ChannelHandlerContext ctx) {
+    Objects.requireNonNull(origin).leave();
     if (staged != null) {
       staged.release();
       staged = null;

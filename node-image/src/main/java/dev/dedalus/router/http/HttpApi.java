@@ -1,6 +1,7 @@
 package dev.dedalus.router.http;
 
 import dev.dedalus.client.Catalogue;
+import dev.dedalus.client.Wait;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.request.RangeViolation;
@@ -77,6 +78,10 @@ public final class HttpApi {
     try {
       QueryStringDecoder uri = new QueryStringDecoder(target(request.uri()));
       String path = path(uri);
+      if (DeadLetterApi.serves(path) && sink.deadLetters().isPresent()) {
+        new DeadLetterApi(sink.deadLetters().get(), exchange).handle(request, uri, authentication);
+        return;
+      }
       PathMethods methods = methods(path);
       methods.require(request);
       if (request.method().equals(HttpMethod.OPTIONS)) {
@@ -152,13 +157,20 @@ public final class HttpApi {
               IDEMPOTENCY_KEY,
               "the key exceeds the limit of " + HttpExchange.KEY_LENGTH_MAX + " characters"));
     }
-    if (!key.isEmpty()) {
+    long waitMillis = waitMillis(uri, entry);
+    if (!key.isEmpty() || waitMillis > 0) {
       long id = SessionNumbers.IDEMPOTENCY_KEY_ID;
-      ClientValue session = SessionNumbers.ofIdempotencyKey(key);
-      sink.submit(
-          caller == null ? session : SessionNumbers.ofCaller(caller, session),
-          entry,
-          new Submission(id, id, values, timeoutMillis, exchange));
+      Submission submission = new Submission(id, id, values, timeoutMillis, exchange);
+      Optional<ClientValue> session =
+          Optional.of(key)
+              .filter(text -> !text.isEmpty())
+              .map(SessionNumbers::ofIdempotencyKey)
+              .map(own -> caller == null ? own : SessionNumbers.ofCaller(caller, own));
+      if (waitMillis > 0) {
+        sink.waiting(entry).orElseThrow().submit(session, entry, submission, waitMillis);
+      } else {
+        sink.submit(session.orElseThrow(), entry, submission);
+      }
     } else if (caller == null) {
       sink.submit(entry, values, timeoutMillis, exchange);
     } else {
@@ -167,6 +179,20 @@ public final class HttpApi {
     if (!entry.form().answered()) {
       exchange.accepted();
     }
+  }
+
+  /** A request that cannot wait ignores the parameter, like any unknown one. */
+  private long waitMillis(QueryStringDecoder uri, RequestType entry) throws ProblemException {
+    List<String> given = uri.parameters().getOrDefault("wait", List.of());
+    if (given.isEmpty() || sink.waiting(entry).isEmpty()) {
+      return 0;
+    }
+    OptionalLong millis = RequestTimeout.ofDuration(given.getFirst());
+    if (millis.isEmpty() || millis.getAsLong() > Wait.MILLIS_MAX) {
+      throw new ProblemException(
+          Problem.parameter("wait", "expected a duration such as 500ms, 30s or 1m, at most 5m"));
+    }
+    return millis.getAsLong();
   }
 
   private long timeoutMillis(QueryStringDecoder uri, FullHttpRequest request)

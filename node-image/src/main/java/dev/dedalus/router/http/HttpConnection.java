@@ -93,6 +93,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
     channel
         .closeFuture()
         .addListener(_ -> {
+          origin.leave();
           exchanges.forEach(HttpExchange::abandon);
           exchanges.clear();
           blocked.hold(0);
@@ -200,9 +201,13 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
       case ChannelInputShutdownEvent _ when ((SocketChannel) ctx.channel()).isOutputShutdown() -> {
         var _ = ctx.close();
       }
-      case ChannelInputShutdownEvent _ -> endIfAnswered(ctx);
+      case ChannelInputShutdownEvent _ -> {
+        origin.leave();
+        endIfAnswered(ctx);
+      }
       case SslCloseCompletionEvent _ -> {
         closeNotified = true;
+        origin.leave();
         endIfAnswered(ctx);
       }
       case BodyAggregator.Exceeded _ -> {

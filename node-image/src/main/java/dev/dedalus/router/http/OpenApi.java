@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
+import dev.dedalus.client.Wait;
 import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.router.request.ReplyType;
 import dev.dedalus.router.request.RequestType;
@@ -85,6 +86,19 @@ final class OpenApi {
     RequestForm form = request.form();
     ObjectNode operation = NODES.objectNode().put("operationId", form.name());
     operation.set("parameters", parameters());
+    if (request.canWait()) {
+      operation
+          .withArrayProperty("parameters")
+          .addObject()
+          .put("name", "wait")
+          .put("in", "query")
+          .put(
+              "description",
+              "How long the service may withhold a reply that means \"not yet\", such as 30s")
+          .putObject("schema")
+          .put("type", "string")
+          .put("pattern", RequestTimeout.pattern(Wait.MILLIS_MAX));
+    }
     ObjectNode body =
         operation
             .putObject("requestBody")

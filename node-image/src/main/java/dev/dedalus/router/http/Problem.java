@@ -49,6 +49,14 @@ record Problem(
     return of(400, "parameter", "Invalid parameter", detail).with("parameter", name);
   }
 
+  static Problem noLetter(String id) {
+    return of(
+        404,
+        "path",
+        "Unknown path",
+        "there is no dead letter " + id + "; list them again, because a split changes their ids");
+  }
+
   /** A web page sent the request, and its origin is not allowed. */
   static Problem origin(String origin) {
     String detail =

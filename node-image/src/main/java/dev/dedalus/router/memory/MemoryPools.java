@@ -26,6 +26,7 @@ public final class MemoryPools {
 
   private final SharedBytes small;
   private final SharedBytes large;
+  private final SharedBytes waiting;
   private final BufferPool bodies;
   private final BufferPool fragments;
   private final BufferPool unread;
@@ -46,6 +47,7 @@ public final class MemoryPools {
 
   public MemoryPools(RouterMemory memory, int shards) {
     small = new SharedBytes(memory.smallRequestBytes(), shards);
+    waiting = new SharedBytes(memory.waitingBytes(), 1);
     largeBytesMax = memory.largeRequestBytes();
     large = new SharedBytes(memory.largeRequestBytes(), shards);
     // The oldest bodies are closest to completion. Evicting them could let none complete.
@@ -58,7 +60,8 @@ public final class MemoryPools {
             new Usage("large", memory.largeRequestBytes()),
             new Usage("bodies", memory.bodyBytes()),
             new Usage("fragments", memory.fragmentBytes()),
-            new Usage("unread", memory.unreadBytes()));
+            new Usage("unread", memory.unreadBytes()),
+            new Usage("waiting", memory.waitingBytes()));
   }
 
   /** Returns whether there is space for a request whose encoded fields have this size. */
@@ -98,6 +101,18 @@ public final class MemoryPools {
     requests(fieldBytes).add(shard, -cost(fieldBytes));
   }
 
+  /** Charges a request that may wait, or returns false if there is no space. */
+  public boolean tryAcquireWaiting(long bytes) {
+    boolean fits = waiting.hasSpace(0);
+    waiting.add(0, fits ? bytes : 0);
+    return fits;
+  }
+
+  /** Undoes {@link #tryAcquireWaiting}. */
+  public void releaseWaiting(long bytes) {
+    waiting.add(0, -bytes);
+  }
+
   private SharedBytes requests(int fieldBytes) {
     return fieldBytes <= SMALL_BYTES_MAX ? small : large;
   }
@@ -132,7 +147,9 @@ public final class MemoryPools {
     bodies.advance(nowMillis);
     fragments.advance(nowMillis);
     unread.advance(nowMillis);
-    long[] used = {small.used(), large.used(), bodies.used(), fragments.used(), unread.used()};
+    long[] used = {
+      small.used(), large.used(), bodies.used(), fragments.used(), unread.used(), waiting.used()
+    };
     for (int i = 0; i < used.length; i++) {
       usage.get(i).bytes().set(used[i]);
     }

@@ -40,7 +40,7 @@ public record RouterMemory(long heapBytes, boolean tls) {
   }
 
   long largeRequestBytes() {
-    return pool(22);
+    return pool(20);
   }
 
   long bodyBytes() {
@@ -52,7 +52,11 @@ public record RouterMemory(long heapBytes, boolean tls) {
   }
 
   long unreadBytes() {
-    return pool(22);
+    return pool(20);
+  }
+
+  long waitingBytes() {
+    return pool(4);
   }
 
   /**

@@ -13,7 +13,18 @@ public final class Origin {
   /** The number of its requests that wait in a {@link Lane}. */
   int waiting;
 
+  private boolean hasLeft;
+
   public Origin(@Nullable SocketAddress remote) {
     address = remote instanceof InetSocketAddress known ? Objects.hashCode(known.getAddress()) : 0;
+  }
+
+  /** Records that the client has closed the connection, or its own half of it. */
+  public void leave() {
+    hasLeft = true;
+  }
+
+  public boolean hasLeft() {
+    return hasLeft;
   }
 }

@@ -21,6 +21,12 @@ public sealed interface Answer {
             RefusalReason.BUSY,
             "the router has no memory or CPU time left for this request; it was not sent, retry it later");
 
+    /**
+     * The outcome of an attempt whose reply the service withholds. It passes between routers, but
+     * reaches no client.
+     */
+    static final Refused NOT_YET = new Refused(RefusalReason.BUSY, "not-yet");
+
     /** Decodes a refusal from another router. */
     public static Refused of(int number, String message) {
       RefusalReason reason = RefusalReason.of(number, message).orElse(RefusalReason.UNREACHABLE);
@@ -29,7 +35,7 @@ public sealed interface Answer {
 
     /** Returns whether this attempt had no effect, and a later attempt may succeed. */
     boolean isTemporary() {
-      return reason == RefusalReason.BUSY
+      return (reason == RefusalReason.BUSY && !equals(NOT_YET))
           || reason == RefusalReason.QUOTA
           || reason == RefusalReason.STOPPING;
     }

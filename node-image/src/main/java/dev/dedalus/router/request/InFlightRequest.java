@@ -1,6 +1,7 @@
 package dev.dedalus.router.request;
 
 import dev.dedalus.router.pacing.PacedRequest;
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.semantics.StoredAnswers;
 import dev.dedalus.transport.RowBytes;
 import java.nio.ByteBuffer;
@@ -146,7 +147,10 @@ final class InFlightRequest extends PacedRequest {
     outcome = null;
     row.clear();
     // Only the router may make a request retry-only.
-    low = entry.answerSize() == AnswerSize.NONE ? submission.low() : Math.max(0, submission.low());
+    low =
+        entry.answerSize() == AnswerSize.NONE || RouterProtocol.isPatient(submission.low())
+            ? submission.low()
+            : Math.max(0, submission.low());
     lowOffset = entry.rows().write(row, session.client(), id, low, submission.fields());
     retryOnly = false;
     reservedBytes = 0;
@@ -167,6 +171,11 @@ final class InFlightRequest extends PacedRequest {
   /** Returns the {@code low} that the client sent. */
   long low() {
     return low;
+  }
+
+  /** Whether a retry can share the outcome. "Not yet" holds only for the attempt that has asked. */
+  boolean canAnswer(Submission retry) {
+    return !RouterProtocol.isPatient(low) || retry.low() == low;
   }
 
   boolean hasIdempotencyKey() {

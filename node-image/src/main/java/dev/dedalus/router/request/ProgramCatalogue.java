@@ -11,6 +11,7 @@ import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplyRows;
 import dev.dedalus.semantics.Request;
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
@@ -46,7 +47,9 @@ public final class ProgramCatalogue {
     }
     List<ReplyForm> replies = new ArrayList<>();
     for (Relation relation : program.globals().values()) {
-      if (relation.kind() == Relation.Kind.REPLY && !RejectReply.is(program, relation.name())) {
+      if (relation.kind() == Relation.Kind.REPLY
+          && !RejectReply.is(program, relation.name())
+          && !RouterProtocol.isReply(program, relation.name())) {
         replies.add(
             new ReplyForm(
                 relation.name(),

@@ -144,4 +144,15 @@ final class ReplyMatcher {
       counters.repliesDropped.increment();
     }
   }
+
+  /** Handles the notice that the attempt with this {@code low} has to wait. */
+  void withheld(String from, int shard, ClientValue client, long id, long low) {
+    InFlightRequest request = open.find(client, id);
+    if (request != null && request.shard() == shard && request.atNodes && request.low() == low) {
+      request.replyBytes = 0;
+      delivery.replied(request, from);
+      pacing.answered(request, 0);
+      tracker.end(request, Refused.NOT_YET);
+    }
+  }
 }

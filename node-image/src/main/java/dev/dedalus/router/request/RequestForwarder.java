@@ -128,7 +128,7 @@ public final class RequestForwarder {
       request.waiter().ended(request.id(), RequestTracker.STOPPING);
       return;
     }
-    int shard = tracker.shard(client, entry, request);
+    int shard = tracker.shard(entry, request.fields());
     Place place = parked.get(home) ? Place.PARKED : destination(home);
     if (place == Place.HERE && !entry.form().answered()) {
       tracker.submit(client, entry, request);

@@ -110,9 +110,18 @@ public final class RequestTracker {
    */
   void submitNext(
       Session session, RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter) {
+    submitNext(session, entry, shard(entry, fields), fields, timeoutMillis, waiter);
+  }
+
+  void submitNext(
+      Session session,
+      RequestType entry,
+      int shard,
+      WireInput fields,
+      long timeoutMillis,
+      Waiter waiter) {
     GeneratedIds ids = session.generatedIds();
     long id = ids.next();
-    int shard = shardKeys.of(entry, session.client(), fields);
     long low = ids.low(shard);
     if (admit(session, entry, shard, low, fields, waiter)) {
       Submission submission = new Submission(id, low, fields, timeoutMillis, waiter);
@@ -151,7 +160,7 @@ public final class RequestTracker {
     } else if (same != null) {
       join(same, request);
     } else {
-      int shard = shard(client, entry, request);
+      int shard = shard(entry, request.fields());
       if (admit(session, entry, shard, request.id(), request.fields(), request.waiter())) {
         int first = CanonicalBytes.partition(session.slot(), entry.instances());
         send(begin(session, entry, shard, request, fingerprint), request, first);
@@ -170,8 +179,8 @@ public final class RequestTracker {
   }
 
   /** Returns the index of a request's shard. */
-  int shard(ClientValue client, RequestType entry, Submission request) {
-    return shardKeys.of(entry, client, request.fields());
+  int shard(RequestType entry, WireInput fields) {
+    return shardKeys.of(entry, ClientValue.NOBODY, fields);
   }
 
   /** Takes a place in the shard's window for a new request, or rejects it and returns false. */
@@ -281,6 +290,10 @@ public final class RequestTracker {
     replies.replyTooLarge(shard, client, id, reply);
   }
 
+  ReplyMatcher replies() {
+    return replies;
+  }
+
   private ShardStates.State state(InFlightRequest request) {
     return shards.get(request.shard());
   }
@@ -384,7 +397,9 @@ public final class RequestTracker {
   }
 
   private void join(InFlightRequest request, Submission again) {
-    if (request.waiters() >= limits.waitersPerRequest() || !memory.fits(request.shard(), 0)) {
+    if (!request.canAnswer(again)
+        || request.waiters() >= limits.waitersPerRequest()
+        || !memory.fits(request.shard(), 0)) {
       counters.refused.increment();
       again
           .waiter()

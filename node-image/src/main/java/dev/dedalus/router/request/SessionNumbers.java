@@ -36,6 +36,11 @@ public final class SessionNumbers {
     return HomeRouter.drawn(router, random.nextLong(), random.nextLong());
   }
 
+  /** Whether it is this router's turn to be the courier of a shard. */
+  boolean serves(int shard) {
+    return shard % routers == router;
+  }
+
   /** Returns this router's number, from 0. */
   int router() {
     return router;
@@ -74,6 +79,11 @@ public final class SessionNumbers {
     return number.high() < 0
         ? HomeRouter.drawn(HomeRouter.of(number, 1), bytes.getLong(), bytes.getLong())
         : HomeRouter.ofKey(bytes.getLong(), bytes.getLong());
+  }
+
+  /** Derives the session of the waiting requests in one lane of a session. */
+  public static ClientValue ofLane(int lane, ClientValue session) {
+    return ofCaller("#lane " + lane, session);
   }
 
   /** Returns whether a session and an id have the form that an idempotency key yields. */

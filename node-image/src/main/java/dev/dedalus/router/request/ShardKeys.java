@@ -8,6 +8,7 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.transport.RowBytes;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Computes the shard of a request from its encoded fields, as {@link Shard#ofKey} defines it. */
 final class ShardKeys {
@@ -15,35 +16,34 @@ final class ShardKeys {
 
   private final int shards;
 
-  /** The keys by request number; empty if a request has none. */
-  private final KeySlot[] keys;
+  /** The keys by request number; null for a request that has none. */
+  private final @Nullable KeySlot[] keys;
 
   private final RowBytes row = new RowBytes(ROW_BYTES_KEPT);
 
   ShardKeys(Placement placement, List<RequestType> entries) {
     this.shards = placement.shards();
-    this.keys =
-        entries.stream()
-                .anyMatch(entry ->
-                    placement.program().sharding().requestKey(entry.request().relation()).isEmpty())
-            ? new KeySlot[0]
-            : entries.stream().map(entry -> key(placement, entry)).toArray(KeySlot[]::new);
+    this.keys = new KeySlot[entries.size()];
+    for (RequestType entry : entries) {
+      placement
+          .program()
+          .sharding()
+          .requestKey(entry.request().relation())
+          .ifPresent(column ->
+              keys[entry.number()] = new KeySlot(entry.rows(), Key.ofColumns(List.of(column))));
+    }
   }
 
-  private static KeySlot key(Placement placement, RequestType entry) {
-    int column =
-        placement.program().sharding().requestKey(entry.request().relation()).orElseThrow();
-    return new KeySlot(entry.rows(), Key.ofColumns(List.of(column)));
-  }
-
-  /** Returns a hash of a request's key, or of all its fields if the program has no keys. */
+  /** Returns a hash of a request's key, or of all its fields if it has none. */
   long hash(InFlightRequest request) {
-    return keys.length == 0 ? request.digest() : keys[request.entry().number()].of(request.row());
+    KeySlot key = keys[request.entry().number()];
+    return key == null ? request.digest() : key.of(request.row());
   }
 
   /** Returns the index of a request's shard, without consuming the fields. */
   int of(RequestType entry, ClientValue client, WireInput fields) {
-    if (shards == 1) {
+    KeySlot key = shards == 1 ? null : keys[entry.number()];
+    if (key == null) {
       return 0;
     }
     int from = fields.position();
@@ -52,6 +52,6 @@ final class ShardKeys {
     // Neither id nor low can be the key.
     entry.rows().write(row, client, 0, 0, fields);
     fields.between(from, end);
-    return CanonicalBytes.partition(keys[entry.number()].of(row), shards);
+    return CanonicalBytes.partition(key.of(row), shards);
   }
 }

@@ -119,6 +119,7 @@ class QuotaAdmissionTest {
             put.instances(),
             put.rows(),
             put.answerSize(),
+            false,
             false),
         id,
         100_000,

@@ -22,7 +22,7 @@
 grammar Dedalus;
 
 // These types depend on the neighbouring tokens: see dev.dedalus.syntax.ContextualTokens.
-tokens { OTHERWISE, MEMBER_DOT, BLOCK_BRACE }
+tokens { OTHERWISE, WAITS, FIRED, SUM, LIMIT, MEMBER_DOT, BLOCK_BRACE }
 
 header
   : PROGRAM name ( LEFT_PARENTHESIS ( parameter ( COMMA parameter )* )? RIGHT_PARENTHESIS )?
@@ -72,16 +72,16 @@ function
 
 channel
   : CHANNEL relation LEFT_PARENTHESIS batch=columns? ( BAR rows=columns )? RIGHT_PARENTHESIS
-    MAY_REPEAT?
+    MAY_REPEAT? shardKey?
   ;
 
 request
-  : REQUEST relation LEFT_PARENTHESIS columns? RIGHT_PARENTHESIS shardKey? target?
+  : REQUEST relation LEFT_PARENTHESIS columns? RIGHT_PARENTHESIS ( shardKey | FROM_ALL_SHARDS )? target?
     ( ARROW answer ( COMMA answer )* )? EXEMPT_FROM_QUOTA?
   ;
 
 answer
-  : OTHERWISE? relation
+  : OTHERWISE? relation WAITS?
   ;
 
 shardKey
@@ -94,7 +94,8 @@ target
 
 reply
   : REPLY relation LEFT_PARENTHESIS single=columns? ( BAR rows=columns )? RIGHT_PARENTHESIS
-    ( PER_SHARD LEFT_PARENTHESIS name ( COMMA name )* RIGHT_PARENTHESIS )? ( STATUS INTEGER )?
+    ( PER_SHARD LEFT_PARENTHESIS name ( COMMA name )* RIGHT_PARENTHESIS )? ( LIMIT limit=INTEGER )?
+    ( STATUS status=INTEGER )?
   ;
 
 table
@@ -109,6 +110,7 @@ tableClause
   | shardKey
   | STORES_ANSWERS
   | EXPIRES_AT expiry=name
+  | FIRES_AT due=name
   | CHECK body
   ;
 
@@ -247,8 +249,8 @@ body
   ;
 
 item
-  : ( NEGATION | NOT | NOTIN ) NEW? atom
-  | NEW atom
+  : ( NEGATION | NOT | NOTIN ) ( NEW | FIRED )? atom
+  | ( NEW | FIRED ) atom
   | term test?
   ;
 
@@ -328,7 +330,7 @@ columns
   ;
 
 column
-  : name COLON type ( BINDS value=term )? ( IN low=term RANGE high=term )?
+  : SUM? name COLON type ( BINDS value=term )? ( IN low=term RANGE high=term )?
   ;
 
 type
@@ -453,6 +455,8 @@ SHARDED_BY : 'sharded' [ \t\r\n]+ 'by' [ \t\r\n] ;
 PER_SHARD : 'per' [ \t\r\n]+ 'shard' ;
 STORES_ANSWERS : 'stores' [ \t]+ 'answers' ;
 MAY_REPEAT : 'may' [ \t]+ 'repeat' ;
+FROM_ALL_SHARDS : 'from' [ \t]+ 'all' [ \t]+ 'shards' ;
+FIRES_AT : 'fires' [ \t]+ 'at' [ \t\r\n] ;
 EXPIRES_AT : 'expires' [ \t]+ 'at' [ \t\r\n] ;
 
 NOW : ':-' ;

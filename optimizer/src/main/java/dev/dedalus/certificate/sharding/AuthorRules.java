@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * The author's tables and rules within an expansion. Reading them checks that these rules read
@@ -30,12 +31,20 @@ final class AuthorRules {
   static final String DELETE = "raft::delete::";
 
   private static final String GENERATED = "raft::";
+  private static final String TRIGGER = "raft::trigger::";
+
+  /** These only decide when a router repeats a waiting request. */
+  private static final Set<String> ALARMS = Set.of("raft::alarm_at", "raft::read_alarm_at");
+
   private static final String READER = "raft::reader";
   private static final Set<String> COMMAND_FIELDS = Set.of("raft::now", "raft::revision");
   private static final Set<String> READ_FIELDS = Set.of("raft::time", READER);
 
   /** The key column of each sharded table. */
   final Map<String, Integer> tables = new HashMap<>();
+
+  /** The key field of each channel and each table of timers. */
+  final Map<String, Integer> triggers = new TreeMap<>();
 
   final List<Rule> views = new ArrayList<>();
   final List<Rule> commands = new ArrayList<>();
@@ -104,6 +113,18 @@ final class AuthorRules {
         (relation.table().isPresent() ? tableNames : viewNames).add(relation.name());
       }
     }
+    for (CheckedRule checked : component.rules()) {
+      Rule rule = checked.shown();
+      if (rule.head().relation().equals("raft::addressee")
+          && rule.head().arguments().getLast() instanceof Term.Call(_, List<Term> key, _)
+          && rule.body().getFirst() instanceof BodyItem.Literal fields
+          && fields.relation().startsWith(TRIGGER)
+          && fields.arguments().contains(key.getFirst())) {
+        String name = fields.relation().substring(TRIGGER.length());
+        triggers.put(name, fields.arguments().indexOf(key.getFirst()));
+        decoded.add(COMMAND + name);
+      }
+    }
     for (var request : program.requests()) {
       decoded.addAll(List.of(COMMAND + request.relation(), READ + request.relation()));
     }
@@ -138,7 +159,7 @@ final class AuthorRules {
     } else if (viewNames.contains(head)) {
       requireClosed(rule, Optional.empty(), Set.of());
       views.add(rule);
-    } else if (List.of(COMMAND, WRITE, DELETE, "raft::reply::").stream()
+    } else if (List.of(COMMAND, WRITE, DELETE, "raft::reply::", "raft::send::").stream()
         .anyMatch(head::startsWith)) {
       requireClosed(rule, Optional.of(COMMAND), COMMAND_FIELDS);
       commands.add(rule);
@@ -146,7 +167,7 @@ final class AuthorRules {
       requireClosed(rule, Optional.of(READ), READ_FIELDS);
       requireOneRead(rule);
       reads.add(rule);
-    } else {
+    } else if (!ALARMS.contains(head)) {
       requireProtocol(rule);
     }
   }

@@ -53,21 +53,62 @@ public final class KeyLocality {
   }
 
   /**
-   * Proves it for such a program, all of whose requests declare {@code sharded by}.
+   * Proves it for such a program, whose requests declare {@code sharded by} or are reads from all
+   * shards.
    *
    * @return the evidence that a plan must state, by claim
    */
   public static Map<String, List<String>> prove(CheckedProgram program)
       throws SharedStateException {
     KeyLocality proof = new KeyLocality(program);
+    List<Declaration.Request> requests = program.source().declarations(Declaration.Request.class);
+    if (requests.stream().anyMatch(one -> one.shardedBy().isEmpty())) {
+      proof.omitKeylessReads(requests);
+    }
     SortedSet<String> views = proof.views();
     SortedSet<String> events = new TreeSet<>();
-    for (Declaration declaration : program.source().declarations()) {
-      if (declaration instanceof Declaration.Request request) {
+    for (Map.Entry<String, Integer> trigger : proof.rules.triggers.entrySet()) {
+      proof
+          .events(trigger.getKey(), false, HEADER + trigger.getValue())
+          .forEach(event -> events.add(trigger.getKey() + ": " + event));
+    }
+    for (Declaration.Request request : requests) {
+      if (request.shardedBy().isPresent()) {
         proof.events(request).forEach(event -> events.add(request.name() + ": " + event));
       }
     }
     return Map.of("viewKeys", List.copyOf(views), "eventKeys", List.copyOf(events));
+  }
+
+  /** A read from all shards changes nothing. The views that only such reads use need no key. */
+  private void omitKeylessReads(List<Declaration.Request> requests) throws SharedStateException {
+    List<Rule> keyed = new ArrayList<>(rules.commands);
+    for (Declaration.Request request : requests) {
+      require(
+          request.shardedBy().isPresent() || !relations.containsKey(COMMAND + request.name()),
+          "the command `%s` has no key".formatted(request.name()));
+      if (request.shardedBy().isPresent()) {
+        keyed.addAll(firing(true, new HashMap<>(Map.of(READ + request.name(), new TreeSet<>()))));
+      }
+    }
+    Set<String> used = new HashSet<>();
+    while (used.addAll(
+        keyed.stream()
+            .flatMap(rule -> literals(rule).stream())
+            .map(BodyItem.Literal::relation)
+            .toList())) {
+      keyed = rules.views.stream().filter(view -> used.contains(view.head().relation())).toList();
+    }
+    rules.views.removeIf(view -> !used.contains(view.head().relation()));
+  }
+
+  private List<Rule> firing(boolean isRead, Map<String, SortedSet<Integer>> keys) {
+    return grow(
+        isRead ? rules.reads : rules.commands,
+        keys,
+        rule ->
+            causes(rule, isRead ? READ : COMMAND).stream()
+                .allMatch(one -> keys.containsKey(one.relation())));
   }
 
   private SortedSet<String> views() throws SharedStateException {
@@ -107,20 +148,21 @@ public final class KeyLocality {
         "`%s` is not decoded into its fields, as either a command or a read"
             .formatted(request.name()));
 
+    return events(request.name(), isRead, first + field);
+  }
+
+  private SortedSet<String> events(String name, boolean isRead, int keyColumn)
+      throws SharedStateException {
+    String prefix = isRead ? READ : COMMAND;
     Map<String, SortedSet<Integer>> keys = new HashMap<>();
-    keys.put(prefix + request.name(), new TreeSet<>(Set.of(first + field)));
-    List<Rule> firing =
-        grow(
-            isRead ? rules.reads : rules.commands,
-            keys,
-            rule ->
-                causes(rule, prefix).stream().allMatch(one -> keys.containsKey(one.relation())));
+    keys.put(prefix + name, new TreeSet<>(Set.of(keyColumn)));
+    List<Rule> firing = firing(isRead, keys);
     shrink(
         firing,
         keys,
         (rule, column) -> known(rule, prefix, keys).isKey(rule.head().arguments().get(column)));
     for (Rule rule : firing) {
-      requireOwnRows(request.name(), rule, known(rule, prefix, keys));
+      requireOwnRows(name, rule, known(rule, prefix, keys));
     }
     keys.keySet().removeIf(relation -> !relation.startsWith(prefix));
     return printed(keys);

@@ -1,11 +1,13 @@
 package dev.dedalus.evaluate.sim;
 
+import dev.dedalus.courier.ServerLinks;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
@@ -21,6 +23,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -38,6 +41,10 @@ import java.util.stream.IntStream;
  * same settings, for any program and placement.
  */
 public final class ShardedNetwork {
+  /** The upper half of the sessions of a simulated router, whose replies are {@link Notice}s. */
+  public static final long ROUTER = Long.MIN_VALUE;
+
+  private final List<Notice> notices = new ArrayList<>();
   private final StepFunctionCache functions;
   private final CheckedProgram program;
   private final SimulationSettings settings;
@@ -49,6 +56,9 @@ public final class ShardedNetwork {
   private final Map<RequestId, Set<Value>> keys = new HashMap<>();
 
   private List<Member> members;
+
+  /** A reply that a router handles itself. */
+  public record Notice(Shard shard, Message reply) {}
 
   private record RequestId(Value client, Value id) {}
 
@@ -159,6 +169,15 @@ public final class ShardedNetwork {
     return network(Shard.ofKey(key.get(), members.size()));
   }
 
+  /** Returns the links of a simulated router to the servers of a service. */
+  public static ServerLinks links(CheckedProgram program, IntFunction<SimulatedNetwork> shards) {
+    List<NodeValue> servers = program.components().getFirst().nodes();
+    return (shard, server, channel, columns) ->
+        (server == ServerLinks.ALL ? servers : List.of(servers.get(server)))
+            .forEach(node ->
+                shards.apply(shard).submit(new ClientValue(ROUTER, 0), channel, columns, node));
+  }
+
   /** Returns the position of {@code id} among the columns of a request or reply. */
   public static OptionalInt idColumn(Relation relation) {
     return IntStream.range(0, relation.arity())
@@ -172,11 +191,22 @@ public final class ShardedNetwork {
     return Collections.unmodifiableList(replies);
   }
 
+  /** Returns the notices since the last call. */
+  public List<Notice> takeNotices() {
+    members.forEach(this::collectReplies);
+    List<Notice> taken = List.copyOf(notices);
+    notices.clear();
+    return taken;
+  }
+
   private void collectReplies(Member member) {
     List<Message> sent = member.network.replies();
     for (; member.collectedReplies < sent.size(); member.collectedReplies++) {
       Message reply = sent.get(member.collectedReplies);
-      if (member.shard.count() == 1 || answersOwnRequest(member.shard, reply)) {
+      if (RouterProtocol.isReply(program, reply.relation())
+          || (reply.location() instanceof ClientValue session && session.high() == ROUTER)) {
+        notices.add(new Notice(member.shard, reply));
+      } else if (member.shard.count() == 1 || answersOwnRequest(member.shard, reply)) {
         replies.add(reply);
       }
     }
@@ -217,6 +247,7 @@ public final class ShardedNetwork {
     for (Member ancestor : members) {
       List<NodeValue> running = ancestor.network.powerOff();
       collectReplies(ancestor);
+      notices.clear();
       for (Shard child : shards) {
         if (child.descendsFrom(ancestor.shard)) {
           SimulatedNetwork network =

@@ -11,6 +11,7 @@ import dev.dedalus.placement.Routing;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.GeneratedNames;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -149,9 +150,9 @@ public final class SimulatedNetwork {
     return choice.get(random.nextInt(choice.size()));
   }
 
-  /** Sends a request to a logical node. */
+  /** Sends a request to a logical node, or a message that a router sends on a channel. */
   public void submit(ClientValue client, String request, List<Value> columns, NodeValue target) {
-    requests++;
+    requests += placement.program().global(request).kind() == Relation.Kind.REQUEST ? 1 : 0;
     List<Value> row = new ArrayList<>(columns.size() + 1);
     row.add(client);
     row.addAll(columns);

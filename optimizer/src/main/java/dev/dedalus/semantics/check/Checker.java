@@ -14,6 +14,7 @@ import dev.dedalus.semantics.notation.Notation;
 import dev.dedalus.semantics.replicated.CollectedReplies;
 import dev.dedalus.semantics.replicated.Expansion;
 import dev.dedalus.semantics.replicated.FailureRules;
+import dev.dedalus.semantics.replicated.MergeProof;
 import dev.dedalus.semantics.replicated.OneNodeForm;
 import dev.dedalus.semantics.replicated.PartialCommits;
 import dev.dedalus.semantics.replicated.RowProgram;
@@ -26,6 +27,7 @@ import dev.dedalus.syntax.AllowComments;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.IncludedTexts;
 import dev.dedalus.syntax.Limits;
 import dev.dedalus.syntax.ParsedProgram;
@@ -80,7 +82,9 @@ public final class Checker {
    */
   public static CheckResult check(
       ParsedProgram source, Map<String, Value> parameters, IncludedTexts files) {
-    return check(source, parameters, files, true);
+    CheckResult checked = check(source, parameters, files, true);
+    return new CheckResult(
+        checked.program(), checked.diagnostics().stream().map(Checker::asWritten).toList());
   }
 
   private static CheckResult check(
@@ -107,7 +111,7 @@ public final class Checker {
     }
     CheckResult checked =
         ServiceRestrictions.replicated(whole).isPresent()
-            ? checkReplicated(whole, lowered.program(), parameters, files, warns)
+            ? checkReplicated(whole, lowered, parameters, files, warns)
             : new Checker(lowered.program()).checkProtocol(parameters, warns);
     report.addAll(checked.diagnostics());
     if (checked.program().isPresent() && !lowered.diagnostics().isEmpty()) {
@@ -129,6 +133,15 @@ public final class Checker {
     return new CheckResult(checked, report.sorted());
   }
 
+  private static Diagnostic asWritten(Diagnostic found) {
+    return new Diagnostic(
+        found.code(),
+        found.span(),
+        Handling.shown(found.message()),
+        found.help().map(Handling::shown),
+        found.related());
+  }
+
   private static CheckResult failed(DiagnosticCollector report) {
     return new CheckResult(Optional.empty(), report.sorted());
   }
@@ -136,10 +149,11 @@ public final class Checker {
   /** Checks a service as its author wrote it, and returns its expansion. */
   private static CheckResult checkReplicated(
       ParsedProgram written,
-      ParsedProgram source,
+      Notation.Result lowered,
       Map<String, Value> parameters,
       IncludedTexts files,
       boolean warns) {
+    ParsedProgram source = lowered.program();
     DiagnosticCollector report = new DiagnosticCollector();
     report.addAll(ServiceRestrictions.check(source));
     if (report.hasErrors()) {
@@ -163,6 +177,7 @@ public final class Checker {
             .flatMap(collected -> with(plain, collected, report))
             .orElse(plain);
     report.addAll(ShardingProof.check(service));
+    report.addAll(MergeProof.check(plain, lowered.unsplit()));
     if (report.hasErrors()) {
       return failed(report);
     }
@@ -398,7 +413,7 @@ public final class Checker {
     Set<String> defaults = new HashSet<>();
     source
         .declarations(Declaration.Request.class)
-        .forEach(request -> request.otherwise().ifPresent(defaults::add));
+        .forEach(request -> request.handling().otherwise().ifPresent(defaults::add));
     for (Declaration declaration : source.declarations()) {
       MessageChecks.check(declaration, usage, defaults, report);
       if (declaration instanceof Declaration.Request request) {

@@ -6,6 +6,7 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
@@ -125,9 +126,9 @@ final class IncludedNames {
           new Declaration.TypeAlias(own(e, name), type(e, type), span);
       case Declaration.Const(var name, var expression, var span) ->
           new Declaration.Const(own(e, name), fixed(e, expression), span);
-      case Declaration.Channel(var name, var columns, var rows, var mayRepeat, var span) ->
+      case Declaration.Channel(var name, var columns, var rows, var mayRepeat, var key, var span) ->
           new Declaration.Channel(
-              own(e, name), columns(e, columns), columns(e, rows), mayRepeat, span);
+              own(e, name), columns(e, columns), columns(e, rows), mayRepeat, key, span);
       case Declaration.Function(var name, var arguments, var results, var pure, var span) ->
           new Declaration.Function(name, columns(e, arguments), columns(e, results), pure, span);
       case Declaration.Fact(var relation, var arguments, var span) ->
@@ -192,6 +193,7 @@ final class IncludedNames {
         table.shardedBy(),
         table.storesAnswers(),
         table.expiresAt(),
+        table.firesAt(),
         table.checks().stream()
             .map(check -> new Declaration.Check(body(e, check.condition(), columns), check.span()))
             .toList(),
@@ -316,6 +318,9 @@ final class IncludedNames {
 
   /** What the file means by a name that it reads or sends. */
   private String read(String e, String name) {
+    if (name.startsWith(Handling.FIRED)) {
+      return Handling.FIRED + read(e, name.substring(Handling.FIRED.length()));
+    }
     String own = own(e, name);
     boolean outside =
         relations.contains(name)

@@ -288,6 +288,7 @@ final class Inclusion {
             Optional.empty(),
             table.storesAnswers(),
             table.expiresAt(),
+            table.firesAt(),
             table.checks(),
             table.span());
   }

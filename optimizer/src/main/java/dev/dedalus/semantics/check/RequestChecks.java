@@ -173,6 +173,14 @@ final class RequestChecks {
 
   private Optional<ComponentScope> reader(Declaration.Request request) {
     List<Usage.Reader> readers = usage.readersOf(request.name());
+    if (readers.isEmpty() && request.handling().isBackground()) {
+      report.add(
+          DiagnosticCode.REQUEST_NEVER_READ,
+          request.span(),
+          "no rule reads `" + request.name() + "`",
+          "read it in a rule body: `" + request.name() + "{..}`");
+      return Optional.empty();
+    }
     if (readers.isEmpty()) {
       report.add(
           DiagnosticCode.REQUEST_NEVER_READ,

@@ -2,9 +2,11 @@ package dev.dedalus.semantics.check;
 
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Suggestion;
 import dev.dedalus.value.Type;
@@ -29,7 +31,11 @@ final class ShardingCheck {
     this.program = program;
     this.report = report;
     this.requests = requests;
-    this.first = requests.stream().filter(request -> request.shardedBy().isPresent()).findFirst();
+    this.first =
+        requests.stream()
+            .filter(request ->
+                request.shardedBy().isPresent() && request.handling().kind() != Handling.Kind.TIMER)
+            .findFirst();
   }
 
   static void check(
@@ -49,12 +55,16 @@ final class ShardingCheck {
   }
 
   private void request(Declaration.Request request) {
+    // The sharding proof reports a table of timers that has no key.
+    if (request.handling().spansShards() || request.handling().kind() == Handling.Kind.TIMER) {
+      return;
+    }
     if (request.shardedBy().isEmpty()) {
       first.ifPresent(sharded ->
           error(
               request.span(),
               "request `%s` is not sharded, but `%s` is".formatted(request.name(), sharded.name()),
-              "add `sharded by` with the request's key column; no request can span several shards",
+              "add `sharded by` with the request's key column; a read of a service can instead be `from all shards`",
               firstClause()));
       return;
     }
@@ -100,6 +110,7 @@ final class ShardingCheck {
       }
     }
     if (first.isPresent()
+        && !RouterProtocol.isReply(reply.name())
         && requests.stream().noneMatch(request -> request.replies().contains(reply.name()))) {
       error(
           reply.span(),
@@ -146,7 +157,7 @@ final class ShardingCheck {
     Optional<Type> expected =
         type(sharded.shardedBy().orElseThrow(), program.globals().get(sharded.name()));
     Optional<Type> actual = type(key, relation);
-    if (expected.isPresent() && actual.isPresent() && !expected.equals(actual)) {
+    if (expected.isPresent() && actual.isPresent() && !expected.equals(actual) && !hasMessages()) {
       error(
           key.span(),
           "the key `%s` has type %s, but the key of `%s` has type %s"
@@ -154,6 +165,15 @@ final class ShardingCheck {
           "shard all requests and tables by keys of one type",
           firstClause());
     }
+  }
+
+  /**
+   * Whether the program is a service with channels, or the expansion of one. Its keys may have
+   * several types.
+   */
+  private boolean hasMessages() {
+    return program.globals().containsKey(RouterProtocol.DELIVER)
+        || requests.stream().anyMatch(one -> one.handling().kind() == Handling.Kind.MESSAGE);
   }
 
   /** Returns the type of a column, or empty after an error that has already been reported. */

@@ -119,6 +119,7 @@ final class TestChecks {
                     reply.columns(),
                     reply.rows(),
                     List.of(),
+                    reply.merging(),
                     reply.status(),
                     reply.span()));
         default -> {}

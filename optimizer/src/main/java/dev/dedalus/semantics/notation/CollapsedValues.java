@@ -7,6 +7,7 @@ import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.DiagnosticCode;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Printer;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
@@ -74,6 +75,9 @@ final class CollapsedValues {
             .checkAggregate(aggregate, rule.head());
       }
     }
+    if (rule.head().relation().startsWith(Handling.SENT) && !Statements.aggregates(rule)) {
+      new CollapsedValues(rule, written, form, scope, shapes).checkMessage(rule.head());
+    }
     if (form == Declaration.Form.SERVICE && rule.kind() == Rule.Kind.NEXT && increments(rule)) {
       new CollapsedValues(rule, written, form, scope, shapes).checkIncrement(rule.head());
     }
@@ -98,6 +102,19 @@ final class CollapsedValues {
                         && !Collections.disjoint(
                             BodyFlow.names(List.of(written.get(i))),
                             BodyFlow.names(List.of(read.arguments().get(i))))));
+  }
+
+  private void checkMessage(Rule.Head head) {
+    learn(List.copyOf(TermTree.variables(head.arguments()).values()));
+    body.stream()
+        .filter(item -> item instanceof BodyItem.Element && !areKnown(key(item).values()))
+        .findFirst()
+        .ifPresent(item ->
+            scope.report(
+                DiagnosticCode.COLLAPSED_VALUES,
+                item.span(),
+                "two elements with equal values send only one `" + head.relation() + "`",
+                "give the channel a column for the element's position, or add up the values for each key first"));
   }
 
   private void checkIncrement(Rule.Head head) {

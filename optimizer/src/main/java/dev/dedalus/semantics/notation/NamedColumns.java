@@ -4,6 +4,7 @@ import dev.dedalus.semantics.RejectReply;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.DiagnosticCode;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.SetLiterals;
 import dev.dedalus.syntax.Span;
@@ -118,6 +119,9 @@ record NamedColumns(Scope scope, boolean isService) {
           .filter(one -> one.implicit() > 0)
           .map(one -> withImplicit(literal, one, omitted))
           .orElse(literal);
+    }
+    if (found.isEmpty() && literal.relation().startsWith(Handling.FIRED)) {
+      return literal;
     }
     if (found.isEmpty()) {
       scope.report(

@@ -30,6 +30,7 @@ import java.util.stream.Stream;
  */
 public final class Notation {
   private final List<Diagnostic> diagnostics = new ArrayList<>();
+  private final List<Rule> unsplit = new ArrayList<>();
   private final ParsedProgram program;
   private final boolean isService;
   private final boolean warns;
@@ -37,8 +38,12 @@ public final class Notation {
   private final Scope tests;
   private final ValueShapes shapes;
 
-  /** The lowered program, which must not be used if a diagnostic is an error. */
-  public record Result(ParsedProgram program, List<Diagnostic> diagnostics) {}
+  /**
+   * The lowered program, which must not be used if a diagnostic is an error.
+   *
+   * @param unsplit the rules of a service while they still have their {@code else}
+   */
+  public record Result(ParsedProgram program, List<Rule> unsplit, List<Diagnostic> diagnostics) {}
 
   private Notation(ParsedProgram written, boolean warns) {
     List<Declaration.Component> components = written.declarations(Declaration.Component.class);
@@ -48,7 +53,9 @@ public final class Notation {
     this.program =
         isService
             ? written.withDeclarations(
-                written.declarations().stream().map(one -> withId(one, implicitIds)).toList())
+                Triggers.lower(written, diagnostics).declarations().stream()
+                    .map(one -> withId(one, implicitIds))
+                    .toList())
             : written;
     this.top = new Scope(program, implicitIds, diagnostics);
     this.tests = top.observing(components);
@@ -72,17 +79,20 @@ public final class Notation {
                     one.bounds(),
                     one.span()))
             .toList();
+    ServiceClauses.checkMerging(notation.program, notation.top);
     List<Declaration> declarations =
         notation.program.declarations().stream().map(notation::global).toList();
     return new Result(
         new ParsedProgram(written.file(), written.text(), written.name(), parameters, declarations),
+        notation.unsplit,
         notation.diagnostics);
   }
 
   private static Declaration withId(Declaration declaration, Set<String> implicitIds) {
     List<Declaration.Column> id = List.of(Scope.column("id", "int"));
     if (declaration instanceof Declaration.Request request
-        && !NamedColumns.names(request.columns()).contains("id")) {
+        && (request.handling().isBackground()
+            || !NamedColumns.names(request.columns()).contains("id"))) {
       implicitIds.add(request.name());
       return request.withColumns(Statements.joined(id, request.columns()));
     }
@@ -94,6 +104,7 @@ public final class Notation {
           Statements.joined(id, reply.columns()),
           reply.rows(),
           reply.perShard(),
+          reply.merging(),
           reply.status(),
           reply.span());
     }
@@ -107,7 +118,13 @@ public final class Notation {
               name, StructuredValues.constant(value, DeclaredTypes.UNKNOWN, top, shapes), span);
       case Declaration.Request request -> {
         new ServiceClauses(top, isService).check(request);
-        yield request.withColumns(withDefaults(request.columns()));
+        yield request.handling().isBackground()
+            ? Triggers.withFreeNames(request)
+            : request.withColumns(withDefaults(request.columns()));
+      }
+      case Declaration.Channel channel -> {
+        new ServiceClauses(top, isService).check(channel);
+        yield channel;
       }
       case Declaration.Component component ->
           component.withBody(body(component.body(), top, component.form()));
@@ -143,6 +160,7 @@ public final class Notation {
     if (isStrict) {
       Callers callers = new Callers(scope, body);
       body = Updates.lower(callers.bind(), scope, callers);
+      unsplit.addAll(Statements.rules(body));
     }
     body = Fallbacks.lower(body, scope);
     linted(body, form).forEach(rule -> SingleUse.check(rule, form, scope));
@@ -179,6 +197,7 @@ public final class Notation {
               table.shardedBy(),
               table.storesAnswers(),
               table.expiresAt(),
+              table.firesAt(),
               table.checks().stream()
                   .map(check -> isService ? check(check, table) : check)
                   .toList(),
@@ -253,6 +272,7 @@ public final class Notation {
 
   /** A request that names no id has its number among the requests of the script. */
   private ScriptEvent.Action ask(ScriptEvent.Ask ask, int number, Span span) {
+    new ServiceClauses(top, isService).checkSentByTest(ask.request(), span);
     NamedColumns named = new NamedColumns(top, isService);
     Optional<Scope.Declared> declared =
         top.declaration(ask.request(), Declaration.Request.class)
@@ -280,6 +300,7 @@ public final class Notation {
 
   /** An omitted field without a default gets fresh values. */
   private ScriptEvent.Template template(ScriptEvent.Template template) {
+    new ServiceClauses(top, isService).checkSentByTest(template.request(), template.span());
     NamedColumns named = new NamedColumns(top, isService);
     Optional<Scope.Declared> declared =
         top.declaration(template.request(), Declaration.Request.class)

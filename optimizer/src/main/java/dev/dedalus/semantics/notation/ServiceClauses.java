@@ -1,8 +1,12 @@
 package dev.dedalus.semantics.notation;
 
 import dev.dedalus.semantics.RowRules;
+import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.DiagnosticCode;
+import dev.dedalus.syntax.Handling;
+import dev.dedalus.syntax.Merging;
+import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
 import java.util.List;
@@ -12,13 +16,58 @@ import java.util.List;
  * service.
  */
 record ServiceClauses(Scope scope, boolean isService) {
+  void check(Declaration.Channel channel) {
+    channel.shardedBy().ifPresent(key -> require("channel .. sharded by", key.span()));
+  }
+
+  void checkSentByTest(String request, Span span) {
+    if (scope
+        .declaration(request, Declaration.Request.class)
+        .filter(one -> one.handling().isBackground())
+        .isPresent()) {
+      scope.report(
+          DiagnosticCode.SERVICE_TEST,
+          span,
+          "a client cannot send `" + request + "`",
+          "send a request whose rules cause it");
+    }
+  }
+
+  /** An expansion keeps these clauses, because its routers merge the replies. */
+  static void checkMerging(ParsedProgram program, Scope scope) {
+    boolean isService =
+        program.declarations(Declaration.Component.class).stream()
+            .anyMatch(one ->
+                one.form() == Declaration.Form.SERVICE
+                    || one.keeps().orElse(List.of()).contains("raft::unkeyed_replies"));
+    List<Declaration.Request> reads =
+        program.declarations(Declaration.Request.class).stream()
+            .filter(one -> one.handling().spansShards())
+            .toList();
+    reads.forEach(
+        read -> new ServiceClauses(scope, isService).require("from all shards", read.span()));
+    for (Declaration.Reply reply : program.declarations(Declaration.Reply.class)) {
+      if (!reply.merging().equals(Merging.NONE)
+          && reads.stream().noneMatch(read -> read.replies().contains(reply.name()))) {
+        scope.report(
+            DiagnosticCode.NOT_MERGEABLE,
+            reply.span(),
+            "`" + reply.name() + "` has `sum` or `limit`, but answers no request `from all shards`",
+            "remove that word; it only says how to merge the replies of several shards");
+      }
+    }
+  }
+
   void check(Declaration.Request request) {
-    if (request.otherwise().isEmpty()) {
+    if (!request.handling().waits().isEmpty()) {
+      require("waits", request.span());
+    }
+    if (request.handling().otherwise().isEmpty()) {
       return;
     }
     require("otherwise", request.span());
     scope
-        .declaration(request.otherwise().get(), Declaration.Reply.class)
+        .declaration(request.handling().otherwise().get(), Declaration.Reply.class)
         .filter(reply -> reply.columns().size() > 1)
         .ifPresent(reply ->
             scope.report(
@@ -42,7 +91,13 @@ record ServiceClauses(Scope scope, boolean isService) {
             require("converts", rule.span());
         default -> {}
       }
-      if (isService && declaredName(statement).startsWith("self::")) {
+      if (statement instanceof Declaration.Table table) {
+        table.firesAt().ifPresent(due -> require("fires at", due.span()));
+      }
+      Statements.rule(statement).ifPresent(rule -> rule.literals().forEach(this::checkFired));
+      if (isService
+          && declaredName(statement).startsWith("self::")
+          && !isOutbox(declaredName(statement))) {
         scope.report(
             DiagnosticCode.NOT_REPLICABLE,
             statement.span(),
@@ -50,6 +105,24 @@ record ServiceClauses(Scope scope, boolean isService) {
             "choose another name");
       }
     }
+  }
+
+  private void checkFired(BodyItem.Literal read) {
+    if (read.relation().startsWith(Handling.FIRED) && scope.declared(read.relation()).isEmpty()) {
+      scope.report(
+          DiagnosticCode.UNKNOWN_RELATION,
+          read.span(),
+          "`" + read.relation().substring(Handling.FIRED.length()) + "` is not a table of timers",
+          "declare it in a service, with `fires at` and the column of its deadline");
+    }
+  }
+
+  private boolean isOutbox(String table) {
+    return table.startsWith(Handling.SENT)
+        && scope
+            .declaration(Handling.shown(table), Declaration.Request.class)
+            .filter(one -> one.handling().isBackground())
+            .isPresent();
   }
 
   private static String declaredName(Declaration statement) {

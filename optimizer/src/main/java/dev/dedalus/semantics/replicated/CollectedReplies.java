@@ -65,6 +65,7 @@ public final class CollectedReplies {
               : statement);
     }
     for (Declaration.Reply reply : replies.values()) {
+      ranked(reply).map(Declaration.RuleStatement::new).ifPresent(body::add);
       collected(reply).map(Declaration.RuleStatement::new).ifPresent(body::add);
       empty(reply).map(Declaration.RuleStatement::new).ifPresent(body::add);
     }
@@ -91,12 +92,42 @@ public final class CollectedReplies {
     return new Rule(Rule.Kind.NOW, local, rule.body(), rule.span());
   }
 
+  /** A reply with a limit has the least rows. */
+  private Optional<Rule> ranked(Declaration.Reply reply) {
+    return Optional.ofNullable(derived.get(ROWS + reply.name()))
+        .filter(_ -> reply.merging().limit().isPresent())
+        .map(span -> {
+          Term row = new Term.Variable(Names.PREFIX + "row", span);
+          Term rank =
+              new Term.Aggregate(Term.AggregateKind.INDEX, List.of(), variables(reply, span), span);
+          return Rule.deriving(ranked(reply, row, rank), List.of(rows(reply, false, row)));
+        });
+  }
+
+  private static BodyItem.Literal ranked(Declaration.Reply reply, Term row, Term rank) {
+    return BodyItem.Literal.of(
+        Names.of("limited", reply.name()),
+        Trees.flatten(Term.class, variables(reply, row.span()), row, rank),
+        row.span());
+  }
+
   private Optional<Rule> collected(Declaration.Reply reply) {
     return Optional.ofNullable(derived.get(ROWS + reply.name()))
         .map(span -> {
           Term row = new Term.Variable(Names.PREFIX + "row", span);
           Term all = new Term.Aggregate(Term.AggregateKind.COLLECT, List.of(row), List.of(), span);
-          return send(reply, all, List.of(rows(reply, false, row)));
+          Term rank = new Term.Variable(Names.PREFIX + "rank", span);
+          return send(
+              reply,
+              all,
+              reply.merging().limit().isEmpty()
+                  ? List.of(rows(reply, false, row))
+                  : List.of(
+                      ranked(reply, row, rank),
+                      Trees.compare(
+                          rank,
+                          BodyItem.Comparator.LESS,
+                          Trees.tuple(reply.merging().limit().getAsInt()))));
         });
   }
 

@@ -68,7 +68,8 @@ public final class EventKeys {
     return foreign;
   }
 
-  private RuleKey key(Rule rule) {
+  /** Returns the terms of a rule that equal the key. */
+  RuleKey key(Rule rule) {
     RuleKey key = new RuleKey(rule);
     for (BodyItem.Literal literal : rule.literals()) {
       if (!literal.negated()) {

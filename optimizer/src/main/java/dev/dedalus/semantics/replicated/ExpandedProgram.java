@@ -3,6 +3,7 @@ package dev.dedalus.semantics.replicated;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ReplicatedService.Effect;
 import dev.dedalus.syntax.Declaration;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Limits;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Span;
@@ -12,12 +13,14 @@ import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Assembles an ordinary program from a service's declarations and its generated rules. */
 public final class ExpandedProgram {
 
   private final ReplicatedService service;
   private final Declaration.Component declared;
+  private final List<LetterTable> letters;
   private final int survives;
   private final GeneratedRules out;
   private final List<String> durable;
@@ -26,6 +29,7 @@ public final class ExpandedProgram {
       LoweredService service, int survives, GeneratedRules out, List<String> durable) {
     this.service = service.written();
     this.declared = service.component();
+    this.letters = LetterTable.all(service);
     this.survives = survives;
     this.out = out;
     this.durable = durable;
@@ -46,7 +50,9 @@ public final class ExpandedProgram {
   private ParsedProgram program() {
     List<Declaration> statements = new ArrayList<>();
     for (Declaration statement : service.typed().source().declarations()) {
-      if (!(statement instanceof Declaration.Component)) {
+      if (!(statement instanceof Declaration.Component)
+          && !(statement instanceof Declaration.Request lowered
+              && lowered.handling().isBackground())) {
         statements.add(
             statement instanceof Declaration.Request request ? request(request) : statement);
       }
@@ -62,13 +68,16 @@ public final class ExpandedProgram {
     columns.add(1, new Declaration.Column("low", new TypeName.Simple("int", span), span));
     boolean writes =
         service.requests().stream()
-            .anyMatch(one -> one.name().equals(request.name()) && one.has(Effect.WRITE));
+            .anyMatch(one ->
+                one.name().equals(request.name())
+                    && (one.has(Effect.WRITE) || one.has(Effect.SEND)));
     return new Declaration.Request(
         request.name(),
         columns,
         request.shardedBy(),
         Optional.of(new Declaration.Target(false, declared.name(), span)),
         request.replies(),
+        Handling.of(request.handling().kind()),
         request.exemptFromQuota() || !writes,
         span);
   }
@@ -99,13 +108,28 @@ public final class ExpandedProgram {
   }
 
   private List<String> tableNames() {
-    return service.tables().stream().map(ReplicatedService.Table::name).toList();
+    return Stream.concat(
+            service.tables().stream().map(ReplicatedService.Table::name),
+            letters.stream().map(LetterTable::name))
+        .toList();
+  }
+
+  private static boolean isOfChannel(Declaration statement) {
+    String table =
+        switch (statement) {
+          case Declaration.Table one -> one.name();
+          case Declaration.Rename one -> one.table();
+          case Declaration.Convert one -> one.rule().head().relation();
+          default -> "";
+        };
+    return table.startsWith(Handling.SENT);
   }
 
   /** Returns the author's tables, facts and renames, and what migrations need to know of them. */
   private List<Declaration> state() {
     List<Declaration> state = new ArrayList<>();
-    for (Declaration statement : declared.body()) {
+    for (Declaration statement :
+        declared.body().stream().filter(one -> !isOfChannel(one)).toList()) {
       if (statement instanceof Declaration.Table written) {
         ReplicatedService.Table table = service.table(written.name()).orElseThrow();
         state.add(TableRules.stored(written, table));
@@ -116,7 +140,8 @@ public final class ExpandedProgram {
         state.add(statement);
       }
     }
-    if (!service.tables().isEmpty()) {
+    letters.forEach(table -> state.addAll(table.declarations(declared)));
+    if (!tableNames().isEmpty()) {
       state.add(
           new Declaration.TableRole(Declaration.Role.STATE, tableNames(), declared.nameSpan()));
     }

@@ -77,10 +77,24 @@ public final class Expansion {
     if (written.isStrict()) {
       new TransactionRules(service, out).generate();
     }
+    if (written.hasBackground()) {
+      BackgroundRules.generate(service, out);
+    }
+    if (service.handlers().stream().anyMatch(Handler::canWait)) {
+      WaitingRules.generate(service, out);
+    } else {
+      out.declare(raft("withheld"));
+    }
     RuleOrigins.generate(service, out);
     declareInputs(service, out);
     includeLibrary(service, out);
-    return ExpandedProgram.of(service, survives, out, DURABLE);
+    return ExpandedProgram.of(
+        service,
+        survives,
+        out,
+        written.hasBackground()
+            ? Trees.flatten(String.class, DURABLE, "high_water", "setback")
+            : DURABLE);
   }
 
   /** Declares the relations that the library reads, and that not every service derives. */
@@ -111,6 +125,15 @@ public final class Expansion {
     }
     if (service.written().isStrict() && service.hasReads()) {
       out.include("lib/raft/strict-reads.ded");
+    }
+    if (service.written().hasBackground()) {
+      out.include("lib/raft/background.ded");
+    }
+    if (service.handlers().stream().anyMatch(Handler::canWait)) {
+      out.include("lib/raft/waiting.ded");
+    }
+    if (service.handlers().stream().anyMatch(one -> one.canWait() && one.isRead())) {
+      out.include("lib/raft/waiting-reads.ded");
     }
     out.include(SERVER);
     out.include("lib/raft/unkeyed.ded");

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -87,7 +88,8 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
       String head = rule.head().relation();
       return isEvent(head)
           || switch (this) {
-            case COMMAND -> Stream.of("write", "delete", "reply").anyMatch(role -> is(head, role));
+            case COMMAND ->
+                Stream.of("write", "delete", "reply", "send").anyMatch(role -> is(head, role));
             case READ ->
                 is(head, "answer")
                     || (head.equals(Names.PREFIX + "told") && readsAny(rule, "self::throws::"));
@@ -118,11 +120,13 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
     private final Map<String, Integer> sharded = new HashMap<>();
     private final List<Rule> viewRules = new ArrayList<>();
     private final Map<Copy, List<Rule>> copies = new HashMap<>();
+    private final Map<String, Integer> triggers = new TreeMap<>();
     private final List<Fault> faults = new ArrayList<>();
 
     Prover(CheckedProgram program) {
       this.program = program;
       this.component = program.components().getFirst();
+      component.rules().stream().map(CheckedRule::shown).forEach(this::trigger);
     }
 
     ExpansionProof run() {
@@ -133,7 +137,7 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
           .filter(rule -> !rule.implied())
           .map(CheckedRule::shown)
           .forEach(this::classify);
-      ViewKeys views = new ViewKeys(viewRules, sharded);
+      ViewKeys views = new ViewKeys(keyedViews(), sharded);
       for (ViewKeys.Mix mix : views.mixes()) {
         fault(mix.span(), "view `%s` mixes the keys of `%s`".formatted(mix.view(), mix.read()));
       }
@@ -146,11 +150,45 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
         if (used.size() != 1) {
           fault(Span.NONE, "`%s` is not either a command or a read".formatted(request.relation()));
         }
-        used.forEach(copy -> events.addAll(request(request.relation(), copy, views)));
+        if (isKeyed(request)) {
+          used.forEach(copy -> events.addAll(request(request.relation(), copy, views)));
+        } else if (used.contains(Copy.COMMAND)) {
+          fault(Span.NONE, "the command `%s` has no key".formatted(request.relation()));
+        }
       }
+      triggers.forEach((name, field) -> events.addAll(handler(name, Copy.COMMAND, field, views)));
       Map<String, List<Integer>> ofViews = new HashMap<>(views.columns());
       ofViews.keySet().removeAll(sharded.keySet());
       return new ExpansionProof(described("", ofViews), events, faults);
+    }
+
+    private boolean isKeyed(Request request) {
+      return program.sharding().requestKey(request.relation()).isPresent();
+    }
+
+    private List<Rule> keyedViews() {
+      List<Rule> keyed = new ArrayList<>(copies.getOrDefault(Copy.COMMAND, List.of()));
+      program.requests().stream()
+          .filter(this::isKeyed)
+          .forEach(one -> keyed.addAll(caused(Copy.READ.event(one.relation()), Copy.READ)));
+      return program.requests().stream().allMatch(this::isKeyed)
+          ? viewRules
+          : ViewKeys.usedBy(keyed, viewRules);
+    }
+
+    /** The key of a message or a timer is the field by whose slot a shard decides to execute it. */
+    private void trigger(Rule rule) {
+      if (rule.head().relation().equals(Names.PREFIX + "addressee")
+          && rule.head().arguments().getLast() instanceof Term.Call slot) {
+        rule.literals().stream()
+            .filter(read ->
+                Copy.is(read.relation(), "trigger")
+                    && read.arguments().containsAll(slot.arguments()))
+            .forEach(read ->
+                triggers.put(
+                    read.relation().substring(Names.of("trigger", "").length()),
+                    read.arguments().indexOf(slot.arguments().getFirst())));
+      }
     }
 
     private void table(Declaration.Table table) {
@@ -172,6 +210,10 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
 
     private void classify(Rule rule) {
       String head = rule.head().relation();
+      if (head.equals(Names.PREFIX + "alarm_at") || head.equals(Names.PREFIX + "read_alarm_at")) {
+        // An alarm only decides when a router repeats a request.
+        return;
+      }
       Optional<Copy> copy =
           Stream.of(Copy.values())
               .filter(one -> one.has(rule) && !isRequest(one, head))
@@ -234,11 +276,16 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
         fault(Span.NONE, "`%s` does not have the fields of `%s`".formatted(event, name));
         return List.of();
       }
+      return handler(name, copy, column - FIRST_FIELD, views);
+    }
+
+    private List<String> handler(String name, Copy copy, int field, ViewKeys views) {
+      String event = copy.event(name);
       List<Rule> caused = caused(event, copy);
       EventKeys keys =
           new EventKeys(
               event,
-              column - FIRST_FIELD + copy.firstField,
+              field + copy.firstField,
               caused.stream().filter(rule -> copy.isEvent(rule.head().relation())).toList());
       for (Rule rule : caused) {
         for (BodyItem.Literal read : keys.foreignReads(rule, views)) {
@@ -280,8 +327,9 @@ public record ExpansionProof(List<String> views, List<String> events, List<Fault
     }
 
     private boolean isRequest(Copy copy, String relation) {
-      return program.requests().stream()
-          .anyMatch(one -> copy.event(one.relation()).equals(relation));
+      return triggers.keySet().stream().map(Copy.COMMAND::event).anyMatch(relation::equals)
+          || program.requests().stream()
+              .anyMatch(one -> copy.event(one.relation()).equals(relation));
     }
 
     private static boolean isOwn(String relation) {

@@ -284,4 +284,9 @@ public final class FailureRules {
         new StrictMatcher.Fault(operation).cause()
             + RuleOrigins.position(service, List.of(rule.span())));
   }
+
+  /** Whether a rule is not one of those that this class adds. */
+  static boolean isWritten(ReplicatedService.ServiceRule rule) {
+    return !rule.head().startsWith(FAILURE) && !rule.head().startsWith("self::sum::");
+  }
 }

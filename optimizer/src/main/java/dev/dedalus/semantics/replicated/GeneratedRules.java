@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * Collects the statements of an expansion. Each gets the position of the declaration that it is
@@ -63,6 +64,15 @@ public final class GeneratedRules {
 
   void typeAlias(String name, Type type) {
     global(new Declaration.TypeAlias(name, typeName(type), span));
+  }
+
+  /** Declares a reply that only routers receive. */
+  void reply(String name, Type... types) {
+    List<Relation.Column> columns =
+        IntStream.range(0, types.length)
+            .mapToObj(i -> new Relation.Column("x" + (i + 1), types[i]))
+            .toList();
+    global(new Declaration.Reply(name, declared(columns), List.of(), span));
   }
 
   /** Declares a pure function. */

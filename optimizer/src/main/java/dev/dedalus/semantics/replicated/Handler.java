@@ -41,12 +41,20 @@ record Handler(Trigger trigger, OptionalInt key, List<ServiceRule> rules, List<E
   }
 
   /** A request of a client, which waits for one of these replies. They include {@code reject}. */
-  record Request(Message message, List<Message> replies, Optional<Message> otherwise)
+  record Request(
+      Message message, List<Message> replies, Optional<Message> otherwise, List<Message> waits)
       implements Trigger {
     Request {
       replies = List.copyOf(replies);
+      waits = List.copyOf(waits);
     }
   }
+
+  /** A message from a key. */
+  record Delivery(Message message) implements Trigger {}
+
+  /** A row of a table with {@code fires at} that is due. */
+  record Firing(Message message, ReplicatedService.Table table) implements Trigger {}
 
   /** A result of a transaction. */
   sealed interface Effect {}
@@ -58,12 +66,18 @@ record Handler(Trigger trigger, OptionalInt key, List<ServiceRule> rules, List<E
 
   record Delete(String table) implements Change {}
 
+  record Send(String channel) implements Change {}
+
   /** A reply, which a client can also get from a transaction that does not commit. */
   record Reply(String name) implements Effect {}
 
   /** Whether it bypasses the log. Any other handler is a command. */
   boolean isRead() {
-    return effects.stream().noneMatch(Change.class::isInstance);
+    return trigger instanceof Request && effects.stream().noneMatch(Change.class::isInstance);
+  }
+
+  boolean canWait() {
+    return trigger instanceof Request request && !request.waits().isEmpty();
   }
 
   boolean readsTime() {

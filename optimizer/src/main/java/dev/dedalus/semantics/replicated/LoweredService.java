@@ -7,6 +7,7 @@ import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ReplicatedService.ServiceRequest;
 import dev.dedalus.semantics.ReplicatedService.ServiceRule;
 import dev.dedalus.syntax.Declaration;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.value.Type;
 import java.util.ArrayList;
@@ -58,15 +59,30 @@ public final class LoweredService {
         Stream.concat(Stream.of(RejectReply.NAME), request.replies().stream())
             .map(name -> Objects.requireNonNull(replies.get(name)))
             .toList();
+    Handler.Message message =
+        new Handler.Message(
+            request.name(),
+            Names.tag(relation, types.structured(declared.columns())),
+            fields,
+            declared.span());
+    Handler.Trigger trigger =
+        switch (request.handling().kind()) {
+          case REQUEST, ALL_SHARDS ->
+              new Handler.Request(
+                  message,
+                  expected,
+                  request.otherwise().map(replies::get),
+                  expected.stream()
+                      .filter(reply -> request.handling().waits().contains(reply.name()))
+                      .toList());
+          case MESSAGE -> new Handler.Delivery(message);
+          case TIMER ->
+              new Handler.Firing(
+                  message,
+                  written.table(request.name().substring(Handling.FIRED.length())).orElseThrow());
+        };
     return new Handler(
-        new Handler.Request(
-            new Handler.Message(
-                request.name(),
-                Names.tag(relation, types.structured(declared.columns())),
-                fields,
-                declared.span()),
-            expected,
-            declared.otherwise().map(replies::get)),
+        trigger,
         request.shardKey().stream().map(column -> column - FIRST_FIELD).findFirst(),
         request.caused(),
         request.caused().stream().flatMap(LoweredService::effect).distinct().toList());
@@ -77,6 +93,7 @@ public final class LoweredService {
       case DERIVE -> Stream.empty();
       case WRITE -> Stream.of(new Handler.Write(rule.head()));
       case DELETE -> Stream.of(new Handler.Delete(rule.head()));
+      case SEND -> Stream.of(new Handler.Send(Handling.shown(rule.head())));
       case REPLY -> Stream.of(new Handler.Reply(rule.head()));
     };
   }
@@ -112,11 +129,22 @@ public final class LoweredService {
     return handlers.stream().anyMatch(one -> one.isRead() && one.effects().contains(effect));
   }
 
-  /** Returns the type of the handlers' keys, or {@code int} if they have none. */
+  /**
+   * Whether rows of foreign keys would do harm, because they would be counted, fire or be
+   * delivered.
+   */
+  boolean needsOwnership() {
+    return written.typed().sharding().isDeclared()
+        && written.requests().stream()
+            .anyMatch(one -> one.handling().kind() != Handling.Kind.REQUEST);
+  }
+
+  /** Returns the type of the first key, or {@code int} if there is none. */
   public Type keyType() {
-    Handler first = handlers.getFirst();
-    return first.key().isPresent()
-        ? first.trigger().message().fields().get(first.key().getAsInt()).type()
-        : Type.Basic.INT;
+    return handlers.stream()
+        .flatMap(one ->
+            one.key().stream().mapToObj(key -> one.trigger().message().fields().get(key).type()))
+        .findFirst()
+        .orElse(Type.Basic.INT);
   }
 }

@@ -51,6 +51,16 @@ final class Packing {
     return call("byte_size", unpacked(), SIZE, tuple(values));
   }
 
+  /** Returns an expression for the hash of the bytes. There must be a column. */
+  Term hash(List<Term> values) {
+    return call("hash", unpacked(), SIZE, tuple(values));
+  }
+
+  /** Returns an expression for the slot of the only column. */
+  Term slot(Term key) {
+    return call("slot", unpacked(), SIZE, key);
+  }
+
   /** Returns the items that hold if the values have at most so many bytes. */
   List<BodyItem> fits(List<Term> values, int bytesMax) {
     return isUnbounded()

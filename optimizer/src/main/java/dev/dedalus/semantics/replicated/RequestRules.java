@@ -29,7 +29,7 @@ final class RequestRules {
   private static final Term LOW = variable("low");
 
   /** Holds while a request runs, and lets the engine abandon everything that follows from it. */
-  private static final BodyItem BUDGET = atom(Relation.BUDGET, ANY, ANY);
+  static final BodyItem BUDGET = atom(Relation.BUDGET, ANY, ANY);
 
   private final GeneratedRules out;
   private final Handler handler;
@@ -50,14 +50,15 @@ final class RequestRules {
 
   static void generate(LoweredService service, GeneratedRules out) {
     for (Handler handler : service.handlers()) {
-      RequestRules rules = new RequestRules(handler, out);
-      switch (handler.trigger()) {
-        case Handler.Request request -> rules.submit(request);
+      if (!(handler.trigger() instanceof Handler.Request request)) {
+        continue;
       }
+      RequestRules rules = new RequestRules(handler, out);
+      rules.submit(request);
       if (handler.isRead()) {
         rules.read();
       } else {
-        rules.command();
+        rules.command(service);
       }
     }
   }
@@ -94,10 +95,23 @@ final class RequestRules {
   }
 
   /** A duplicate is decoded too, because its stored reply is found by its key. */
-  private void command() {
+  private void command(LoweredService service) {
     BodyItem.Literal decoded = atom(Names.of("decoded", name), CLIENT, ID, fields);
     out.derive(decoded, raft("applies", ANY, submitted()), packing.unpack(fields, BYTES));
-    handler.key().ifPresent(key -> out.derive(raft("key", fields.get(key)), decoded));
-    out.derive(atom(Names.of("command", name), CLIENT, ID, fields), decoded, BUDGET);
+    List<BodyItem> owned = List.of();
+    if (handler.key().isPresent()) {
+      Term key = fields.get(handler.key().getAsInt());
+      Relation.Column column = handler.trigger().message().fields().get(handler.key().getAsInt());
+      // The replies for keys of another type are stored without their key.
+      if (column.type().equals(service.keyType())) {
+        out.derive(raft("key", key), decoded);
+      }
+      if (service.needsOwnership()) {
+        Term slot = variable("w");
+        out.derive(raft("home", Ownership.slot(name, column, key, out)), decoded);
+        owned = Trees.flatten(BodyItem.class, raft("home", slot), Ownership.owns(slot, true));
+      }
+    }
+    out.derive(atom(Names.of("command", name), CLIENT, ID, fields), decoded, BUDGET, owned);
   }
 }

@@ -4,6 +4,7 @@ import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ReplicatedService.Effect;
 import dev.dedalus.semantics.ReplicatedService.ServiceRule;
 import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
@@ -22,6 +23,7 @@ import java.util.Set;
  * event(x)           raft::command::event(x)         raft::read::event(q, x)
  * table(x) :+        raft::write::table(x) :-
  * delete table(x)    raft::delete::table(x) :-
+ * channel(x) :~        raft::send::channel(x) :-
  * reply@c(id, x) :~  raft::reply::reply(c, id, x)    raft::answer::reply(q, c, id, x)
  * now(t)             raft::now(t)                    raft::time(t)
  * </pre>
@@ -75,6 +77,7 @@ public final class RuleCopies {
           case DERIVE -> eventRole();
           case WRITE -> "write";
           case DELETE -> "delete";
+          case SEND -> "send";
           case REPLY -> forReads ? "answer" : "reply";
         };
     List<Term> columns = new ArrayList<>(head.location().stream().toList());
@@ -82,7 +85,11 @@ public final class RuleCopies {
     return new Rule(
         Rule.Kind.NOW,
         new Rule.Head(
-            Names.of(role, head.relation()),
+            Names.of(
+                role,
+                original.effect() == Effect.SEND
+                    ? Handling.shown(head.relation())
+                    : head.relation()),
             Optional.empty(),
             numbered(columns),
             List.of(),
@@ -111,7 +118,8 @@ public final class RuleCopies {
     return all;
   }
 
-  private List<BodyItem> body(Rule rule) {
+  /** Returns the copy of a body. */
+  List<BodyItem> body(Rule rule) {
     List<BodyItem> body = new ArrayList<>();
     for (BodyItem item : rule.body()) {
       if (!(item instanceof BodyItem.Literal literal)) {

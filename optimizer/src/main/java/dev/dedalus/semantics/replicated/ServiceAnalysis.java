@@ -10,21 +10,26 @@ import dev.dedalus.semantics.ReplicatedService.ServiceRequest;
 import dev.dedalus.semantics.ReplicatedService.ServiceRule;
 import dev.dedalus.semantics.RowRules;
 import dev.dedalus.semantics.StrictMatcher;
+import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
+import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Row;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /** Finds the events of a service and the rules that each request causes, and checks them. */
 public final class ServiceAnalysis {
@@ -69,7 +74,12 @@ public final class ServiceAnalysis {
         Effect effect =
             switch (rule.kind()) {
               case SEND -> Effect.REPLY;
-              case NEXT -> statement instanceof Declaration.Delete ? Effect.DELETE : Effect.WRITE;
+              case NEXT ->
+                  statement instanceof Declaration.Delete
+                      ? Effect.DELETE
+                      : rule.head().relation().startsWith(Handling.SENT)
+                          ? Effect.SEND
+                          : Effect.WRITE;
               default -> Effect.DERIVE;
             };
         rules.add(new ServiceRule(effect, rule));
@@ -98,13 +108,16 @@ public final class ServiceAnalysis {
     Component component = typed.components().getFirst();
     List<ReplicatedService.Table> tables = new ArrayList<>();
     for (Declaration.Table table : declared.statements(Declaration.Table.class)) {
+      if (table.name().startsWith(Handling.SENT)) {
+        continue;
+      }
       tables.add(
           ServiceTables.resolve(
               table, Objects.requireNonNull(component.relations().get(table.name())), errors));
     }
     List<ServiceRequest> requests =
         source.declarations(Declaration.Request.class).stream().map(this::request).toList();
-    if (requests.isEmpty()) {
+    if (requests.stream().allMatch(one -> one.handling().isBackground())) {
       refuse(
           declared.nameSpan(),
           "a replicated service needs a request",
@@ -115,6 +128,8 @@ public final class ServiceAnalysis {
     if (errors.isEmpty()) {
       rules.forEach(rule -> checkUse(rule, requests));
       requests.forEach(this::checkRevision);
+      requests.forEach(this::checkAnonymous);
+      checkKeyed(requests);
     }
     return new Result(
         new ReplicatedService(written, source, typed, rowRules, tables, rules, requests, events),
@@ -146,7 +161,7 @@ public final class ServiceAnalysis {
     return new ServiceRequest(
         request.name(),
         request.replies(),
-        request.otherwise(),
+        request.handling(),
         typed.sharding().requestKey(request.name()),
         rules.stream().filter(rule -> fires(rule, reached)).toList());
   }
@@ -174,8 +189,8 @@ public final class ServiceAnalysis {
       refuse(
           head,
           "no request causes this rule, and a replicated service acts only on requests",
-          "add a request to the body; use `init` for the first rows, `expires at` for deadlines,"
-              + " and `converts` in a `service` to fill a table from an earlier one");
+          "add a request to the body; use `init` for the first rows; in a `service`, a table with `fires at`"
+              + " runs rules at a deadline, and `converts` fills a table from an earlier one");
     } else if (events.stream().anyMatch(rule::reads)) {
       refuse(
           head,
@@ -214,7 +229,49 @@ public final class ServiceAnalysis {
       refuse(
           rule.rule().head().span(),
           "`" + rule.head() + "` is not a reply of `" + causing.getFirst().name() + "`",
-          "list it after the `->` of that request");
+          causing.getFirst().handling().isBackground()
+              ? "no client waits for a message or a timer; store the result, or send another message"
+              : "list it after the `->` of that request; a request that waits for another one needs `waits`");
+    }
+  }
+
+  /** Only requests make a plan sharded. */
+  private void checkKeyed(List<ServiceRequest> requests) {
+    if (typed.sharding().isDeclared()
+        && requests.stream().noneMatch(one -> one.handling().kind() == Handling.Kind.REQUEST)) {
+      refuse(
+          declared.nameSpan(),
+          "a service with keys needs a request with `sharded by`",
+          "declare one, or remove all `sharded by` clauses");
+    }
+  }
+
+  /** Routers treat equal waiters alike, and ask all shards in a session of their own. */
+  private void checkAnonymous(ServiceRequest request) {
+    if (request.handling().kind() == Handling.Kind.REQUEST
+        && request.handling().waits().isEmpty()) {
+      return;
+    }
+    for (ServiceRule rule : request.caused()) {
+      List<Term> terms = TermTree.all(TermTree.of(rule.rule()));
+      Rule.Head head = rule.rule().head();
+      List<Term> address =
+          rule.effect() == Effect.REPLY || rule.head().startsWith("self::caller")
+              ? Stream.concat(head.location().stream(), head.arguments().stream()).limit(2).toList()
+              : List.of();
+      rule.literals().stream()
+          .filter(read -> read.relation().equals(request.name()))
+          .flatMap(read -> read.arguments().stream().limit(2))
+          .filter(term ->
+              !(term instanceof Term.Wildcard)
+                  && !(term instanceof Term.Variable
+                      && Collections.frequency(terms, term) == (address.contains(term) ? 2 : 1)))
+          .findFirst()
+          .ifPresent(term ->
+              refuse(
+                  term.span(),
+                  "the rules of " + request.title() + " cannot use its client or its id",
+                  "add a field that names the caller, and leave the address of the reply implicit"));
     }
   }
 
@@ -246,6 +303,13 @@ public final class ServiceAnalysis {
       ReplicatedService service, List<Diagnostic> ofOneNodeForm) {
     List<Diagnostic> warnings = new ArrayList<>();
     for (Diagnostic warning : ofOneNodeForm) {
+      // The protocol reads and deletes the rows of channels and timers.
+      if (warning.message().contains(Handling.SENT)
+          || service.tables().stream()
+              .anyMatch(
+                  table -> table.due().isPresent() && table.span().hasSameStart(warning.span()))) {
+        continue;
+      }
       if (warning.code() != DiagnosticCode.GROWING_RELATION) {
         warnings.add(warning);
       } else if (service.tables().stream()

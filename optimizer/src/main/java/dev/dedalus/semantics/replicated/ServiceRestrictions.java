@@ -24,6 +24,9 @@ public final class ServiceRestrictions {
   /** The expansion adds up to four columns to a relation. */
   static final int ARITY_MAX = Limits.ARITY - 4;
 
+  /** A stored letter has five more columns. */
+  private static final int LETTER_FIELDS_MAX = ARITY_MAX - 5;
+
   private static final Set<String> ABOUT_THE_NODE =
       Set.of("self", "ordinal", "incarnation", "shard", "shards");
 
@@ -63,8 +66,8 @@ public final class ServiceRestrictions {
       case Declaration.Channel channel ->
           refuse(
               channel.span(),
-              "a replicated service has no channels",
-              "derive a relation with `:-` instead; the service behaves like one node");
+              "a replicated component has no channels",
+              "derive a relation with `:-` instead; a `service` can also send messages between keys");
       case Declaration.Request request -> request(request);
       case Declaration.Reply reply -> message(reply.name(), reply.columns(), reply.span());
       case Declaration.Function function -> relation(function.name(), 0, function.span());
@@ -100,7 +103,12 @@ public final class ServiceRestrictions {
                 target.span(),
                 "a request to a replicated component has no target",
                 "remove the `to` clause; any server takes the request"));
-    if (request.replies().isEmpty()) {
+    if (request.handling().isBackground() && request.columns().size() > LETTER_FIELDS_MAX + 1) {
+      refuse(
+          request.span(),
+          "a message or a timer can have at most " + LETTER_FIELDS_MAX + " columns",
+          "group several columns into a record");
+    } else if (request.replies().isEmpty() && !request.handling().isBackground()) {
       refuse(
           request.span(),
           "request `" + request.name() + "` has no reply, so a client cannot tell if it was lost",
@@ -171,7 +179,7 @@ public final class ServiceRestrictions {
           refuse(
               timer.span(),
               "a replicated component has no timers, because they fire differently on each server",
-              "store a deadline that you compute from `now(t)`, and declare it with `expires at`");
+              "store a deadline that you compute from `now(t)`, and declare it with `expires at` or `fires at`");
       case Declaration.Forget forget ->
           refuse(
               forget.span(),

@@ -38,6 +38,14 @@ final class ServiceTables {
     Relation.Table table = typed.table().orElseThrow();
     List<Integer> key = table.register().map(Relation.Register::key).orElseGet(this::key);
     checkInit(table.init(), key);
+    if (declared.firesAt().isPresent()
+        && (declared.expiresAt().isPresent() || declared.keep().isPresent())) {
+      errors.add(
+          ServiceRestrictions.error(
+              declared.span(),
+              "a table with `fires at` cannot have `expires at` or `keep`",
+              "remove that clause; firing deletes the row, and a write replaces it"));
+    }
     OptionalInt shardKey =
         declared.shardedBy().stream().mapToInt(column -> names.indexOf(column.name())).findFirst();
     return new ReplicatedService.Table(
@@ -45,7 +53,8 @@ final class ServiceTables {
         typed.columns(),
         key,
         table.register(),
-        deadline(),
+        deadline(declared.expiresAt()),
+        deadline(declared.firesAt()),
         shardKey,
         table.init(),
         declared.span());
@@ -73,11 +82,11 @@ final class ServiceTables {
     }
   }
 
-  private OptionalInt deadline() {
-    if (declared.expiresAt().isEmpty()) {
+  private OptionalInt deadline(Optional<Declaration.ColumnName> clause) {
+    if (clause.isEmpty()) {
       return OptionalInt.empty();
     }
-    Declaration.ColumnName name = declared.expiresAt().get();
+    Declaration.ColumnName name = clause.get();
     OptionalInt column = column(name.name(), name.span());
     if (column.isPresent() && typed.columns().get(column.getAsInt()).type() != Type.Basic.INT) {
       errors.add(

@@ -11,6 +11,7 @@ import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Printer;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.ScriptEvent;
@@ -55,6 +56,7 @@ public final class ServiceTests {
     globals.putIfAbsent(RejectReply.NAME, RejectReply.relation());
     SortedMap<String, Relation> relations = new TreeMap<>(service.component().relations());
     relations.keySet().removeAll(service.events());
+    relations.keySet().removeIf(name -> name.startsWith(Handling.SENT));
     relations.keySet().removeAll(Set.of(ReplicatedService.NOW, ReplicatedService.REVISION));
     Component component =
         new Component(

@@ -168,11 +168,16 @@ public final class ShardKeySearch {
     }
     Map<String, String> keys = new HashMap<>();
     for (ServiceRequest request : service.requests()) {
+      if (request.handling().spansShards()) {
+        continue;
+      }
       Optional<String> key = requestKey(proof, request, type);
       if (key.isEmpty()) {
         return Optional.empty();
       }
-      keys.put(request.name(), key.get());
+      if (!request.handling().isBackground()) {
+        keys.put(request.name(), key.get());
+      }
     }
     return Optional.of(keys);
   }

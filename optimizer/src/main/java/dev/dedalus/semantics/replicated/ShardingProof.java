@@ -1,6 +1,7 @@
 package dev.dedalus.semantics.replicated;
 
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ReplicatedService.Effect;
 import dev.dedalus.semantics.ReplicatedService.ServiceRequest;
@@ -39,7 +40,20 @@ public final class ShardingProof {
   ShardingProof(ReplicatedService service, Map<String, Integer> tables) {
     this.service = service;
     this.tables = Map.copyOf(tables);
-    this.views = new ViewKeys(service.views().stream().map(ServiceRule::rule).toList(), tables);
+    this.views = new ViewKeys(keyedViews(service), tables);
+  }
+
+  private static List<Rule> keyedViews(ReplicatedService service) {
+    List<Rule> all = service.views().stream().map(ServiceRule::rule).toList();
+    return service.requests().stream().noneMatch(one -> one.handling().spansShards())
+        ? all
+        : ViewKeys.usedBy(
+            service.requests().stream()
+                .filter(one -> !one.handling().spansShards())
+                .flatMap(one -> one.caused().stream())
+                .map(ServiceRule::rule)
+                .toList(),
+            all);
   }
 
   /** Returns the errors in the {@code sharded by} clauses; none if there are no such clauses. */
@@ -57,7 +71,7 @@ public final class ShardingProof {
     errors.addAll(proof.viewErrors());
     for (ServiceRequest request : service.requests()) {
       // DED-0621 has already refused a program in which only some requests are sharded.
-      errors.addAll(proof.errors(request, request.shardKey().orElseThrow()));
+      request.shardKey().ifPresent(key -> errors.addAll(proof.errors(request, key)));
     }
     return List.copyOf(errors);
   }
@@ -86,7 +100,9 @@ public final class ShardingProof {
         .filter(rule -> rule.head().equals(table.name()))
         .map(rule -> rule.rule().head().span())
         .findFirst()
-        .or(() -> Optional.of(table.span()).filter(_ -> table.deadline().isPresent()));
+        .or(() ->
+            Optional.of(table.span())
+                .filter(_ -> table.deadline().isPresent() || table.due().isPresent()));
   }
 
   private static Optional<Diagnostic> declarationError(ReplicatedService service, Table table) {
@@ -155,11 +171,22 @@ public final class ShardingProof {
       ServiceRequest request, String field, String verb, String relation, Span span) {
     return error(
         span,
-        "request `%s`, with the key `%s`, can %s rows of other keys in %s"
-            .formatted(request.name(), field, verb, source(relation)),
-        ("put the request's `%s` into %s, and pass it on through each derived relation; if a request needs"
-                + " several keys, shard by a value that they have in common, or remove `sharded by`")
-            .formatted(field, keyColumn(relation)));
+        "%s, with the key `%s`, can %s rows of other keys in %s"
+            .formatted(request.title(), field, verb, source(relation)),
+        "put the request's `%s` into %s, and pass it on through each derived relation; "
+                .formatted(field, keyColumn(relation))
+            + (verb.equals("read")
+                ? "if a request needs several keys, shard by a value that they have in common, or remove `sharded by`"
+                : message(relation)));
+  }
+
+  /** Shows how a change of another key's row becomes a message. */
+  private String message(String name) {
+    Table table = service.table(name).orElseThrow();
+    Relation.Column key = table.columns().get(Objects.requireNonNull(tables.get(name)));
+    return ("to change another key in a `service`, declare `channel change(%1$s: %2$s, ..) sharded by %1$s;`, send"
+            + " `change{%1$s: OTHER, ..} :~ ..` here, and change `%3$s` in a rule that reads `change{%1$s, ..}`")
+        .formatted(key.name(), key.type(), name);
   }
 
   private Diagnostic error(ViewKeys.Mix mix) {

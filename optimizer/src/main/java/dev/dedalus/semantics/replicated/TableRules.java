@@ -86,7 +86,40 @@ public final class TableRules {
       rules.changes();
       table.deadline().ifPresent(rules::expiry);
       rules.snapshot();
+      if (service.needsOwnership() && !table.init().isEmpty()) {
+        table.shardKey().ifPresent(rules::dropForeignInit);
+      }
     }
+    for (LetterTable letters : LetterTable.all(service)) {
+      TableRules rules = new TableRules(service, letters.table(), stream++, out);
+      rules.letters();
+      rules.snapshot();
+    }
+  }
+
+  /** Every shard starts with all {@code init} rows. */
+  private void dropForeignInit(int column) {
+    table
+        .init()
+        .forEach(one ->
+            out.fact(
+                own("initial", table.key().stream().map(one::get).map(Trees::constant).toList())));
+    stale(
+        raft("starts"),
+        own("initial", key),
+        Ownership.owns(
+            Ownership.slot(table.name(), table.columns().get(column), row.get(column), out),
+            false));
+  }
+
+  /** {@link BackgroundRules} derive the rows that are kept, and those that are stale. */
+  private void letters() {
+    Term entry = variable("s");
+    out.store(
+        atom(table.name(), row, entry, ORDINAL),
+        own("kept", row, ORDINAL),
+        raft("applies", entry, ANY));
+    erasures(true);
   }
 
   /** Returns the declaration of the stored table. */
@@ -146,14 +179,18 @@ public final class TableRules {
     if (isDeleted) {
       stale(COMMITS, own("delete", onlyKey));
     }
-    if (isDeleted || table.deadline().isPresent()) {
-      out.derive(
-          raft("erases", stream, keys.pack(key)),
-          raft("records_changes"),
-          own("stale", key),
-          atom(table.name(), onlyKey, ANY, ANY),
-          onlyIf(isWritten, not(own("kept", onlyKey, ANY))));
+    if (isDeleted || table.deadline().isPresent() || table.due().isPresent()) {
+      erasures(isWritten);
     }
+  }
+
+  private void erasures(boolean canBeRewritten) {
+    out.derive(
+        raft("erases", stream, keys.pack(key)),
+        raft("records_changes"),
+        own("stale", key),
+        atom(table.name(), onlyKey, ANY, ANY),
+        onlyIf(canBeRewritten, not(own("kept", onlyKey, ANY))));
   }
 
   private void writes() {

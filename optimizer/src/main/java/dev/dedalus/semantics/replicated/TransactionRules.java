@@ -49,8 +49,21 @@ record TransactionRules(LoweredService service, GeneratedRules out) {
 
   private void describe(Handler handler) {
     switch (handler.trigger()) {
+      case Handler.Delivery _, Handler.Firing _ -> {}
       case Handler.Request request -> {
         long tag = request.message().tag();
+        request
+            .waits()
+            .forEach(reply ->
+                out.fact(
+                    raft(
+                        "waiting_reply",
+                        tag,
+                        reply.tag(),
+                        Outcomes.detail(
+                            "the reply `"
+                                + reply.name()
+                                + "` waits, although the request changes a table or sends a message"))));
         List<String> replies =
             request.replies().stream().skip(1).map(Handler.Message::name).toList();
         out.fact(
@@ -95,12 +108,12 @@ record TransactionRules(LoweredService service, GeneratedRules out) {
     List<Term> row = Trees.variables(table.columns());
     BodyItem.Literal written = atom(Names.of("write", name), row);
     if (hasDefault(new Handler.Write(name))) {
-      rules.derive(raft("conflicts", DETAIL), raft("falls_back", ANY, DETAIL), written);
+      rules.derive(raft("conflicts", DETAIL), raft("forbids_changes", DETAIL), written);
     }
     if (hasDefault(new Handler.Delete(name))) {
       rules.derive(
           raft("conflicts", DETAIL),
-          raft("falls_back", ANY, DETAIL),
+          raft("forbids_changes", DETAIL),
           atom(Names.of("delete", name), row));
     }
     if (!service.commandsHave(new Handler.Write(name))) {
@@ -136,7 +149,7 @@ record TransactionRules(LoweredService service, GeneratedRules out) {
         .anyMatch(handler ->
             handler.effects().contains(effect)
                 && handler.trigger() instanceof Handler.Request request
-                && request.otherwise().isPresent());
+                && (request.otherwise().isPresent() || handler.canWait()));
   }
 
   private void check(Rule check, String table, String valid) {

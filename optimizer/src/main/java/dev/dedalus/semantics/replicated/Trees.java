@@ -94,4 +94,17 @@ final class Trees {
     }
     return flat;
   }
+
+  static Term compute(Term left, Term.Operator operator, Term right) {
+    return new Term.Arithmetic(operator, left, right, Span.NONE);
+  }
+
+  /** Returns {@code index(; keys)}. */
+  static Term indexWithin(Term... keys) {
+    return new Term.Aggregate(Term.AggregateKind.INDEX, List.of(), List.of(keys), Span.NONE);
+  }
+
+  static Term text(String text) {
+    return constant(Value.of(text));
+  }
 }

@@ -5,10 +5,13 @@ import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,8 +19,10 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -178,5 +183,23 @@ public final class ViewKeys {
       }
     }
     return found;
+  }
+
+  /**
+   * Returns the rules of the views that some rules read, directly or not. A read from all shards
+   * may use others.
+   */
+  static List<Rule> usedBy(List<Rule> readers, List<Rule> views) {
+    Map<String, List<Rule>> byHead =
+        views.stream().collect(Collectors.groupingBy(rule -> rule.head().relation()));
+    Set<String> used = new HashSet<>();
+    Deque<Rule> open = new ArrayDeque<>(readers);
+    while (!open.isEmpty()) {
+      open.pop().literals().stream()
+          .map(BodyItem.Literal::relation)
+          .filter(used::add)
+          .forEach(read -> open.addAll(byHead.getOrDefault(read, List.of())));
+    }
+    return views.stream().filter(rule -> used.contains(rule.head().relation())).toList();
   }
 }

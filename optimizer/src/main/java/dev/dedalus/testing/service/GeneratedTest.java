@@ -118,6 +118,9 @@ public final class GeneratedTest {
   private List<ScriptEvent.Template> templates(ReplicatedService service) {
     List<ScriptEvent.Template> templates = new ArrayList<>();
     for (ServiceRequest request : service.requests()) {
+      if (request.handling().isBackground()) {
+        continue;
+      }
       int count = request.isRead() ? TEMPLATES_PER_READ : TEMPLATES_PER_COMMAND;
       for (int i = 0; i < count; i++) {
         templates.add(template(request, i > 0));

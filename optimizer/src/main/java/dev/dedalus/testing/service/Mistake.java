@@ -30,6 +30,11 @@ public record Mistake(Kind kind, List<Fact> rows, List<Rule> rules, String cause
     return (isStrict && kind != Kind.STRAY_REPLY ? FAILS : kind.consequence) + " " + kind.remedy;
   }
 
+  /** Returns the remedy, as a sentence. */
+  public String remedy() {
+    return kind.remedy;
+  }
+
   /** The kinds of mistakes. */
   public enum Kind {
     NO_REPLY("gets no reply", FAILS, "Add a rule that replies or rejects in this case."),
@@ -49,6 +54,10 @@ public record Mistake(Kind kind, List<Fact> rows, List<Rule> rules, String cause
         "changes a table, but no rule replies",
         FAILS,
         "Add a rule that replies whenever the table changes."),
+    WAITING_CHANGE(
+        "has an effect, although its reply waits",
+        FAILS,
+        "Give another reply whenever the request has an effect."),
     FAILED_OPERATION(
         "fails because ",
         FAILS,

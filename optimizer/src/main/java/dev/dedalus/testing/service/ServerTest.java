@@ -3,7 +3,6 @@ package dev.dedalus.testing.service;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.ObservedRelations;
-import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.TableRoles;
 import dev.dedalus.semantics.check.Checker;
@@ -57,7 +56,7 @@ public final class ServerTest {
   public static ScriptedTest of(CheckedProgram expansion, ScriptedTest test) {
     ServerTest derived = new ServerTest(expansion);
     derived.servers.ready().ifPresent(derived::addProgress);
-    expansion.service().orElseThrow().tables().forEach(derived::addAgreement);
+    derived.roles.with(Declaration.Role.STATE).forEach(derived::addAgreement);
     TestProperties stated = new TestProperties(false, derived.properties, Optional.empty());
     ScriptedTest checked =
         Checker.test(
@@ -116,8 +115,8 @@ public final class ServerTest {
             observed(true, ready, "a", List.of())));
   }
 
-  private void addAgreement(ReplicatedService.Table table) {
-    int arity = Objects.requireNonNull(servers.relations().get(table.name())).arity();
+  private void addAgreement(String table) {
+    int arity = Objects.requireNonNull(servers.relations().get(table)).arity();
     List<String> row = IntStream.rangeClosed(1, arity).mapToObj(i -> "x" + i).toList();
     String position = roles.with(Declaration.Role.POSITION).getFirst();
     List<BodyItem> body = new ArrayList<>();
@@ -126,11 +125,11 @@ public final class ServerTest {
       for (String transfer : roles.with(Declaration.Role.TRANSFER)) {
         body.add(observed(true, transfer, server, List.of()));
       }
-      body.add(observed(server.equals("b"), table.name(), server, row));
+      body.add(observed(server.equals("b"), table, server, row));
     }
     List<String> head = new ArrayList<>(List.of("a", "b"));
     head.addAll(row);
-    add(TestProperties.Kind.NEVER, "raft::replicas_differ::" + table.name(), head, body);
+    add(TestProperties.Kind.NEVER, "raft::replicas_differ::" + table, head, body);
   }
 
   private void add(TestProperties.Kind kind, String name, List<String> head, List<BodyItem> body) {

@@ -31,7 +31,8 @@ public final class ServiceHistory {
   private final Map<Input, ServiceModel.Outcome> outcomes = new HashMap<>();
 
   /**
-   * A request, without {@code low}, and its first reply.
+   * A request, without {@code low}, and its first reply. A message or a firing has a reply only if
+   * it has failed.
    *
    * @param stamps those that servers have used for it. A read has one for each attempt.
    */
@@ -97,9 +98,11 @@ public final class ServiceHistory {
 
   /** Returns the key of a request without {@code low}, or empty if the service is not sharded. */
   public Optional<Value> key(Fact request) {
-    return model.request(request.relation()).shardKey().stream()
-        .mapToObj(request.row()::get)
-        .findFirst();
+    return model.key(request);
+  }
+
+  public ServiceModel model() {
+    return model;
   }
 
   private String reason(List<Call> calls) {
@@ -144,7 +147,12 @@ public final class ServiceHistory {
               && timed
               && !isRead(call.request())
               && !Objects.equals(stamp.revision(), nextRevision);
-      if (!fallsBack && !outOfTurn) {
+      if (!fallsBack
+          && !outOfTurn
+          && model.isBackground(call.request())
+          && call.reply().isPresent()) {
+        states.add(new State(model.afterFailure(state.rows(), call.request()), stamp));
+      } else if (!fallsBack && !outOfTurn) {
         ServiceModel.Outcome outcome = execute(state, call, stamp);
         if (call.reply().map(outcome::allows).orElse(true)) {
           long revision = isRead(call.request()) ? state.latest().revision() : stamp.revision();
@@ -165,11 +173,16 @@ public final class ServiceHistory {
   }
 
   private ServiceModel.Outcome execute(State state, Call call, Stamp stamp) {
+    return execute(state.rows(), call.request(), stamp);
+  }
+
+  /** Executes a request on the model, or returns the cached outcome. */
+  public ServiceModel.Outcome execute(ServiceState rows, Fact request, Stamp stamp) {
     if (outcomes.size() >= OUTCOMES_MAX) {
       outcomes.clear();
     }
     return outcomes.computeIfAbsent(
-        new Input(state.rows(), call.request(), stamp),
+        new Input(rows, request, stamp),
         input -> model.execute(input.rows(), input.request(), input.stamp()));
   }
 }

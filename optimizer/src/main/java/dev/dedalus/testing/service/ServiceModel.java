@@ -13,6 +13,7 @@ import dev.dedalus.semantics.RowRules;
 import dev.dedalus.semantics.StrictMatcher;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.testing.service.ServiceRules.Tick;
 import dev.dedalus.value.Fact;
@@ -24,8 +25,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -34,6 +38,9 @@ import java.util.stream.Stream;
  * columns, and requests have no {@code low}. For one thread.
  */
 public final class ServiceModel {
+
+  /** Stands for the reply of a message or a timer that has committed. */
+  static final String HANDLED = "self::handled";
 
   /** The client and the id. */
   private static final int HEADER_COLUMNS = 2;
@@ -51,6 +58,7 @@ public final class ServiceModel {
    *     part of the meaning.
    * @param derived the rows of all relations in the request's tick
    * @param fired the rules that have derived a row
+   * @param sent the messages, as requests without a client, in the order of their delivery
    */
   public record Outcome(
       ServiceState next,
@@ -58,7 +66,22 @@ public final class ServiceModel {
       boolean isBuiltIn,
       List<Mistake> mistakes,
       List<Fact> derived,
-      List<Rule> fired) {
+      List<Rule> fired,
+      List<Fact> sent) {
+    private Outcome(
+        ServiceState next,
+        Fact reply,
+        boolean isBuiltIn,
+        List<Mistake> mistakes,
+        List<Fact> derived,
+        List<Rule> fired) {
+      this(next, reply, isBuiltIn, mistakes, derived, fired, List.of());
+    }
+
+    /** Whether the transaction has failed or was rejected. */
+    public boolean isAborted() {
+      return isRejection(reply);
+    }
 
     /** Whether a server may send this reply. */
     public boolean allows(Fact sent) {
@@ -142,10 +165,68 @@ public final class ServiceModel {
     return rules.tick(state.rows());
   }
 
-  /** Executes a request, after the rows that are due have expired. */
+  /** Returns the key of a request, a message or a timer, or empty if it has none. */
+  public Optional<Value> key(Fact request) {
+    return request(request.relation()).shardKey().stream().mapToObj(request.row()::get).findFirst();
+  }
+
+  /** Returns a message or a firing as a request. */
+  public static Fact withoutClient(String handler, Row fields) {
+    return new Fact(
+        handler,
+        Row.of(
+            Stream.concat(
+                    Stream.of(Value.ClientValue.NOBODY, Value.of(0)), fields.values().stream())
+                .toList()));
+  }
+
+  /** Returns the firings of all timers, by their deadlines. */
+  public NavigableMap<Long, List<Fact>> timers(ServiceState state) {
+    NavigableMap<Long, List<Fact>> timers = new TreeMap<>();
+    for (Fact row : state.rows()) {
+      ServiceState.table(service, row)
+          .due()
+          .ifPresent(due ->
+              timers
+                  .computeIfAbsent(
+                      ((Value.IntValue) row.row().get(due)).value(), _ -> new ArrayList<>())
+                  .add(withoutClient(Handling.FIRED + row.relation(), row.row())));
+    }
+    return timers;
+  }
+
+  /** Returns the state after a transaction has failed. A timer is gone even then. */
+  public ServiceState afterFailure(ServiceState state, Fact request) {
+    return state.changed(service, firedRow(request).toList(), List.of());
+  }
+
+  private static Stream<Fact> firedRow(Fact request) {
+    return Stream.of(request)
+        .filter(one -> one.relation().startsWith(Handling.FIRED))
+        .map(one ->
+            new Fact(
+                one.relation().substring(Handling.FIRED.length()),
+                one.row().slice(HEADER_COLUMNS, one.row().arity())));
+  }
+
+  /** Executes a request, a message or a firing, after the rows that are due have expired. */
   public Outcome execute(ServiceState state, Fact request, Stamp stamp) {
+    Outcome outcome = attempt(state, request, stamp);
+    return outcome.isAborted()
+        ? new Outcome(
+            afterFailure(outcome.next(), request),
+            outcome.reply(),
+            outcome.isBuiltIn(),
+            outcome.mistakes(),
+            outcome.derived(),
+            outcome.fired())
+        : outcome;
+  }
+
+  private Outcome attempt(ServiceState state, Fact request, Stamp stamp) {
     ServiceState before = expire(state, stamp.now());
-    if (bytes(request, HEADER_COLUMNS) > ReplicatedService.REQUEST_BYTES_MAX) {
+    if (!isBackground(request)
+        && bytes(request, HEADER_COLUMNS) > ReplicatedService.REQUEST_BYTES_MAX) {
       return refused(before, request, RejectReply.Kind.INVALID, "the request is too large");
     }
     List<Fact> given = new ArrayList<>(before.rows());
@@ -163,6 +244,9 @@ public final class ServiceModel {
   private Outcome conclude(ServiceState before, Fact request, Stamp stamp, Tick tick) {
     List<Fact> answers =
         tick.replies().stream().filter(one -> answers(one, request)).sorted(precedence).toList();
+    if (answers.isEmpty() && isBackground(request)) {
+      answers = List.of(new Fact(HANDLED, request.row().slice(0, HEADER_COLUMNS)));
+    }
     List<Mistake> mistakes = mistakes(request, answers, tick);
     if (service.isStrict() && answers.stream().noneMatch(ServiceModel::isRejection)) {
       Optional<Fact> error = abort(request, tick, mistakes);
@@ -192,13 +276,51 @@ public final class ServiceModel {
     ServiceState next =
         isRejection(reply)
             ? before
-            : expire(before.changed(service, tick.deletions(), writes), stamp.now());
+            : expire(
+                before.changed(
+                    service,
+                    Stream.concat(tick.deletions().stream(), firedRow(request)).toList(),
+                    writes),
+                stamp.now());
     List<Rule> fired = new ArrayList<>(tick.fired());
     if (!next.equals(before) && !service.views().isEmpty()) {
       // A command also fails if a view fails on the rows that it leaves.
       fired.addAll(quiet(next).fired());
     }
-    return new Outcome(next, reply, false, mistakes, tick.rows(), fired);
+    return new Outcome(
+        next,
+        reply,
+        false,
+        mistakes,
+        tick.rows(),
+        fired,
+        isRejection(reply) ? List.of() : messages(tick));
+  }
+
+  private List<Fact> messages(Tick tick) {
+    return service.requests().stream()
+        .flatMap(channel ->
+            tick.messages().stream()
+                .filter(one -> one.relation().equals(channel.name()))
+                .map(Fact::row)
+                .sorted()
+                .map(row -> withoutClient(channel.name(), row)))
+        .toList();
+  }
+
+  private static boolean sendsTooMuch(Tick tick) {
+    return tick.messages().stream()
+            .anyMatch(one -> bytes(one, 0) > ReplicatedService.REQUEST_BYTES_MAX)
+        || tick.messages().stream()
+            .collect(Collectors.groupingBy(Fact::relation, Collectors.counting()))
+            .values()
+            .stream()
+            .anyMatch(count -> count > ReplicatedService.MESSAGES_MAX);
+  }
+
+  /** Whether a request is a message or a firing. */
+  public boolean isBackground(Fact request) {
+    return request(request.relation()).handling().isBackground();
   }
 
   /**
@@ -219,6 +341,11 @@ public final class ServiceModel {
         .findFirst()
         .map(mistake ->
             rejection(request, RejectReply.Kind.FAILED, "the request " + mistake.predicate()))
+        .or(() ->
+            Optional.of(tick)
+                .filter(ServiceModel::sendsTooMuch)
+                .map(_ ->
+                    rejection(request, RejectReply.Kind.FAILED, "the messages exceed a limit")))
         .or(() ->
             tick.writes().stream()
                 .flatMap(write ->
@@ -244,7 +371,13 @@ public final class ServiceModel {
     if (!stray.isEmpty()) {
       mistakes.add(mistake(Mistake.Kind.STRAY_REPLY, stray, tick));
     }
-    List<Fact> changes = Stream.concat(tick.writes().stream(), tick.deletions().stream()).toList();
+    List<Fact> changes =
+        Stream.of(tick.writes(), tick.deletions(), tick.messages()).flatMap(List::stream).toList();
+    if (!changes.isEmpty()
+        && !answers.isEmpty()
+        && request(request.relation()).handling().waits().contains(answers.getFirst().relation())) {
+      mistakes.add(mistake(Mistake.Kind.WAITING_CHANGE, changes, tick));
+    }
     boolean hasDefault = request(request.relation()).otherwise().isPresent();
     if (answers.isEmpty() && hasDefault && !changes.isEmpty()) {
       mistakes.add(mistake(Mistake.Kind.UNANSWERED_CHANGE, changes, tick));

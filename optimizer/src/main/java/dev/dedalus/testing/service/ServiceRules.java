@@ -15,6 +15,7 @@ import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
+import dev.dedalus.syntax.Handling;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
@@ -63,6 +64,7 @@ final class ServiceRules {
       Map<String, List<Row>> constants,
       List<Fact> writes,
       List<Fact> deletions,
+      List<Fact> messages,
       List<Fact> replies,
       List<Rule> fired) {}
 
@@ -113,7 +115,8 @@ final class ServiceRules {
             .filter(rule -> counts.fired().contains(rule.id()))
             .map(CheckedRule::shown)
             .toList();
-    return new Tick(rows.rows, rows.constants, rows.writes, rows.deletions, rows.replies, fired);
+    return new Tick(
+        rows.rows, rows.constants, rows.writes, rows.deletions, rows.messages, rows.replies, fired);
   }
 
   private static final class Collector implements TickListener {
@@ -121,6 +124,7 @@ final class ServiceRules {
     private final Map<String, List<Row>> constants = new HashMap<>();
     private final List<Fact> writes = new ArrayList<>();
     private final List<Fact> deletions = new ArrayList<>();
+    private final List<Fact> messages = new ArrayList<>();
     private final List<Fact> replies = new ArrayList<>();
 
     @Override
@@ -132,6 +136,8 @@ final class ServiceRules {
     public void changed(Catalog.Role role, String relation, Row row, int sign) {
       if (role == Catalog.Role.SEND) {
         change(replies, new Fact(relation, row), sign);
+      } else if (role == Catalog.Role.NEXT && relation.startsWith(WRITE + Handling.SENT)) {
+        change(messages, new Fact(relation.substring((WRITE + Handling.SENT).length()), row), sign);
       } else if (role == Catalog.Role.NEXT && relation.startsWith(WRITE)) {
         change(writes, new Fact(relation.substring(WRITE.length()), row), sign);
       } else if (role == Catalog.Role.RELATION) {

@@ -62,12 +62,14 @@ public final class ServiceTrace {
         Optional.empty(),
         List.of(request),
         ticks -> {
-          if (!outcome.isBuiltIn()) {
+          if (!outcome.isBuiltIn() && !reply.relation().equals(ServiceModel.HANDLED)) {
             ticks.changed(Role.SEND, reply.relation(), row, 1);
           }
           change(ticks, outcome.derived(), outcome.next());
         },
-        List.of(new Message(reply.relation(), row.get(0), row.slice(1, row.arity()))));
+        reply.relation().equals(ServiceModel.HANDLED)
+            ? List.of()
+            : List.of(new Message(reply.relation(), row.get(0), row.slice(1, row.arity()))));
   }
 
   /** Reports a tick with these rows that leads to the next state, and a tick in that state. */

@@ -65,9 +65,14 @@ class CheckerTest {
                     "ask",
                     List.of(column("c", "client"), column("id", "int")),
                     List.of(),
+                    false,
                     Span.NONE),
                 new Declaration.Channel(
-                    "vote", List.of(column("s", "int"), column("id", "int")), List.of(), Span.NONE),
+                    "vote",
+                    List.of(column("s", "int"), column("id", "int")),
+                    List.of(),
+                    false,
+                    Span.NONE),
                 leader,
                 member));
     CheckResult result = Checker.check(program, Map.of("members", Value.of(3)));

@@ -20,6 +20,8 @@ class RandomServicesTest {
   private static final int PROGRAMS = 200;
   private static final TestSeeds SEEDS =
       TestSeeds.of("services", 1, PROGRAMS).withQuickCount(3).withDatedCount(10);
+  private static final TestSeeds TRANSACTIONS =
+      TestSeeds.of("transactions", 1, 30).withQuickCount(1).withDatedCount(4);
 
   @Test
   void aFewPassAVeryShortSearch() {
@@ -35,20 +37,24 @@ class RandomServicesTest {
   @Test
   @Tag("slow-explore")
   void transactionsPassAShortSearch() {
-    TestSeeds.of("transactions", 1, 30)
-        .withDatedCount(4)
-        .slow()
-        .forEach(seeds ->
-            explore(
-                seeds,
-                12,
-                seed ->
-                    seed % 3 > 0
-                        ? RandomTransactions.text(seed, seed, 1)
-                        : RandomService.text(seed)
-                            .replace("component service replicated", "service db")
-                            .replace("sum(v; a)", "count(v)")
-                            .replace("count(*)", "count(k)")));
+    TRANSACTIONS.slow().forEach(seeds -> explore(seeds, 12, RandomServicesTest::withTransactions));
+  }
+
+  @Test
+  void oneWithTransactionsPassesAVeryShortSearch() {
+    explore(
+        TRANSACTIONS.quick(),
+        System.getProperty("transactions.first") == null ? 2 : 12,
+        RandomServicesTest::withTransactions);
+  }
+
+  private static String withTransactions(long seed) {
+    return seed % 3 > 0
+        ? RandomTransactions.text(seed, seed, 1)
+        : RandomService.text(seed)
+            .replace("component service replicated", "service db")
+            .replace("sum(v; a)", "count(v)")
+            .replace("count(*)", "count(k)");
   }
 
   @Test

@@ -1,0 +1,240 @@
+package dev.dedalus.router.request;
+
+import dev.dedalus.client.Catalogue;
+import dev.dedalus.client.FlushPass;
+import dev.dedalus.client.RefusalReason;
+import dev.dedalus.courier.Columns;
+import dev.dedalus.courier.Courier;
+import dev.dedalus.courier.ReplyMerger;
+import dev.dedalus.courier.ServerLinks;
+import dev.dedalus.courier.ShardStatus;
+import dev.dedalus.courier.Topics;
+import dev.dedalus.frame.WireInput;
+import dev.dedalus.health.SingleWriterCounter;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.quota.CreditLedger;
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.syntax.Declaration;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
+import dev.dedalus.value.Value.ClientValue;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the features of a {@code service} to a sink: waiters, the courier, and reads from all
+ * shards. Used by one thread.
+ */
+public final class ServiceSink implements RequestSink {
+  private static final Answer.Refused OUTBOX_FULL =
+      new Answer.Refused(
+          RefusalReason.BUSY,
+          "too many messages of this shard wait for their delivery; the request was not sent, retry it later");
+
+  private final RequestSink next;
+  private final RequestTracker tracker;
+  private final CreditLedger credit;
+  private final ServerChannels channels;
+  private final ClientValue self;
+
+  private final WaitingRequests waiting;
+  private final Optional<Courier> courier;
+  private final Optional<DeadLetters> deadLetters;
+  private final Map<String, Declaration.Reply> replies;
+  private final Set<String> senders = new HashSet<>();
+  private final BitSet spanning = new BitSet();
+  private final int shards;
+  private @Nullable Session reads;
+  private Optional<String> exceededQuota = Optional.empty();
+  private boolean isCongested;
+
+  /** The messages that this router has delivered, and its waiters, for any thread. */
+  public final SingleWriterCounter delivered = new SingleWriterCounter();
+
+  public final SingleWriterCounter waiters = new SingleWriterCounter();
+
+  public ServiceSink(
+      Placement placement,
+      RequestSink next,
+      RequestTracker tracker,
+      SessionNumbers numbers,
+      NodeLinks nodes,
+      CreditLedger credit,
+      FlushPass pass) {
+    CheckedProgram program = placement.program();
+    this.next = next;
+    this.tracker = tracker;
+    this.credit = credit;
+    this.shards = placement.shards();
+    this.channels = new ServerChannels(placement, nodes, tracker.cutover());
+    this.self = numbers.draw();
+
+    this.replies = ReplyMerger.declarations(program);
+    this.waiting =
+        new WaitingRequests(new Topics(program), tracker, numbers, this, channels.of(self), pass);
+    this.courier =
+        Optional.of(program)
+            .filter(Courier::isNeededBy)
+            .map(_ ->
+                new Courier(
+                    shards,
+                    channels.of(self),
+                    numbers::serves,
+                    shard -> credit.shard(shard).exceeded() != null,
+                    tracker::nowMillis));
+    this.deadLetters = courier.map(_ -> new DeadLetters(placement, tracker, numbers, this::review));
+    RouterProtocol.facts(program, RouterProtocol.SENDER)
+        .forEach(row -> senders.add(new Columns(row.values()).text(0)));
+    for (int number = 0; number < program.requests().size(); number++) {
+      spanning.set(
+          number, ReplyMerger.isNeededBy(program, program.requests().get(number).relation()));
+    }
+    if (!spanning.isEmpty()) {
+      reads = tracker.session(numbers.draw()).orElseThrow();
+      reads.connect(_ -> {}, false);
+    }
+  }
+
+  private void review(ClientValue session, DeadLetters.Review review) {
+    channels
+        .of(session)
+        .send(
+            review.shard(),
+            ServerLinks.ALL,
+            RouterProtocol.REVIEW,
+            List.of(Value.of(review.action().kind), Value.of(review.number())));
+  }
+
+  @Override
+  public void submit(RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter) {
+    if (!intercept(entry, 1, fields, timeoutMillis, waiter)) {
+      next.submit(entry, fields, timeoutMillis, waiter);
+    }
+  }
+
+  @Override
+  public void submit(ClientValue client, RequestType entry, Submission request) {
+    if (!intercept(
+        entry, request.id(), request.fields(), request.timeoutMillis(), request.waiter())) {
+      next.submit(client, entry, request);
+    }
+  }
+
+  @Override
+  public void submitFor(
+      String caller, RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter) {
+    if (!intercept(entry, 1, fields, timeoutMillis, waiter)) {
+      next.submitFor(caller, entry, fields, timeoutMillis, waiter);
+    }
+  }
+
+  /** Serves or refuses a request, or returns false. */
+  private boolean intercept(
+      RequestType entry, long id, WireInput fields, long timeoutMillis, Waiter waiter) {
+    if (reads != null && spanning.get(entry.number())) {
+      new AllShardsRead(
+              tracker, reads, entry, new Submission(id, id, fields, timeoutMillis, waiter), replies)
+          .start();
+      return true;
+    }
+    if (!isCongested || !senders.contains(entry.form().name()) || tracker.cutover().isActive()) {
+      return false;
+    }
+    if (exceededQuota.isPresent() && !entry.request().exemptFromQuota()) {
+      tracker.counters().errors(RefusalReason.QUOTA).increment();
+      waiter.ended(
+          id,
+          new Answer.Refused(
+              RefusalReason.QUOTA,
+              exceededQuota.get()
+                  + "; this request can send a message there, so this attempt was not sent"));
+      return true;
+    }
+    boolean isFull = courier.orElseThrow().status(tracker.shard(entry, fields)).isOutboxFull();
+    if (isFull) {
+      tracker.counters().refused.increment();
+      waiter.ended(id, OUTBOX_FULL);
+    }
+    return isFull;
+  }
+
+  @Override
+  public boolean isStopping() {
+    return next.isStopping();
+  }
+
+  @Override
+  public Optional<WaitingRequests> waiting(RequestType entry) {
+    return Optional.of(waiting).filter(_ -> entry.canWait());
+  }
+
+  /** Returns the waiting requests of all types. */
+  public WaitingRequests waiting() {
+    return waiting;
+  }
+
+  @Override
+  public Optional<DeadLetters> deadLetters() {
+    return deadLetters;
+  }
+
+  public Optional<Courier> courier() {
+    return courier;
+  }
+
+  /** Handles a reply of the {@link RouterProtocol} from the node with this name. */
+  public void received(String from, int shard, ClientValue session, String reply, Row row) {
+    if (reply.equals(RouterProtocol.NOT_YET)) {
+      Columns attempt = new Columns(row.values());
+      tracker.replies().withheld(from, shard, session, attempt.number(0), attempt.number(1));
+    } else if (!session.equals(self)) {
+      deadLetters.ifPresent(letters -> letters.received(session, row));
+    } else if (reply.equals(RouterProtocol.BULLETIN)) {
+      waiting.received(shard, row);
+    } else {
+      activeCourier().received(shard, reply, row);
+    }
+  }
+
+  /** A migration may wait for the replicas to reach the same position. */
+  private Courier activeCourier() {
+    courier.orElseThrow().rest(tracker.cutover().isActive() || isStopping());
+    return courier.orElseThrow();
+  }
+
+  /** Runs what is due. Call this after {@link RequestTracker#advance}. */
+  public void advance() {
+    waiting.advance();
+    waiters.set(waiting.size());
+    if (courier.isPresent()) {
+      activeCourier().advance();
+      delivered.set(courier.get().delivered());
+      exceededQuota =
+          IntStream.range(0, shards)
+              .boxed()
+              .flatMap(shard -> Stream.ofNullable(credit.shard(shard).exceeded()))
+              .findFirst();
+      isCongested =
+          exceededQuota.isPresent()
+              || IntStream.range(0, shards)
+                  .mapToObj(courier.get()::status)
+                  .anyMatch(ShardStatus::isOutboxFull);
+    }
+  }
+
+  /** Returns the names that access rules can allow. */
+  public List<String> permissions(Catalogue catalogue) {
+    return Stream.concat(
+            catalogue.requestNames().stream(),
+            deadLetters.map(_ -> DeadLetters.PERMISSION).stream())
+        .toList();
+  }
+}

@@ -1,0 +1,287 @@
+package dev.dedalus.router.request;
+
+import dev.dedalus.client.FlushPass;
+import dev.dedalus.client.RefusalReason;
+import dev.dedalus.courier.ServerLinks;
+import dev.dedalus.courier.Topics;
+import dev.dedalus.courier.Waiters;
+import dev.dedalus.frame.Bytes;
+import dev.dedalus.frame.WireInput;
+import dev.dedalus.router.pacing.Origin;
+import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Type;
+import dev.dedalus.value.Value.ClientValue;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests whose clients have asked to wait. Each attempt is an ordinary request, so a waiter
+ * takes no place in a window between its attempts. All attempts of a command have one session and
+ * id, so at most one takes effect.
+ */
+public final class WaitingRequests {
+  /** The objects of a waiter that has a group of its own. */
+  private static final int WAITER_BYTES = 1024;
+
+  private static final long SWEEP_MILLIS = 1_000;
+
+  private static final Answer.Refused FULL =
+      new Answer.Refused(
+          RefusalReason.BUSY,
+          "too many requests wait at this router; the request was not sent, retry it later");
+  private static final Answer.Refused LEFT =
+      new Answer.Refused(
+          RefusalReason.TIME_OUT,
+          "the client has closed its half of the connection, which ends a wait");
+  private static final Answer.Refused UNANSWERED =
+      new Answer.Refused(
+          RefusalReason.TIME_OUT,
+          "no reply arrived after the wait; the request may still take effect");
+
+  private final RequestTracker tracker;
+  private final SessionNumbers numbers;
+  private final RequestSink sink;
+  private final FlushPass pass;
+  private final Waiters<Request> waiters;
+  private final FlushPass.Flushable dispatch;
+  private final Topics topics;
+  private final Set<Request> requests = new LinkedHashSet<>();
+
+  /** Sessions for clients that have none. The next use of one frees its stored reply. */
+  private final Deque<ClientValue> spareSessions = new ArrayDeque<>();
+
+  private long lastId = SessionNumbers.IDEMPOTENCY_KEY_ID;
+  private long lastLow;
+  private long sweptMillis;
+  private boolean isDraining;
+
+  private static final class Request {
+    final RequestType entry;
+    final Submission submission;
+    final byte[] fields;
+    final ClientValue session;
+    final boolean isBorrowed;
+    final long endMillis;
+
+    Request(
+        RequestType entry,
+        Submission submission,
+        ClientValue session,
+        boolean isBorrowed,
+        long endMillis) {
+      this.entry = entry;
+      this.submission = submission;
+      this.fields = submission.fields().array();
+      this.session = session;
+      this.isBorrowed = isBorrowed;
+      this.endMillis = endMillis;
+    }
+
+    WireInput input() {
+      return new WireInput(fields, 0, fields.length);
+    }
+
+    boolean hasLeft() {
+      Origin origin = submission.waiter().origin();
+      return origin != null && origin.hasLeft();
+    }
+  }
+
+  WaitingRequests(
+      Topics topics,
+      RequestTracker tracker,
+      SessionNumbers numbers,
+      RequestSink sink,
+      ServerLinks links,
+      FlushPass pass) {
+    this.topics = topics;
+    this.tracker = tracker;
+    this.numbers = numbers;
+    this.sink = sink;
+    this.pass = pass;
+    this.waiters =
+        new Waiters<>(
+            topics, tracker.counters().shards.size(), links, tracker::nowMillis, this::send);
+    this.dispatch = waiters::dispatch;
+    // Several routers can hold the same request.
+    this.lastLow = RouterProtocol.PATIENT_LOW - (numbers.draw().low() >>> 4);
+  }
+
+  /**
+   * Sends a request, and withholds a reply that waits.
+   *
+   * @param session one that has no other request in flight; if empty, the router chooses it and the
+   *     id
+   */
+  public void submit(
+      Optional<ClientValue> session, RequestType entry, Submission given, long waitMillis) {
+    if (!tracker.memory().tryAcquireWaiting(cost(entry, given.fields().left()))) {
+      tracker.counters().refused.increment();
+      given.waiter().ended(given.id(), FULL);
+      return;
+    }
+    byte[] fields = RequestForwarder.copy(given.fields());
+    long id = session.isPresent() ? given.id() : ++lastId;
+    // The clock can be a tick behind, and a wait must not end early.
+    long millis = waitMillis + TimerWheel.TICK_MILLIS;
+    Request request =
+        new Request(
+            entry,
+            new Submission(
+                id,
+                id,
+                new WireInput(fields, 0, fields.length),
+                given.timeoutMillis(),
+                given.waiter()),
+            session.orElseGet(() -> spareSessions.isEmpty() ? numbers.draw() : spareSessions.pop()),
+            session.isEmpty(),
+            tracker.nowMillis() + millis + given.timeoutMillis());
+    requests.add(request);
+    waiters.add(
+        request,
+        new Fact(entry.form().name(), entry.rows().fields().row(request.input())),
+        tracker.shard(entry, request.input()),
+        millis);
+  }
+
+  /**
+   * A waiter has its fields both encoded and decoded. An element of a set can grow from a byte to
+   * an object.
+   */
+  private static long cost(RequestType entry, long fieldBytes) {
+    return WAITER_BYTES
+        + fieldBytes
+            * (entry.form().fields().stream().allMatch(field -> field.type() instanceof Type.Basic)
+                ? 3
+                : 24);
+  }
+
+  private void send(Waiters<Request>.Attempt attempt) {
+    if (!attempt.isFirst()) {
+      attempt.waiters().stream().filter(Request::hasLeft).forEach(gone -> end(gone, LEFT));
+    }
+    if (attempt.waiters().isEmpty()) {
+      attempt.failed();
+      return;
+    }
+    Request request = attempt.waiters().getFirst();
+    Waiter outcome =
+        new Waiter() {
+          @Override
+          public void ended(long id, Answer answer) {
+            answered(attempt, request, answer);
+          }
+
+          @Override
+          public @Nullable Origin origin() {
+            return request.submission.waiter().origin();
+          }
+        };
+    // A late reply to an earlier attempt would be too old for the waiters that have joined a read
+    // since.
+    ClientValue session =
+        topics.isRead(request.entry.form().name()) ? numbers.draw() : request.session;
+    long id = session.equals(request.session) ? request.submission.id() : ++lastId;
+    long timeoutMillis =
+        Math.max(
+            1,
+            Math.min(request.submission.timeoutMillis(), request.endMillis - tracker.nowMillis()));
+    sink.submit(
+        session,
+        request.entry,
+        new Submission(
+            id, attempt.isLast() ? id : --lastLow, request.input(), timeoutMillis, outcome));
+  }
+
+  private void answered(Waiters<Request>.Attempt attempt, Request sent, Answer answer) {
+    pass.add(dispatch);
+    if (answer.equals(Answer.Refused.NOT_YET)) {
+      attempt.mustWait();
+      if (isDraining) {
+        attempt.waiters().forEach(this::dismiss);
+      }
+    } else if (answer instanceof Answer.Refused refused && isRepeated(attempt, refused.reason())) {
+      attempt.failed();
+      if (tracker.nowMillis() >= sent.endMillis || sink.isStopping()) {
+        end(sent, UNANSWERED);
+      }
+    } else if (answer instanceof Answer.Replied replied) {
+      byte[] row = RequestForwarder.copy(replied.row());
+      for (Request request : attempt.finished()) {
+        Bytes.LITTLE_LONG.set(row, 0, request.submission.id());
+        end(request, new Answer.Replied(replied.reply(), new WireInput(row, 0, row.length)));
+      }
+    } else {
+      attempt.finished().forEach(request -> end(request, answer));
+    }
+  }
+
+  private static boolean isRepeated(Waiters<Request>.Attempt attempt, RefusalReason reason) {
+    return reason == RefusalReason.TIME_OUT
+        || reason == RefusalReason.UNREACHABLE
+        || (reason == RefusalReason.BUSY && !attempt.isFirst());
+  }
+
+  private void end(Request request, Answer answer) {
+    if (requests.remove(request)) {
+      waiters.remove(request);
+      tracker.memory().releaseWaiting(cost(request.entry, request.fields.length));
+      if (request.isBorrowed) {
+        spareSessions.push(request.session);
+      }
+      request.submission.waiter().ended(request.submission.id(), answer);
+    }
+  }
+
+  void received(int shard, Row bulletin) {
+    waiters.received(shard, bulletin);
+    pass.add(dispatch);
+  }
+
+  void advance() {
+    if (tracker.nowMillis() - sweptMillis >= SWEEP_MILLIS) {
+      sweptMillis = tracker.nowMillis();
+      requests.stream()
+          .filter(one -> one.hasLeft() && waiters.isParked(one))
+          .toList()
+          .forEach(gone -> end(gone, LEFT));
+      requests.stream()
+          .filter(one -> one.endMillis < sweptMillis)
+          .toList()
+          .forEach(late -> end(late, UNANSWERED));
+      if (tracker.cutover().isForwarding()) {
+        waiters.poll();
+      }
+    }
+    waiters.advance();
+  }
+
+  /** Ends all waits, and lets no later request wait. */
+  public void drain() {
+    isDraining = true;
+    requests.stream().filter(waiters::isParked).toList().forEach(this::dismiss);
+    pass.add(dispatch);
+  }
+
+  /**
+   * A binary client continues its wait at another router. An HTTP client gets the reply that waits.
+   */
+  private void dismiss(Request request) {
+    if (request.submission.waiter() instanceof Retirable) {
+      end(request, RequestTracker.STOPPING);
+    } else {
+      waiters.expire(request);
+    }
+  }
+
+  /** Returns the number of waiters. */
+  public int size() {
+    return requests.size();
+  }
+}

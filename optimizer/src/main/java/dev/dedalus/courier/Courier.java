@@ -1,0 +1,317 @@
+package dev.dedalus.courier;
+
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
+
+/**
+ * Carries the messages of a service between its shards, and starts the rounds of its timers
+ * (docs/decisions/0075-routers-are-couriers.md). Each pair of shards has at most one parcel in
+ * flight. The courier keeps no copy: after a loss, it collects the messages again.
+ */
+public final class Courier {
+  static final long PERIOD_MILLIS = 250;
+  static final long RECEIPT_MILLIS_MAX = 2_000;
+  static final long PAUSE_MILLIS = 100;
+
+  /** No further parcel leaves while those in flight have this size. */
+  static final long IN_FLIGHT_BYTES_MAX = 8L << 20;
+
+  /**
+   * What the shards may still receive while their storage quota is exceeded. Up to 16 of them
+   * divide it.
+   */
+  static final long RESERVE_BYTES = 16L << 20;
+
+  private static final int ENTRY_BYTES = 256;
+  private static final int PARCEL_LETTERS_MAX = 4_096;
+  private static final int ROUND_TIMERS_MAX = 512;
+
+  private final ServerLinks links;
+  private final IntPredicate isPreferred;
+  private final IntPredicate isOverQuota;
+  private final LongSupplier clock;
+  private final List<Office> offices;
+  private final Map<Long, Parcel> parcels = new LinkedHashMap<>();
+  private long lastId;
+  private long inFlightBytes;
+  private long delivered;
+  private boolean isResting;
+
+  /** The state of one shard. */
+  private static final class Office {
+    final int shard;
+    final LeaderContact leader = new LeaderContact();
+    final BatchSize firings = new BatchSize(ROUND_TIMERS_MAX, 125);
+    final List<Route> routes = new ArrayList<>();
+    volatile ShardStatus status = ShardStatus.UNKNOWN;
+    long attendMillis;
+    long renewMillis;
+    long roundMillis = -1;
+    long usedReserveBytes;
+    boolean hasNewCursors;
+
+    Office(int shard) {
+      this.shard = shard;
+    }
+  }
+
+  /** The messages from one shard to another. */
+  private static final class Route {
+    final Office source;
+    final Office target;
+    final BatchSize size = new BatchSize(PARCEL_LETTERS_MAX, 500);
+
+    /** All messages up to this number have been executed. */
+    long cursor;
+
+    boolean isBusy;
+    long resumeMillis = Long.MAX_VALUE;
+
+    Route(Office source, Office target) {
+      this.source = source;
+      this.target = target;
+    }
+  }
+
+  private record Parcel(Route route, long last, int letters, long bytes, long sentMillis) {}
+
+  /**
+   * Creates a courier that knows nothing yet.
+   *
+   * @param isPreferred whether this router should serve a shard while it runs. Otherwise it only
+   *     stands in.
+   */
+  public Courier(
+      int shards,
+      ServerLinks links,
+      IntPredicate isPreferred,
+      IntPredicate isOverQuota,
+      LongSupplier clock) {
+    this.links = links;
+    this.isPreferred = isPreferred;
+    this.isOverQuota = isOverQuota;
+    this.clock = clock;
+    this.offices = IntStream.range(0, shards).mapToObj(Office::new).toList();
+    offices.forEach(
+        source -> offices.forEach(target -> source.routes.add(new Route(source, target))));
+  }
+
+  /** Whether a program has channels or timers. */
+  public static boolean isNeededBy(CheckedProgram program) {
+    return !RouterProtocol.facts(program, RouterProtocol.HANDLER).isEmpty();
+  }
+
+  /** Returns the last report of a shard. Any thread may call this. */
+  public ShardStatus status(int shard) {
+    return offices.get(shard).status;
+  }
+
+  /** Returns the number of messages whose execution this courier has seen. */
+  public long delivered() {
+    return delivered;
+  }
+
+  /** Stops or resumes. A resting courier causes no log entries. */
+  public void rest(boolean rests) {
+    isResting = rests;
+  }
+
+  /** Sends what is due. The period of the calls limits the precision of timers. */
+  public void advance() {
+    long now = clock.getAsLong();
+    parcels.entrySet().stream()
+        .takeWhile(one -> now - one.getValue().sentMillis() >= RECEIPT_MILLIS_MAX)
+        .map(Map.Entry::getKey)
+        .toList()
+        .forEach(id -> receipt(id, false));
+    for (Office office : offices) {
+      if (now >= office.attendMillis) {
+        attend(office);
+      }
+      if (office.hasNewCursors) {
+        acknowledge(office);
+      }
+      office.routes.stream().filter(route -> now >= route.resumeMillis).forEach(this::collect);
+    }
+  }
+
+  /** Handles a reply of a shard's server. */
+  public void received(int shard, String reply, Row row) {
+    Office office = offices.get(shard);
+    Columns columns = new Columns(row.values());
+    switch (reply) {
+      case RouterProtocol.STATUS -> reported(office, columns);
+      case RouterProtocol.MAIL ->
+          deliver(office.routes.get((int) columns.number(0)), columns.tuples(1));
+      case RouterProtocol.RECEIPT -> receipt(columns.number(0), columns.flag(1));
+      case RouterProtocol.NUDGE -> {
+        endRound(office);
+        attend(office);
+      }
+      default -> {}
+    }
+  }
+
+  private void attend(Office office) {
+    office.attendMillis = clock.getAsLong() + PERIOD_MILLIS;
+    if (!isResting) {
+      links.send(
+          office.shard,
+          office.leader.ask(),
+          RouterProtocol.ATTEND,
+          List.of(
+              Value.of(isPreferred.test(office.shard)),
+              Value.of(hasRoom(office) ? office.firings.get() : 0)));
+    }
+  }
+
+  private void reported(Office office, Columns row) {
+    boolean isNewTerm = row.number(0) != office.leader.term() || office.leader.isLost();
+    if (!office.leader.accept(row.number(0), row.number(1))) {
+      return;
+    }
+    long now = clock.getAsLong();
+    ShardStatus status = ShardStatus.of(row);
+    boolean isNew = isNewTerm || !office.status.isCourier();
+    office.status = status;
+    if (isNewTerm) {
+      office.routes.forEach(route -> route.cursor = 0);
+    }
+    if (!status.isCourier()) {
+      return;
+    }
+    // Any message of the protocol may have been lost.
+    if (isNew || (status.messageAgeMillis() >= PERIOD_MILLIS && now >= office.renewMillis)) {
+      office.renewMillis = now + PERIOD_MILLIS;
+      office.hasNewCursors = true;
+      office.routes.stream().filter(route -> !route.isBusy).forEach(this::collect);
+    }
+    if (!status.isFiring()) {
+      office.roundMillis = -1;
+    } else if (office.roundMillis < 0) {
+      office.roundMillis = now;
+      office.usedReserveBytes += (long) ENTRY_BYTES * office.firings.get();
+    }
+    if (status.nextDue() > status.now()) {
+      office.attendMillis =
+          Math.min(
+              office.attendMillis, now + Math.min(status.nextDue() - status.now(), PERIOD_MILLIS));
+    }
+  }
+
+  private void endRound(Office office) {
+    if (office.roundMillis >= 0) {
+      boolean isBehind = office.status.timerDelayMillis() > PERIOD_MILLIS;
+      office.firings.took(
+          clock.getAsLong() - office.roundMillis, isBehind ? office.firings.get() : 1);
+      office.roundMillis = -1;
+    }
+  }
+
+  private boolean hasRoom(Office office) {
+    if (!isOverQuota.test(office.shard)) {
+      office.usedReserveBytes = 0;
+    }
+    return office.usedReserveBytes < RESERVE_BYTES / Math.min(offices.size(), 16);
+  }
+
+  private boolean canSendTo(Office target) {
+    return !isResting
+        && inFlightBytes < IN_FLIGHT_BYTES_MAX
+        && hasRoom(target)
+        && !target.status.isStopped()
+        && !target.leader.isLost();
+  }
+
+  private void collect(Route route) {
+    route.resumeMillis = Long.MAX_VALUE;
+    if (route.isBusy || !route.source.status.isCourier()) {
+      return;
+    }
+    if (canSendTo(route.target)) {
+      send(
+          route.source,
+          RouterProtocol.COLLECT,
+          Value.of(route.target.shard),
+          Value.of(route.cursor),
+          Value.of(route.size.get()));
+    } else {
+      pause(route);
+    }
+  }
+
+  private void pause(Route route) {
+    route.resumeMillis = clock.getAsLong() + PAUSE_MILLIS;
+  }
+
+  /** The mail follows some message that was executed, so it leaves out none that was not. */
+  private void deliver(Route route, List<Columns> mail) {
+    List<Columns> letters =
+        mail.stream().filter(letter -> letter.number(0) > route.cursor).toList();
+    if (route.isBusy || letters.isEmpty() || !canSendTo(route.target)) {
+      collect(route);
+      return;
+    }
+    long bytes = letters.stream().mapToLong(letter -> ENTRY_BYTES + letter.bytes(3).length).sum();
+    route.isBusy = true;
+    inFlightBytes += bytes;
+    parcels.put(
+        ++lastId,
+        new Parcel(route, letters.getLast().number(0), letters.size(), bytes, clock.getAsLong()));
+    send(
+        route.target,
+        RouterProtocol.DELIVER,
+        Value.of(lastId),
+        new Value.SetValue(
+            letters.stream()
+                .<Value>map(letter -> new Value.TupleValue(letter.values().subList(0, 4)))
+                .toList()));
+  }
+
+  private void receipt(long id, boolean isExecuted) {
+    Parcel parcel = parcels.remove(id);
+    if (parcel == null) {
+      return;
+    }
+    Route route = parcel.route();
+    route.isBusy = false;
+    inFlightBytes -= parcel.bytes();
+    route.size.took(
+        isExecuted ? clock.getAsLong() - parcel.sentMillis() : Long.MAX_VALUE, parcel.letters());
+    if (isExecuted) {
+      delivered += parcel.letters();
+      route.cursor = parcel.last();
+      route.source.hasNewCursors = true;
+      route.target.usedReserveBytes += parcel.bytes();
+      collect(route);
+    } else {
+      pause(route);
+    }
+  }
+
+  private void acknowledge(Office office) {
+    List<Value> cursors =
+        office.routes.stream()
+            .filter(route -> route.cursor > 0)
+            .<Value>map(route ->
+                new Value.TupleValue(List.of(Value.of(route.target.shard), Value.of(route.cursor))))
+            .toList();
+    office.hasNewCursors = isResting;
+    if (!isResting && !cursors.isEmpty()) {
+      send(office, RouterProtocol.ACKNOWLEDGE, new Value.SetValue(cursors));
+    }
+  }
+
+  private void send(Office office, String channel, Value... columns) {
+    links.send(office.shard, office.leader.server(), channel, List.of(columns));
+  }
+}

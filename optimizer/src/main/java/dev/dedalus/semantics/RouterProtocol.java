@@ -1,0 +1,79 @@
+package dev.dedalus.semantics;
+
+import dev.dedalus.value.Row;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The relations through which routers serve the waiters, messages and timers of a service. No
+ * client can send or receive them. {@code lib/raft/waiting.ded} and {@code courier.ded} declare the
+ * channels, and describe the columns.
+ */
+public final class RouterProtocol {
+  public static final String SUBSCRIBE = "raft::subscribe";
+  public static final String BULLETIN = "raft::bulletin";
+  public static final String NOT_YET = "raft::not_yet";
+
+  public static final String ATTEND = "raft::attend";
+  public static final String STATUS = "raft::status";
+  public static final String NUDGE = "raft::nudge";
+  public static final String COLLECT = "raft::collect_mail";
+  public static final String MAIL = "raft::mail";
+  public static final String DELIVER = "raft::deliver";
+  public static final String RECEIPT = "raft::receipt";
+  public static final String ACKNOWLEDGE = "raft::acknowledge";
+  public static final String REVIEW = "raft::review";
+
+  /**
+   * The facts (request, topic, fields) of the requests that can wait. Each byte is the position of
+   * a field.
+   */
+  public static final String TOPIC = "raft::topic";
+
+  /** The facts (request) of the requests that can send a message. */
+  public static final String SENDER = "raft::sender";
+
+  /** The facts (tag, name, is a timer) of the channels and the tables of timers. */
+  public static final String HANDLER = "raft::handler";
+
+  /**
+   * The prefix of the table with the unacknowledged messages and the dead letters of such a
+   * handler.
+   */
+  public static final String LETTERS = "raft::letters::";
+
+  /** The prefix of the relation with the fields of the message or the timer that a tick applies. */
+  public static final String TRIGGER = "raft::trigger::";
+
+  /** The highest {@code low} of an attempt that may wait. */
+  public static final long PATIENT_LOW = -16;
+
+  private static final Set<String> REPLIES =
+      Set.of(BULLETIN, NOT_YET, STATUS, NUDGE, MAIL, RECEIPT);
+
+  private RouterProtocol() {}
+
+  /** Whether a reply is meant for the router itself. */
+  public static boolean isReply(String relation) {
+    return REPLIES.contains(relation);
+  }
+
+  /** The same for a program that may be no service, and may then use these names. */
+  public static boolean isReply(CheckedProgram program, String relation) {
+    return isReply(relation)
+        && StoredAnswers.excludeReads(program, program.components().getFirst().name());
+  }
+
+  /** Whether a request with this {@code low} may wait. */
+  public static boolean isPatient(long low) {
+    return low <= PATIENT_LOW && low > StoredAnswers.RETRY_ONLY;
+  }
+
+  /** Returns the rows of {@link #TOPIC}, {@link #SENDER} or {@link #HANDLER}. */
+  public static List<Row> facts(CheckedProgram program, String relation) {
+    return program.components().stream()
+        .filter(one -> StoredAnswers.excludeReads(program, one.name()))
+        .flatMap(one -> one.facts().getOrDefault(relation, List.of()).stream())
+        .toList();
+  }
+}

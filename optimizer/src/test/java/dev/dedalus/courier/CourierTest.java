@@ -1,0 +1,118 @@
+package dev.dedalus.courier;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class CourierTest {
+  private static final int SHARDS = 16;
+  private static final int MEBIBYTE = 1 << 20;
+
+  private final List<Fact> sent = new ArrayList<>();
+  private long now;
+  private boolean isOverQuota;
+  private final Courier courier =
+      new Courier(
+          SHARDS,
+          (_, _, channel, columns) -> sent.add(new Fact(channel, Row.of(columns))),
+          _ -> true,
+          _ -> isOverQuota,
+          () -> now);
+
+  @BeforeEach
+  void becomeTheCourierOfTheFirstShard() {
+    Value no = Value.of(false);
+    Value never = Value.of(Long.MAX_VALUE);
+    courier.received(
+        0,
+        RouterProtocol.STATUS,
+        Row.of(
+            Value.of(1),
+            Value.of(0),
+            Value.of(true),
+            Value.of(1),
+            tuple(Value.of(0), never, no),
+            tuple(Value.of(0), no),
+            tuple(never, no)));
+    assertEquals(SHARDS, take(RouterProtocol.COLLECT).size());
+  }
+
+  private static Value tuple(Value... elements) {
+    return new Value.TupleValue(List.of(elements));
+  }
+
+  private List<Row> take(String channel) {
+    List<Row> rows =
+        sent.stream().filter(one -> one.relation().equals(channel)).map(Fact::row).toList();
+    sent.clear();
+    return rows;
+  }
+
+  private void mail(int target, long number) {
+    Value letter =
+        tuple(
+            Value.of(number), Value.of(0), Value.of(0), Value.BytesValue.wrap(new byte[MEBIBYTE]));
+    courier.received(
+        0, RouterProtocol.MAIL, Row.of(Value.of(target), new Value.SetValue(List.of(letter))));
+  }
+
+  private void execute() {
+    courier.received(
+        1,
+        RouterProtocol.RECEIPT,
+        Row.of(take(RouterProtocol.DELIVER).getFirst().get(0), Value.of(true)));
+  }
+
+  private void pass(long millis) {
+    now += millis;
+    courier.advance();
+  }
+
+  @Test
+  void theBytesInFlightAreLimited() {
+    IntStream.range(0, SHARDS).forEach(target -> mail(target, 1));
+    assertEquals(Courier.IN_FLIGHT_BYTES_MAX / MEBIBYTE, take(RouterProtocol.DELIVER).size());
+  }
+
+  @Test
+  void anUnansweredParcelIsCollectedAgainAndNotAcknowledged() {
+    mail(1, 7);
+    pass(Courier.RECEIPT_MILLIS_MAX);
+    assertEquals(List.of(), take(RouterProtocol.ACKNOWLEDGE));
+    pass(Courier.PAUSE_MILLIS);
+    assertEquals("[(1, 0, 16)]", take(RouterProtocol.COLLECT).toString());
+  }
+
+  @Test
+  void aFullShardGetsOnlyItsReserve() {
+    isOverQuota = true;
+    mail(1, 7);
+    execute();
+    mail(1, 8);
+    assertEquals(List.of(), sent);
+    isOverQuota = false;
+    pass(Courier.PAUSE_MILLIS);
+    assertEquals("[(1, 7, 32)]", take(RouterProtocol.COLLECT).toString());
+  }
+
+  @Test
+  void aRestingCourierSendsNothingAndAcknowledgesAfterwards() {
+    mail(1, 7);
+    courier.rest(true);
+    execute();
+    mail(2, 8);
+    pass(Courier.PERIOD_MILLIS);
+    assertEquals(List.of(), sent);
+    courier.rest(false);
+    pass(1);
+    assertEquals("[({(1, 7)})]", take(RouterProtocol.ACKNOWLEDGE).toString());
+  }
+}
