@@ -19,7 +19,7 @@ enum ProductModule {
       "semantics.notation semantics.replicated semantics.work",
       "semantics.compat",
       "certificate.sharding semantics.check placement convert evaluate.ir",
-      "evaluate analysis certificate",
+      "evaluate analysis certificate courier",
       "evaluate.sim rewrite",
       "trace",
       "testing.service",

@@ -7,6 +7,7 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.semantics.RowRules;
 import dev.dedalus.semantics.StrictMatcher;
 import dev.dedalus.semantics.TableMigration;
@@ -33,6 +34,7 @@ final class ServiceRows {
   /** The limit of a key's text in an error. */
   private static final int KEY_BYTES_MAX = 200;
 
+  private static final int LETTER_COLUMNS = 5;
   private static final int ADDED = RowRules.ADDED_COLUMNS.size();
 
   private final CheckedProgram program;
@@ -98,8 +100,19 @@ final class ServiceRows {
     if (CanonicalBytes.ofKey(values).length > ReplicatedService.ROW_BYTES_MAX) {
       throw refusal.apply("the new row exceeds 2 MiB");
     }
+    if (isPendingMessage(rule, values)
+        && CanonicalBytes.ofKey(values.subList(0, values.size() - LETTER_COLUMNS)).length
+            > ReplicatedService.REQUEST_BYTES_MAX) {
+      throw refusal.apply("the new message exceeds 1 MiB");
+    }
     values.addAll(row.values().subList(row.arity() - ADDED, row.arity()));
     return Row.of(values);
+  }
+
+  /** The third of a letter's own columns is its target, which is negative in a dead letter. */
+  private static boolean isPendingMessage(Rule rule, List<Value> row) {
+    return rule.head().relation().startsWith(RouterProtocol.LETTERS)
+        && row.get(row.size() - LETTER_COLUMNS + 2).compareTo(Value.of(0)) >= 0;
   }
 
   boolean hasChecks(Relation table) {

@@ -1,5 +1,6 @@
 package dev.dedalus.courier;
 
+import dev.dedalus.function.SlotFunction;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Row;
@@ -72,6 +73,9 @@ public final class Courier {
 
     /** All messages up to this number have been executed. */
     long cursor;
+
+    /** The incarnation of the source to which the cursor belongs. */
+    long founded;
 
     boolean isBusy;
     long resumeMillis = Long.MAX_VALUE;
@@ -243,7 +247,8 @@ public final class Courier {
           RouterProtocol.COLLECT,
           Value.of(route.target.shard),
           Value.of(route.cursor),
-          Value.of(route.size.get()));
+          Value.of(route.size.get()),
+          Value.of(route.founded));
     } else {
       pause(route);
     }
@@ -255,6 +260,11 @@ public final class Courier {
 
   /** The mail follows some message that was executed, so it leaves out none that was not. */
   private void deliver(Route route, List<Columns> mail) {
+    long founded = mail.getFirst().number(1) / SlotFunction.SLOTS;
+    if (!route.isBusy && founded != route.founded) {
+      route.founded = founded;
+      route.cursor = 0;
+    }
     List<Columns> letters =
         mail.stream().filter(letter -> letter.number(0) > route.cursor).toList();
     if (route.isBusy || letters.isEmpty() || !canSendTo(route.target)) {
@@ -303,7 +313,11 @@ public final class Courier {
         office.routes.stream()
             .filter(route -> route.cursor > 0)
             .<Value>map(route ->
-                new Value.TupleValue(List.of(Value.of(route.target.shard), Value.of(route.cursor))))
+                new Value.TupleValue(
+                    List.of(
+                        Value.of(route.target.shard),
+                        Value.of(route.cursor),
+                        Value.of(route.founded))))
             .toList();
     office.hasNewCursors = isResting;
     if (!isResting && !cursors.isEmpty()) {

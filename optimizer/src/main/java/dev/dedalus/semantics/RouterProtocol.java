@@ -30,7 +30,7 @@ public final class RouterProtocol {
    */
   public static final String TOPIC = "raft::topic";
 
-  /** The facts (request) of the requests that can send a message. */
+  /** The facts (request, tag) of the requests that can send a message. */
   public static final String SENDER = "raft::sender";
 
   /** The facts (tag, name, is a timer) of the channels and the tables of timers. */

@@ -23,6 +23,9 @@ final class FaultInjector {
   private final List<Active> active = new ArrayList<>();
   private long nextMillis;
 
+  /** The events until a split; negative if none is planned. */
+  private int splitCountdown = -1;
+
   private record Active(Action recovery, long endMillis) {}
 
   /** Creates an injector that also ends the faults that are already in effect. */
@@ -75,6 +78,14 @@ final class FaultInjector {
 
   /** Begins and ends the faults whose time has come. */
   void onTime() {
+    run.cluster
+        .takeCourierTarget()
+        .filter(_ -> !mix.faults().isEmpty())
+        .map(run.setup.nodes::indexOf)
+        .ifPresent(this::interruptCourier);
+    if (splitCountdown >= 0 && splitCountdown-- == 0) {
+      run.apply(new Action.Split());
+    }
     for (int i = active.size() - 1; i >= 0; i--) {
       if (active.get(i).endMillis() <= now()) {
         end(active.remove(i));
@@ -151,6 +162,16 @@ final class FaultInjector {
       setBudgets();
       long endMillis = now() + run.setup.timeScaleMillis * random.nextLong(4, 24);
       active.add(new Active(new Action.NodeEvent(NodeChange.START, node), endMillis));
+    }
+  }
+
+  /** Aims at the few events in which the entries of a courier are in flight. */
+  private void interruptCourier(int node) {
+    int choice = random.nextInt(12);
+    if (choice < 3 && splitCountdown < 0) {
+      splitCountdown = random.nextInt(8);
+    } else if (choice == 3 && active.isEmpty()) {
+      fail(NodeChange.CRASH, node, NodeChange.START);
     }
   }
 

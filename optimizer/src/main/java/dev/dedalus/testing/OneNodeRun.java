@@ -164,7 +164,8 @@ final class OneNodeRun {
         "quiet",
         "the service is not quiet after " + BACKGROUND_MAX + " messages and timers",
         List.of(
-            "Look for a cycle of messages, or for a timer that is due again at once. A periodic timer needs a shorter `wait`."));
+            "Look for a cycle of messages, or for a timer that is due again at once."
+                + " A periodic timer needs a shorter `wait`."));
   }
 
   /** Executes a random message or one of the earliest timers, and returns whether there was any. */

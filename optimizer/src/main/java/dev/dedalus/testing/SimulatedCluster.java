@@ -13,6 +13,7 @@ import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.GeneratedNames;
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /** The processes of all shards in one run, and the simulated clock. */
@@ -44,6 +46,7 @@ final class SimulatedCluster {
   private final Set<Abandonment.Cause> abandoned = EnumSet.noneOf(Abandonment.Cause.class);
   private long lastSignature;
   private boolean lastStepDecided;
+  private Optional<NodeValue> courierTarget = Optional.empty();
 
   /** Starts all nodes. Their first steps have run afterwards. */
   SimulatedCluster(
@@ -147,6 +150,13 @@ final class SimulatedCluster {
     return lastStepDecided;
   }
 
+  /** Returns the node that has received a parcel or an acknowledgement since the last call. */
+  Optional<NodeValue> takeCourierTarget() {
+    Optional<NodeValue> taken = courierTarget;
+    courierTarget = Optional.empty();
+    return taken;
+  }
+
   /** Returns a hash of the retained rows of all processes. */
   long rowsHash() {
     long hash = 0;
@@ -188,6 +198,13 @@ final class SimulatedCluster {
       boolean changed = process.stepped(first, result, nowMillis);
       touched.add(process.node);
       coverage.steps++;
+      if (setup.needsRouter
+          && arrivals.stream()
+              .map(Fact::relation)
+              .anyMatch(name ->
+                  name.equals(RouterProtocol.DELIVER) || name.equals(RouterProtocol.ACKNOWLEDGE))) {
+        courierTarget = Optional.of(process.node);
+      }
       lastStepDecided =
           !result.counts().abandoned().isEmpty()
               || result.sends().stream()

@@ -18,6 +18,7 @@ class CourierTest {
 
   private final List<Fact> sent = new ArrayList<>();
   private long now;
+  private long source;
   private boolean isOverQuota;
   private final Courier courier =
       new Courier(
@@ -59,7 +60,10 @@ class CourierTest {
   private void mail(int target, long number) {
     Value letter =
         tuple(
-            Value.of(number), Value.of(0), Value.of(0), Value.BytesValue.wrap(new byte[MEBIBYTE]));
+            Value.of(number),
+            Value.of(source),
+            Value.of(0),
+            Value.BytesValue.wrap(new byte[MEBIBYTE]));
     courier.received(
         0, RouterProtocol.MAIL, Row.of(Value.of(target), new Value.SetValue(List.of(letter))));
   }
@@ -88,7 +92,7 @@ class CourierTest {
     pass(Courier.RECEIPT_MILLIS_MAX);
     assertEquals(List.of(), take(RouterProtocol.ACKNOWLEDGE));
     pass(Courier.PAUSE_MILLIS);
-    assertEquals("[(1, 0, 16)]", take(RouterProtocol.COLLECT).toString());
+    assertEquals("[(1, 0, 16, 0)]", take(RouterProtocol.COLLECT).toString());
   }
 
   @Test
@@ -100,7 +104,7 @@ class CourierTest {
     assertEquals(List.of(), sent);
     isOverQuota = false;
     pass(Courier.PAUSE_MILLIS);
-    assertEquals("[(1, 7, 32)]", take(RouterProtocol.COLLECT).toString());
+    assertEquals("[(1, 7, 32, 0)]", take(RouterProtocol.COLLECT).toString());
   }
 
   @Test
@@ -113,6 +117,17 @@ class CourierTest {
     assertEquals(List.of(), sent);
     courier.rest(false);
     pass(1);
-    assertEquals("[({(1, 7)})]", take(RouterProtocol.ACKNOWLEDGE).toString());
+    assertEquals("[({(1, 7, 0)})]", take(RouterProtocol.ACKNOWLEDGE).toString());
+  }
+
+  @Test
+  void theCursorDoesNotCoverAShardThatHasStartedEmpty() {
+    mail(1, 7);
+    execute();
+    source = 5 * 64;
+    mail(1, 3);
+    execute();
+    pass(1);
+    assertEquals("[({(1, 3, 5)})]", take(RouterProtocol.ACKNOWLEDGE).toString());
   }
 }

@@ -15,6 +15,7 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -222,5 +223,37 @@ class HeavyRequestsTest {
     group.network().setBudget(server(leader), RequestBudget.STANDARD);
     assertEquals("done(1)", client.call(1, "fill", 100, "x", HOUR_MILLIS));
     group.assertAgreement();
+  }
+
+  /**
+   * The leader has expired rows for a command whose skip cannot commit before the snapshot is
+   * installed.
+   */
+  @Test
+  void aSnapshotThatLacksExpiredRowsMarksItsReceiver() {
+    RaftCluster group = Services.start(ROWS, 1);
+    NodeValue leader = server(group.leader());
+    List<NodeValue> followers = followers(group);
+    group.network().crash(followers.getFirst());
+    IntStream.range(0, 30).forEach(_ -> group.call("fill", 2, "x", 1_000));
+    group.rounds(2);
+    tighten(group, List.of(leader));
+    group.clocks().advance(1_000);
+    group.submitOnce(leader.ordinal(), "fill", 1_000, "y", HOUR_MILLIS);
+    while (group.retained(leader, "raft::overrun").isEmpty()) {
+      assertFalse(group.run(1, () -> {}));
+    }
+    group.network().crash(followers.getLast());
+    long position = group.number(leader, "raft::last_applied");
+    group.network().start(followers.getFirst());
+    Set<Integer> marks = new HashSet<>();
+    group.rounds(
+        8,
+        () -> {
+          if (group.number(followers.getFirst(), "raft::last_applied") == position) {
+            marks.add(group.retained(followers.getFirst(), "raft::expiring").size());
+          }
+        });
+    assertEquals(Set.of(1), marks);
   }
 }

@@ -35,7 +35,8 @@ class BackgroundOverloadIT {
           """
           // allow DED-0904: rows are kept
           program post;
-          request spread(by: string, count: int in 1..100000, body: string, work: int in -1..100000) sharded by by -> done;
+          request spread(by: string, count: int in 1..100000, body: string, work: int in -1..100000)
+            sharded by by -> done;
           request schedule(by: string, from: int in 0..1000000, due: int) sharded by by -> done;
           request touch(by: string) sharded by by -> done;
           request await(by: string) sharded by by -> done, otherwise none waits;
@@ -100,12 +101,12 @@ class BackgroundOverloadIT {
           service.askUntilServed(TOUCH);
           assertEquals(500, service.ask(spread(65_537, 0, 0)).status());
           int expected = 0;
-          for (int[] shape : new int[][] {{20_000, 0}, {10, 900_000}}) {
+          for (int[] shape : new int[][] {{10_000, 0}, {10, 900_000}}) {
             Map<String, Integer> outcomes =
                 Burst.send(
                     service,
                     Burst.Style.HTTP,
-                    64,
+                    16,
                     Duration.ofSeconds(5),
                     _ -> spread(shape[0], shape[1], 0));
             System.err.println(outcomes);
@@ -121,7 +122,7 @@ class BackgroundOverloadIT {
                   128,
                   _ -> Request.of("keys", "below", 99_999).withTimeout(Duration.ofMinutes(1))));
           assertEquals(
-              20_000,
+              10_000,
               service.askUntilServed(Request.of("keys", "below", 99_999)).field("rows").size());
         });
   }

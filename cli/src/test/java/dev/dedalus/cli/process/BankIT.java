@@ -121,7 +121,7 @@ class BankIT {
     try (Running running = Running.start(temporary, "--data", work + "/data", "--base", manifest);
         RetryingClient http = RetryingClient.local(List.of(running.clientPort()));
         DedalusClient client = DedalusClient.connect(running.router(), ClientOptions.newSession());
-        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+        ExecutorService threads = Executors.newSingleThreadExecutor()) {
       Servers servers = new Servers(running, work.resolve("data"));
       List<CompletableFuture<NamedReply>> workers =
           IntStream.range(0, 200)

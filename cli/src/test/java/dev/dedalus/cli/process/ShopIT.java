@@ -38,7 +38,8 @@ class ShopIT {
   /** Holds lapse at once in show 9, and the timer fails while that show is sold out. */
   private static final String RULES =
       """
-      holds{show: 9, order, end: 0} :+ grants(9, order, _). reject("invalid", "sold out") :~ fired holds{show}, stock{show, free: 0}.\
+      holds{show: 9, order, end: 0} :+ grants(9, order, _). \
+      reject("invalid", "sold out") :~ fired holds{show}, stock{show, free: 0}.\
        update stock{show, free: seats} :+ offer{show, seats}. done{} :~ offer{}.\
       """;
 

@@ -94,11 +94,7 @@ public final class RequestTracker {
     return sessions.getOrOpen(client);
   }
 
-  /**
-   * Unbinds a session from its connection. Its requests remain in flight.
-   *
-   * @param connection the connection that was bound
-   */
+  /** Unbinds a session from the connection that was bound. Its requests remain in flight. */
   public void disconnect(Session session, Session.Listener connection) {
     session.disconnect(connection);
     sessions.closeIfUnused(session);
@@ -312,7 +308,6 @@ public final class RequestTracker {
     counters.sessions.set(sessions.size());
   }
 
-  /** Returns the counters. */
   public RequestCounters counters() {
     return counters;
   }

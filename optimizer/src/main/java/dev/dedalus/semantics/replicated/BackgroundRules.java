@@ -78,8 +78,14 @@ final class BackgroundRules {
             one.trigger() instanceof Handler.Request
                 && one.effects().stream().anyMatch(Handler.Send.class::isInstance))
         .forEach(one ->
-            out.fact(atom(RouterProtocol.SENDER, Trees.text(one.trigger().message().name()))));
+            out.fact(
+                atom(
+                    RouterProtocol.SENDER,
+                    Trees.text(one.trigger().message().name()),
+                    one.trigger().message().tag())));
     out.derive(raft("home", HOME), raft("addressee", ANY, HOME));
+    // The library reads these relations even if this service has no rows for them.
+    out.fact(atom(RouterProtocol.SENDER, Trees.text(""), -1));
     out.declare(raft("posts"));
     out.declare(raft("next_due", 0));
     out.declare(raft("ripe", 0, 0, 0, 0, 0));

@@ -92,7 +92,8 @@ class BackgroundMeaningTest {
             """
             remind(7, 100); remind(7, 500); wait 499ms; census(); wait 1ms; census(); wait 9s; census();
             never early() :- counts{id: 3 | from: 7}.
-            eventually fired_once() :- counts{id: 4 | from: 7, notes: 1}, counts{id: 5 | from: 7, notes: 1}, !server::reminders{}.
+            eventually fired_once() :- counts{id: 4 | from: 7, notes: 1}, counts{id: 5 | from: 7, notes: 1},
+              !server::reminders{}.
             """));
   }
 
@@ -111,12 +112,12 @@ class BackgroundMeaningTest {
 
   @ParameterizedTest
   @CsvSource(
-      delimiter = '#',
+      delimiterString = "=>",
       textBlock =
           """
-          echo{name, to, n: n / to} :~ echo{name, to, n}, to == 0. # `echo("9", 0, 1)` fails because `n / to` divides
-          none{} :~ take{}. note{to: 1, from: 1, n: 1} :~ take{}.  # has an effect, although its reply waits
-          note{to, from, n} :~ note{to, from, n}, to == 9. delete notes{to} :+ note{to}. # is not quiet after 2000
+          echo{name, to, n: n / to} :~ echo{name, to, n}, to == 0. => `echo("9", 0, 1)` fails because `n / to` divides
+          none{} :~ take{}. note{to: 1, from: 1, n: 1} :~ take{}. => has an effect, although its reply waits
+          note{to, from, n} :~ note{to, from, n}, to == 9. delete notes{to} :+ note{to}. => is not quiet after 2000
           """)
   void aTestFindsAMistake(String rule, String reason) {
     String found = failure(withRule(rule), "pass(0, 9, 1); take(8);").orElseThrow();
@@ -125,22 +126,21 @@ class BackgroundMeaningTest {
 
   @ParameterizedTest
   @CsvSource(
-      delimiter = '#',
-      quoteCharacter = '~',
+      delimiterString = "=>",
       textBlock =
           """
-          notes{to, at: 0, from, n} :+ pass{from, to, n}. # declare `channel change(to: int, ..) sharded by to;`
-          delete notes{to: from} :+ note{from}.           # message `note`, with the key `to`, can delete
-          delete notes{} :+ fired reminders{}.            # `fired reminders`, with the key `key`, can delete
-          delete notes{to} :+ fired notes{to}.            # `notes` is not a table of timers
-          delete notes{at} :+ now(t), at < t.             # `fires at`
-          done{} :~ note{}.                               # no client waits for a message
-          note{to: 1, from: 1, n: "x"} :~ pass{}.         # `note`
-          note{to: 1, from: 1, n: 1} :+ pass{}.           # send it with `:~`
-          got{n: id} :~ take{id}.                         # cannot use its client or its id
-          got{n} :~ take{}, senders(0, n).                # view `senders` combines rows of different keys
-          note{to: 1, from: 1, n: 1} :~ census{}.         # cannot write, send or wait
-          table t(k: int) fires at k sharded by k;        # no rule reads `fired t`
+          notes{to, at: 0, from, n} :+ pass{from, to, n}. => declare `channel change(to: int, ..) sharded by to;`
+          delete notes{to: from} :+ note{from}. => message `note`, with the key `to`, can delete
+          delete notes{} :+ fired reminders{}. => `fired reminders`, with the key `key`, can delete
+          delete notes{to} :+ fired notes{to}. => `notes` is not a table of timers
+          delete notes{at} :+ now(t), at < t. => `fires at`
+          done{} :~ note{}. => no client waits for a message
+          note{to: 1, from: 1, n: "x"} :~ pass{}. => `note`
+          note{to: 1, from: 1, n: 1} :+ pass{}. => send it with `:~`
+          got{n: id} :~ take{id}. => cannot use its client or its id
+          got{n} :~ take{}, senders(0, n). => view `senders` combines rows of different keys
+          note{to: 1, from: 1, n: 1} :~ census{}. => cannot write, send or wait
+          table t(k: int) fires at k sharded by k; => no rule reads `fired t`
           """)
   void theCheckerRefusesARule(String rule, String error) {
     assertRefused(withRule(rule), error);
@@ -153,22 +153,22 @@ class BackgroundMeaningTest {
 
   @ParameterizedTest
   @CsvSource(
-      delimiter = '#',
+      delimiterString = "=>",
       textBlock =
           """
-          (sum v: int)   # answer{v} :~ ask{n}, score(n, v).                                    # each with `else 0`
-          (sum v: int)   # answer{v} :~ ask{n}, score(n, v else 1).                             # must be 0
-          (sum v: int)   # answer{v: v + 1} :~ ask{n}, score(n, v else 0).                      # can only copy it
-          (sum v: int)   # answer{v} :~ score(_, v else 0), ask{}.                              # must determine the group
-          (v: int)       # answer{v} :~ ask{n}, score(n, v else 0).                             # exactly the columns marked
-          (sum v: int)   # c(count(name)) :- votes{name}. answer{v} :~ ask{}, c(v else 0).      # do not add up
-          (sum v: int)   # c(max(phone)) :- votes{phone}. answer{v} :~ ask{}, c(v else 0).      # do not add up
-          (| sum v: int) # answer{| v} :~ score(_, v).                                          # must keep each column
-          (| v: int)     # answer{| v} :~ score(v, n), n > 1.                                   # can only copy it
-          (| v: int)     # answer{| v} :~ ask{n: v}, !votes{phone: v}.                          # can be in different shards
-          (| v: int)     # answer{| v} :~ ask{}, votes{name: v}, votes{phone: v}.               # can be in different shards
-          (| v: int)     # answer{| v} :~ ask{}, votes{name: v}.                                # would not reply
-          (| n: int, sum v: int) limit 3 # answer{| n, v} :~ score(n, v).                       # not together with `limit`
+          (sum v: int) => answer{v} :~ ask{n}, score(n, v). => each with `else 0`
+          (sum v: int) => answer{v} :~ ask{n}, score(n, v else 1). => must be 0
+          (sum v: int) => answer{v: v + 1} :~ ask{n}, score(n, v else 0). => can only copy it
+          (sum v: int) => answer{v} :~ score(_, v else 0), ask{}. => must determine the group
+          (v: int) => answer{v} :~ ask{n}, score(n, v else 0). => exactly the columns marked
+          (sum v: int) => c(count(name)) :- votes{name}. answer{v} :~ ask{}, c(v else 0). => do not add up
+          (sum v: int) => c(max(phone)) :- votes{phone}. answer{v} :~ ask{}, c(v else 0). => do not add up
+          (| sum v: int) => answer{| v} :~ score(_, v). => must keep each column
+          (| v: int) => answer{| v} :~ score(v, n), n > 1. => can only copy it
+          (| v: int) => answer{| v} :~ ask{n: v}, !votes{phone: v}. => can be in different shards
+          (| v: int) => answer{| v} :~ ask{}, votes{name: v}, votes{phone: v}. => can be in different shards
+          (| v: int) => answer{| v} :~ ask{}, votes{name: v}. => would not reply
+          (| n: int, sum v: int) limit 3 => answer{| n, v} :~ score(n, v). => not together with `limit`
           """)
   void theCheckerRefusesAReadThatDoesNotMerge(String reply, String rules, String error) {
     assertRefused(VOTES.formatted(reply, rules), error);
@@ -176,12 +176,12 @@ class BackgroundMeaningTest {
 
   @ParameterizedTest
   @CsvSource(
-      delimiter = '#',
+      delimiterString = "=>",
       textBlock =
           """
-          (n: int, sum v: int)   # answer{n, v} :~ ask{n}, score(n, v else 0).
-          (| n: int, sum v: int) # answer{| n, v} :~ score(n, v). answer{} :~ ask{}.
-          (| v: int) limit 2     # answer{| v} :~ ask{n}, votes{name: v}, v >= n. answer{} :~ ask{}.
+          (n: int, sum v: int) => answer{n, v} :~ ask{n}, score(n, v else 0).
+          (| n: int, sum v: int) => answer{| n, v} :~ score(n, v). answer{} :~ ask{}.
+          (| v: int) limit 2 => answer{| v} :~ ask{n}, votes{name: v}, v >= n. answer{} :~ ask{}.
           """)
   void mergedRepliesEqualThatOfOneNode(String reply, String rules)
       throws ReplyMerger.MergeException {

@@ -28,7 +28,8 @@ class BackgroundSearchTest {
   private static final String QUEUE =
       ProgramLibrary.text("queue").orElseThrow()
           + """
-          test workers { clients 3 send 6 of push("a", _, 0, 9), push("a", _, 700, 9), take("a", 500), take("a", 500), take("a", 900000); }
+          test workers { clients 3 send 6 of push("a", _, 0, 9), push("a", _, 700, 9),
+            take("a", 500), take("a", 500), take("a", 900000); }
           """;
 
   private static final String MISSING = "a message, a timer or a wake-up is missing.*";
@@ -76,6 +77,8 @@ class BackgroundSearchTest {
         FOREIGN,
         "(2, 0, 0, 1) sharded by key",
         "(2, 0, 0, 1)",
+        "raft::initial::reminders(x1),",
+        "raft::initial::reminders(x1), x1 < 0,",
         "raft::said((raft::default_rank, raft::first_tag,",
         "raft::handles(s, t) :- raft::current(s, raft::firing_kind, _, _, _, _, _), raft::addressee(t, _).\n"
             + "raft::said((raft::default_rank, raft::first_tag,"),
@@ -145,7 +148,7 @@ class BackgroundSearchTest {
     TestResult found = explore(program, 16 * RUNS);
     String reason =
         found.failure().orElseThrow(() -> new AssertionError(mutant + " survives")).reason();
-    System.err.printf("%s: %s%n", mutant, reason);
+    System.err.printf("%s, run %d: %s%n", mutant, found.runs(), reason);
     assertTrue(reason.matches(mutant.reason), reason);
     String word = found.search().orElseThrow().counterexample().orElseThrow().replay();
     assertEquals(
