@@ -8,6 +8,7 @@ import dev.dedalus.plan.Workload;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Request;
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ final class ManifestWorkload {
       }
       seen.add(name);
     }
-    problems.addAll(ManifestSecurity.check(manifest, requests));
+    problems.addAll(ManifestSecurity.check(manifest, RouterProtocol.permissions(program)));
     List<String> components = program.components().stream().map(Component::name).toList();
     for (String name : manifest.protocol().spec().components().keySet()) {
       if (!components.contains(name)) {

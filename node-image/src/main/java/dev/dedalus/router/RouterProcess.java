@@ -30,6 +30,7 @@ import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.TimerWheel;
 import dev.dedalus.router.succession.PredecessorConnection;
 import dev.dedalus.router.succession.Successors;
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.NetworkSettings;
 import dev.dedalus.transport.OversizedReply;
@@ -167,7 +168,7 @@ final class RouterProcess
     if (!settings.listensLater() || settings.clientPort() == 0) {
       clients.listenNow();
     }
-    settings.security().start(sink.permissions(catalogue));
+    settings.security().start(RouterProtocol.permissions(settings.placement().program()));
     this.health = startHealthServer(peerTls, registry);
     startClock(startNanos);
   }

@@ -3,6 +3,7 @@ package dev.dedalus.semantics;
 import dev.dedalus.value.Row;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The relations through which routers serve the waiters, messages and timers of a service. No
@@ -45,6 +46,9 @@ public final class RouterProtocol {
   /** The prefix of the relation with the fields of the message or the timer that a tick applies. */
   public static final String TRIGGER = "raft::trigger::";
 
+  /** The name by which an access rule allows the operations on dead letters. */
+  public static final String DEAD_LETTERS = "dead_letters";
+
   /** The highest {@code low} of an attempt that may wait. */
   public static final long PATIENT_LOW = -16;
 
@@ -67,6 +71,14 @@ public final class RouterProtocol {
   /** Whether a request with this {@code low} may wait. */
   public static boolean isPatient(long low) {
     return low <= PATIENT_LOW && low > StoredAnswers.RETRY_ONLY;
+  }
+
+  /** Returns the names that an access rule can allow. */
+  public static List<String> permissions(CheckedProgram program) {
+    return Stream.concat(
+            program.requests().stream().map(Request::relation),
+            Stream.of(DEAD_LETTERS).filter(_ -> !facts(program, HANDLER).isEmpty()))
+        .toList();
   }
 
   /** Returns the rows of {@link #TOPIC}, {@link #SENDER} or {@link #HANDLER}. */

@@ -29,6 +29,8 @@ final class FairScheduler {
   private static final long STABLE_MILLIS_MAX = 10_000;
   private static final long FIRST_RETRY_MILLIS = 250;
   private static final int SCRIPT_RETRIES = 3;
+  private static final int PROBES = 6;
+  private static final long PROBE_MILLIS = 100;
 
   private final Execution run;
 
@@ -215,20 +217,43 @@ final class FairScheduler {
    * ends all waits.
    */
   Optional<Violation> awaitRouter(SimulatedRouter router, long stepsMax) {
-    long time = run.cluster.clocks().correctMillis();
-    boolean isDone =
-        runUntil(
-            () -> router.outstanding(time).isEmpty(),
-            attempt -> retryClients(new BitSet(), attempt),
-            stepsMax);
+    boolean isDone = settle(router, stepsMax);
+    // Faults make a router try all its waiters, which would hide a lost wake-up.
+    for (int probe = 0;
+        probe < PROBES && isDone && router.hasWaits() && run.clients.count() > 0;
+        probe++) {
+      int client = probe % run.clients.count();
+      if (run.clients.open(client).isEmpty()) {
+        run.apply(
+            new Action.Send(
+                client,
+                Math.floorMod(Fingerprint.mix(run.seed, ~probe), run.clients.templates()),
+                probe));
+      }
+      runFor(probe < PROBES - 1 ? PROBE_MILLIS : 10 * PROBE_MILLIS);
+      isDone = settle(router, stepsMax);
+    }
     router.endWaits();
     return isDone
         ? Optional.empty()
         : Optional.of(
             Violation.afterFaults(
                 "background",
-                "a message, a timer or a wake-up is missing after the faults have stopped",
-                router.outstanding(time)));
+                "a message, a timer, a wake-up or a reply is missing after the faults have stopped",
+                router.outstanding(run.cluster.clocks().correctMillis())));
+  }
+
+  private boolean settle(SimulatedRouter router, long stepsMax) {
+    long time = run.cluster.clocks().correctMillis();
+    return runUntil(
+        () ->
+            router.outstanding(time).isEmpty()
+                && IntStream.range(0, run.clients.count())
+                    .mapToObj(run.clients::open)
+                    .flatMap(Optional::stream)
+                    .allMatch(router::isParked),
+        attempt -> retryClients(new BitSet(), attempt),
+        stepsMax);
   }
 
   /** Lets idle clients send their last request, and returns whether all clients are done. */

@@ -10,6 +10,7 @@ import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.testing.service.ServerTest;
 import dev.dedalus.value.Fact;
@@ -37,7 +38,8 @@ final class SimulatedRouter {
   static final int BACKGROUND_MAX = 150;
 
   /** The waits of the generated clients. The longest lasts until the faults have stopped. */
-  private static final List<Long> WAITS_MILLIS = List.of(0L, 0L, 20L, 300L, 2_000L, 1_000_000_000L);
+  private static final List<Long> WAITS_MILLIS =
+      List.of(0L, 20L, 20L, 300L, 2_000L, 1_000_000_000L, 1_000_000_000L);
 
   private static final int LOST_ONE_IN = 12;
   private static final int FIRST_FIELD = 3;
@@ -54,6 +56,14 @@ final class SimulatedRouter {
   private List<SimulatedNetwork> networks;
   private Optional<Courier> courier;
   private Waiters<Fact> waiters;
+
+  /**
+   * The last attempt of each client's command that had to wait. The network delivers it again
+   * later.
+   */
+  private final Map<Value, Fact> duplicates = new LinkedHashMap<>();
+
+  private int duplicatedAt;
   private long lastNumber;
   private boolean allowsWaits = true;
 
@@ -140,11 +150,13 @@ final class SimulatedRouter {
         "the router tries "
             + run.history.showRequest(request)
             + (attempt.isLast() ? " at the end of its wait" : ", which may wait"));
-    submit(
-        sent,
-        run.history
-            .receiver(request.relation(), random.nextInt(run.setup.nodes.size()))
-            .orElseThrow());
+    submit(sent, anyServer(sent));
+  }
+
+  private NodeValue anyServer(Fact request) {
+    return run.history
+        .receiver(request.relation(), random.nextInt(run.setup.nodes.size()))
+        .orElseThrow();
   }
 
   private void askAll(Fact request, NodeValue server) {
@@ -195,6 +207,15 @@ final class SimulatedRouter {
         .values()
         .removeIf(
             sent -> sent.attempt().waiters().isEmpty() && sent.attempt().finished().isEmpty());
+    if (duplicatedAt < transactions.size()) {
+      duplicatedAt = transactions.size();
+      List<Fact> late =
+          duplicates.values().stream()
+              .filter(attempt -> run.history.replyCount(attempt) > 0 && random.nextBoolean())
+              .toList();
+      late.forEach(attempt -> submit(attempt, anyServer(attempt)));
+      duplicates.values().removeIf(attempt -> late.contains(attempt) && random.nextBoolean());
+    }
     waiters.advance();
     courier.ifPresent(Courier::advance);
   }
@@ -227,6 +248,9 @@ final class SimulatedRouter {
     } else if (sent != null && sent.request().row().get(2).equals(reply.row().get(1))) {
       attempts.remove(id);
       sent.attempt().mustWait();
+      if (!topics.isRead(sent.request().relation())) {
+        duplicates.put(id.client(), sent.request());
+      }
     }
   }
 
@@ -253,6 +277,15 @@ final class SimulatedRouter {
         .map(run.history::showRequest)
         .forEach(open::add);
     return open;
+  }
+
+  /** Whether any request can wait. */
+  boolean hasWaits() {
+    return program.requests().stream().map(Request::relation).anyMatch(topics::canWait);
+  }
+
+  boolean isParked(Fact request) {
+    return waiters.isParked(request);
   }
 
   /** Ends all waits, and lets no later request wait. */

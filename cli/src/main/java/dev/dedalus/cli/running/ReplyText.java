@@ -47,7 +47,7 @@ public final class ReplyText {
         DeclaredType.collection(
             DeclaredType.Kind.SET,
             DeclaredType.record(names, names.size() == 1 ? List.of(row) : row.parts()));
-    return new FieldDetails(Map.of(Declaration.Reply.ROWS, rows), Map.of());
+    return new FieldDetails(Map.of(Declaration.Reply.ROWS, rows), Map.of(), false);
   }
 
   private static List<String> rowColumns(Reply reply, Optional<Path> plan) {

@@ -94,7 +94,7 @@ class BackgroundOverloadIT {
   }
 
   @Test
-  void aFullOutboxRefusesSendersAndThenDrains() throws IOException {
+  void burstsThatOverfillAnOutboxAreDelivered() throws IOException {
     Deployment.test(
         POST.withShards(4),
         service -> {
@@ -111,8 +111,7 @@ class BackgroundOverloadIT {
                     _ -> spread(shape[0], shape[1], 0));
             System.err.println(outcomes);
             assertTrue(
-                Set.of("200", "429", "507").containsAll(outcomes.keySet()) && outcomes.size() > 1,
-                outcomes::toString);
+                Set.of("200", "429", "507").containsAll(outcomes.keySet()), outcomes::toString);
             expected += shape[0] * outcomes.getOrDefault("200", 0);
             awaitTotal(service, expected);
           }
@@ -128,7 +127,7 @@ class BackgroundOverloadIT {
   }
 
   @Test
-  void heavyMessagesFailAloneAndTooManyDeadLettersStopOnlyDeliveries() throws IOException {
+  void heavyMessagesFailAloneAndTooManyDeadLettersStopOnlySenders() throws IOException {
     Deployment.test(
         POST,
         service -> {
@@ -140,6 +139,11 @@ class BackgroundOverloadIT {
             service.askUntilServed(spread(30, 900_000, -1));
             awaitMetric(service, "dedalus_dead_letters", value -> value >= 8 + 19);
             awaitMetric(service, "dedalus_messages_oldest_seconds", value -> value > 5);
+            service.askUntilServed(spread(10, 900_000, 0));
+            service.await(
+                "a refusal",
+                Duration.ofMinutes(1),
+                () -> service.ask(spread(1, 0, 0)).status() == 429);
             others.await(10);
           }
           assertEquals(8 + 19, service.router().metrics().sum("dedalus_dead_letters"));

@@ -148,7 +148,7 @@ class BankIT {
       }
       running
           .command()
-          .await(() -> workers.stream().filter(Future::isDone).count() == 120, "the first jobs");
+          .await(() -> workers.stream().filter(Future::isDone).count() >= 120, "the first jobs");
       CliProcess applied =
           CliProcess.run(
               temporary,

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -85,6 +86,10 @@ class ShopIT {
     // The reply at the deadline is stored, so this retry does not wait.
     assertTrue(shop.postOnce("k", "next_charge?wait=5m", "{}").body().contains("idle"));
     try (DedalusClient leaving = DedalusClient.connect(shop.router(), ClientOptions.newSession())) {
+      IntStream.range(0, 50)
+          .mapToObj(_ -> leaving.call("next_charge", Map.of(), Duration.ofMillis(100)))
+          .toList()
+          .forEach(reply -> assertEquals("idle", reply.join().name()));
       var _ = leaving.call("next_charge", Map.of(), Duration.ofMinutes(5));
       awaitMetric(shop, "dedalus_router_waiters", 1);
     }

@@ -60,6 +60,9 @@ public final class CatalogueJson {
           request, form.fields(), details.getOrDefault(form.name(), FieldDetails.NONE), catalogue);
       ArrayNode replies = request.putArray("replies");
       form.replies().forEach(replies::add);
+      if (details.getOrDefault(form.name(), FieldDetails.NONE).canWait()) {
+        request.put("waits", true);
+      }
       if (forbidden.contains(form.name())) {
         request.put("forbidden", true);
       }
@@ -172,7 +175,9 @@ public final class CatalogueJson {
                   .get(0));
         }
       }
-      details.put(message.path("name").asText(), new FieldDetails(types, defaults));
+      details.put(
+          message.path("name").asText(),
+          new FieldDetails(types, defaults, message.path("waits").asBoolean()));
     }
     details.values().removeIf(FieldDetails.NONE::equals);
     return details;

@@ -148,7 +148,7 @@ final class ClientSession {
                   + " requests in flight; the request was not sent, retry it later"));
     } else {
       Request request = new Request(++lastId, form, details, fields, future);
-      if (wait.isZero()) {
+      if (wait.isZero() || !details.canWait()) {
         unanswered.put(request.id, request);
       } else {
         request.lane = lanes.nextClearBit(0);

@@ -16,10 +16,12 @@ import java.util.stream.Stream;
  * @param types those with a record, a list or an optional value, by field. The rows of a reply are
  *     a set of records.
  * @param defaults the values of the fields that a request may omit
+ * @param canWait whether a request has a reply that is marked {@code waits}
  */
-public record FieldDetails(Map<String, DeclaredType> types, Map<String, Value> defaults) {
+public record FieldDetails(
+    Map<String, DeclaredType> types, Map<String, Value> defaults, boolean canWait) {
   /** The details of a message that has none. */
-  public static final FieldDetails NONE = new FieldDetails(Map.of(), Map.of());
+  public static final FieldDetails NONE = new FieldDetails(Map.of(), Map.of(), false);
 
   public FieldDetails {
     types = Map.copyOf(types);

@@ -175,6 +175,10 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
       throw new IllegalStateException("the link is not open");
     }
     codecs.check(number, fields);
+    if (batch != null && (Wait.is(low) || Wait.is(leastOpen))) {
+      // A wait needs a frame of its own.
+      write(ctx);
+    }
     if (batch == null) {
       staged = ctx.alloc().ioBuffer(FIRST_BYTES);
       batch = new RequestBatch(staged);

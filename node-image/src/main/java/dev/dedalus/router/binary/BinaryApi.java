@@ -172,19 +172,18 @@ public final class BinaryApi {
       waiter.ended(id, violation.get());
       return;
     }
-    if (Wait.is(low) && sink.waiting(entry).isPresent()) {
+    if (Wait.is(low)) {
       Wait wait = Wait.of(low);
+      ClientValue lane = SessionNumbers.ofLane(wait.lane(), client);
+      Submission request = new Submission(id, id, fields, timeoutMillis, waiter);
       sink.waiting(entry)
-          .orElseThrow()
-          .submit(
-              Optional.of(SessionNumbers.ofLane(wait.lane(), client)),
-              entry,
-              new Submission(id, id, fields, timeoutMillis, waiter),
-              wait.millis());
+          .ifPresentOrElse(
+              waiting -> waiting.submit(Optional.of(lane), entry, request, wait.millis()),
+              () -> sink.submit(lane, entry, request));
       return;
     }
     // Only a router may let an attempt wait.
-    boolean isReserved = Wait.is(low) || (low < 0 && entry.answerSize() != AnswerSize.NONE);
+    boolean isReserved = low < 0 && entry.answerSize() != AnswerSize.NONE;
     sink.submit(
         client, entry, new Submission(id, isReserved ? 0 : low, fields, timeoutMillis, waiter));
   }

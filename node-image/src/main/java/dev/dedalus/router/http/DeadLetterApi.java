@@ -7,6 +7,7 @@ import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.RequestException;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.DeadLetters;
+import dev.dedalus.semantics.RouterProtocol;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -41,7 +42,7 @@ record DeadLetterApi(DeadLetters letters, HttpExchange exchange) {
       return;
     }
     if (authentication.isPresent()) {
-      authentication.get().authorize(DeadLetters.PERMISSION);
+      authentication.get().authorize(RouterProtocol.DEAD_LETTERS);
     }
     if (methods == PathMethods.TELLS) {
       String after =

@@ -86,7 +86,7 @@ final class OpenApi {
     RequestForm form = request.form();
     ObjectNode operation = NODES.objectNode().put("operationId", form.name());
     operation.set("parameters", parameters());
-    if (request.canWait()) {
+    if (request.details().canWait()) {
       operation
           .withArrayProperty("parameters")
           .addObject()

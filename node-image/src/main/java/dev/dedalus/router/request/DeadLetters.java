@@ -29,9 +29,6 @@ import java.util.function.BiConsumer;
  * thread.
  */
 public final class DeadLetters {
-  /** The name by which an access rule allows these operations. */
-  public static final String PERMISSION = "dead_letters";
-
   private static final int REVIEWS_MAX = 16;
   private static final long RESEND_MILLIS = 1_000;
   private static final int ATTEMPTS_MAX = 10;

@@ -5,6 +5,7 @@ import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.ReplyForm;
 import dev.dedalus.client.RequestForm;
+import dev.dedalus.courier.Topics;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.semantics.RejectReply;
@@ -65,13 +66,16 @@ public final class ProgramCatalogue {
 
   /** Returns the details of the requests and replies that have any, by name. */
   public static Map<String, FieldDetails> details(CheckedProgram program) {
+    Topics topics = new Topics(program);
     DeclaredTypes types = new DeclaredTypes(program.source().declarations());
     Map<String, FieldDetails> details = new HashMap<>();
     for (Declaration.Request request : program.source().declarations(Declaration.Request.class)) {
       details.put(
           request.name(),
           new FieldDetails(
-              types.structured(request.columns()), program.request(request.name()).defaults()));
+              types.structured(request.columns()),
+              program.request(request.name()).defaults(),
+              topics.canWait(request.name())));
     }
     for (Declaration.Reply reply : program.source().declarations(Declaration.Reply.class)) {
       Map<String, DeclaredType> declared = types.structured(reply.writtenColumns());
@@ -81,7 +85,7 @@ public final class ProgramCatalogue {
                 ReplyRows.names(program.source(), reply.name()), types.of(reply.rows()));
         declared.put(Declaration.Reply.ROWS, DeclaredType.collection(DeclaredType.Kind.SET, row));
       }
-      details.put(reply.name(), new FieldDetails(declared, Map.of()));
+      details.put(reply.name(), new FieldDetails(declared, Map.of(), false));
     }
     details.values().removeIf(FieldDetails.NONE::equals);
     return details;

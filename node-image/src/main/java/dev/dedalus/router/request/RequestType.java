@@ -5,7 +5,6 @@ import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.RequestForm;
-import dev.dedalus.courier.Topics;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
@@ -40,13 +39,11 @@ public record RequestType(
     int instances,
     RequestRows rows,
     AnswerSize answerSize,
-    boolean isConsumer,
-    boolean canWait) {
+    boolean isConsumer) {
 
   /** Returns the request types of a placement, in catalogue order. */
   public static List<RequestType> of(Placement placement, Catalogue catalogue) {
     List<RequestType> entries = new ArrayList<>();
-    Topics topics = new Topics(placement.program());
     Map<String, FieldDetails> details = ProgramCatalogue.details(placement.program());
     for (Request request : placement.program().requests()) {
       Relation relation =
@@ -73,8 +70,7 @@ public record RequestType(
               placement.program().component(request.component()).instances(),
               new RequestRows(relation, catalogue),
               answerSize,
-              isConsumer,
-              topics.canWait(request.relation())));
+              isConsumer));
     }
     return entries;
   }

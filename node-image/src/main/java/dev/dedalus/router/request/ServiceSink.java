@@ -1,6 +1,5 @@
 package dev.dedalus.router.request;
 
-import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.courier.Columns;
@@ -173,7 +172,7 @@ public final class ServiceSink implements RequestSink {
 
   @Override
   public Optional<WaitingRequests> waiting(RequestType entry) {
-    return Optional.of(waiting).filter(_ -> entry.canWait());
+    return Optional.of(waiting).filter(_ -> entry.details().canWait());
   }
 
   /** Returns the waiting requests of all types. */
@@ -228,13 +227,5 @@ public final class ServiceSink implements RequestSink {
                   .mapToObj(courier.get()::status)
                   .anyMatch(ShardStatus::isOutboxFull);
     }
-  }
-
-  /** Returns the names that access rules can allow. */
-  public List<String> permissions(Catalogue catalogue) {
-    return Stream.concat(
-            catalogue.requestNames().stream(),
-            deadLetters.map(_ -> DeadLetters.PERMISSION).stream())
-        .toList();
   }
 }

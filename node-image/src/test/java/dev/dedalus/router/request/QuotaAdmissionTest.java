@@ -119,7 +119,6 @@ class QuotaAdmissionTest {
             put.instances(),
             put.rows(),
             put.answerSize(),
-            false,
             false),
         id,
         100_000,

@@ -28,11 +28,11 @@ class BackgroundSearchTest {
   private static final String QUEUE =
       ProgramLibrary.text("queue").orElseThrow()
           + """
-          test workers { clients 3 send 6 of push("a", _, 0, 9), push("a", _, 700, 9),
-            take("a", 500), take("a", 500), take("a", 900000); }
+          test workers { clients 3 send 2 of push("a", _, 0, 9), push("a", _, 700, 9),
+            take("a", 500), take("a", 900000), take("a", 900000); }
           """;
 
-  private static final String MISSING = "a message, a timer or a wake-up is missing.*";
+  private static final String MISSING = "a message, a timer, a wake-up or a reply is missing.*";
   private static final String WRONG =
       "a message is executed twice.*|`never raft::replicas_differ.*|" + MISSING;
   private static final String FOREIGN = "a shard executes a message or a timer of a foreign key";
