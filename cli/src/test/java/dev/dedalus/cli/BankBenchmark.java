@@ -27,7 +27,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,14 +37,14 @@ import org.junit.jupiter.api.io.TempDir;
 class BankBenchmark {
   private static final double CORES = 0.08;
   private static final int ACCOUNTS = 10_000;
-  private static final int OUTSTANDING_PER_POD = Integer.getInteger("outstanding", 150);
-  private static final Duration WARM_UP = Duration.ofSeconds(Integer.getInteger("warmup", 40));
+  private static final int OUTSTANDING_PER_POD = 150;
+  private static final Duration WARM_UP = Duration.ofSeconds(30);
   private static final int SECONDS = 20;
 
   @TempDir private Path temporary = Path.of("");
 
-  /** Rates per second. */
-  private record Rates(double payments, double credits) {}
+  /** Rates per second, and the messages in the outboxes at the end for each payment in flight. */
+  private record Rates(double payments, double credits, double backlog) {}
 
   @Test
   void sixteenPodsExecuteTwoAndAHalfTimesTheCreditsOfFour() throws Exception {
@@ -61,9 +60,8 @@ class BankBenchmark {
     var _ = measure(atomic, 4);
     System.err.printf("%.2f times the credits%n", sixteen.credits() / four.credits());
     assertTrue(sixteen.credits() >= 2.5 * four.credits());
-    assertTrue(
-        Stream.of(four, sixteen).allMatch(rates -> rates.credits() > 0.95 * rates.payments()),
-        "the outboxes grow");
+    // A message waits for the previous parcel, and is then collected, executed and acknowledged.
+    assertTrue(Math.max(four.backlog(), sixteen.backlog()) <= 4, "the outboxes grow");
   }
 
   private Rates measure(String text, int pods) throws Exception {
@@ -122,7 +120,13 @@ class BankBenchmark {
         LockSupport.parkNanos(Duration.ofSeconds(SECONDS).toNanos());
         credits = metric(bank, "dedalus_messages_delivered_total") - credits;
         double seconds = (System.nanoTime() - start) / 1e9;
-        Rates rates = new Rates(payments.sum() / seconds, credits / seconds);
+        Rates rates =
+            new Rates(
+                payments.sum() / seconds,
+                credits / seconds,
+                metric(bank, "dedalus_messages_pending")
+                    / plan.routers()
+                    / (OUTSTANDING_PER_POD * pods));
         System.err.printf(
             "%d pods, %d shards, %d routers: %s; outboxes from %.0f to %.0f%n",
             plan.predicted().pods(),

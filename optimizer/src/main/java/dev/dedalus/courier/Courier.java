@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -20,7 +21,7 @@ import java.util.stream.IntStream;
  */
 public final class Courier {
   static final long PERIOD_MILLIS = 250;
-  static final long RECEIPT_MILLIS_MAX = 2_000;
+  static final long RECEIPT_MILLIS_MAX = 5_000;
   static final long PAUSE_MILLIS = 100;
 
   /** No further parcel leaves while those in flight have this size. */
@@ -35,6 +36,14 @@ public final class Courier {
   private static final int ENTRY_BYTES = 256;
   private static final int PARCEL_LETTERS_MAX = 4_096;
   private static final int ROUND_TIMERS_MAX = 512;
+  private static final long ROUND_MILLIS = 125;
+  private static final long RENEWAL_MILLIS = 1_000;
+
+  /**
+   * Includes the wait behind requests. With less, parcels would shrink under load, and the outboxes
+   * would grow.
+   */
+  private static final long PARCEL_MILLIS = 2_000;
 
   private final ServerLinks links;
   private final IntPredicate isPreferred;
@@ -51,11 +60,11 @@ public final class Courier {
   private static final class Office {
     final int shard;
     final LeaderContact leader = new LeaderContact();
-    final BatchSize firings = new BatchSize(ROUND_TIMERS_MAX, 125);
+    final BatchSize firings = new BatchSize(ROUND_TIMERS_MAX, ROUND_MILLIS);
     final List<Route> routes = new ArrayList<>();
     volatile ShardStatus status = ShardStatus.UNKNOWN;
     long attendMillis;
-    long renewMillis;
+
     long roundMillis = -1;
     long usedReserveBytes;
     boolean hasNewCursors;
@@ -69,7 +78,7 @@ public final class Courier {
   private static final class Route {
     final Office source;
     final Office target;
-    final BatchSize size = new BatchSize(PARCEL_LETTERS_MAX, 500);
+    final BatchSize size = new BatchSize(PARCEL_LETTERS_MAX, PARCEL_MILLIS);
 
     /** All messages up to this number have been executed. */
     long cursor;
@@ -78,6 +87,7 @@ public final class Courier {
     long founded;
 
     boolean isBusy;
+    long renewMillis;
     long resumeMillis = Long.MAX_VALUE;
 
     Route(Office source, Office target) {
@@ -132,11 +142,7 @@ public final class Courier {
   /** Sends what is due. The period of the calls limits the precision of timers. */
   public void advance() {
     long now = clock.getAsLong();
-    parcels.entrySet().stream()
-        .takeWhile(one -> now - one.getValue().sentMillis() >= RECEIPT_MILLIS_MAX)
-        .map(Map.Entry::getKey)
-        .toList()
-        .forEach(id -> receipt(id, false));
+    giveUp(parcel -> now - parcel.sentMillis() >= RECEIPT_MILLIS_MAX);
     for (Office office : offices) {
       if (now >= office.attendMillis) {
         attend(office);
@@ -189,15 +195,17 @@ public final class Courier {
     office.status = status;
     if (isNewTerm) {
       office.routes.forEach(route -> route.cursor = 0);
+      giveUp(parcel -> parcel.route().target.equals(office));
     }
     if (!status.isCourier()) {
       return;
     }
     // Any message of the protocol may have been lost.
-    if (isNew || (status.messageAgeMillis() >= PERIOD_MILLIS && now >= office.renewMillis)) {
-      office.renewMillis = now + PERIOD_MILLIS;
+    if (isNew || status.messageAgeMillis() >= RENEWAL_MILLIS) {
       office.hasNewCursors = true;
-      office.routes.stream().filter(route -> !route.isBusy).forEach(this::collect);
+      office.routes.stream()
+          .filter(route -> isNew || now >= route.renewMillis)
+          .forEach(this::collect);
     }
     if (!status.isFiring()) {
       office.roundMillis = -1;
@@ -242,6 +250,7 @@ public final class Courier {
       return;
     }
     if (canSendTo(route.target)) {
+      route.renewMillis = clock.getAsLong() + RENEWAL_MILLIS;
       send(
           route.source,
           RouterProtocol.COLLECT,
@@ -285,6 +294,14 @@ public final class Courier {
             letters.stream()
                 .<Value>map(letter -> new Value.TupleValue(letter.values().subList(0, 4)))
                 .toList()));
+  }
+
+  private void giveUp(Predicate<Parcel> isLost) {
+    parcels.entrySet().stream()
+        .filter(one -> isLost.test(one.getValue()))
+        .map(Map.Entry::getKey)
+        .toList()
+        .forEach(id -> receipt(id, false));
   }
 
   private void receipt(long id, boolean isExecuted) {

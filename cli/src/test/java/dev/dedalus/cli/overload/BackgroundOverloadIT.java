@@ -75,7 +75,7 @@ class BackgroundOverloadIT {
             RequestGenerator.text(count, bytes),
             "work",
             work)
-        .withTimeout(Duration.ofMinutes(1));
+        .withTimeout(Duration.ofSeconds(20));
   }
 
   static int total(Deployment service) {
@@ -111,9 +111,15 @@ class BackgroundOverloadIT {
                     _ -> spread(shape[0], shape[1], 0));
             System.err.println(outcomes);
             assertTrue(
-                Set.of("200", "429", "507").containsAll(outcomes.keySet()), outcomes::toString);
-            expected += shape[0] * outcomes.getOrDefault("200", 0);
-            awaitTotal(service, expected);
+                Set.of("200", "429", "504", "507").containsAll(outcomes.keySet()),
+                outcomes::toString);
+            int accepted = expected + shape[0] * outcomes.getOrDefault("200", 0);
+            service.await("the messages", Duration.ofMinutes(3), () -> total(service) >= accepted);
+            awaitMetric(service, "dedalus_messages_pending", value -> value == 0);
+            expected = total(service);
+            assertTrue(
+                expected % shape[0] == 0
+                    && expected <= accepted + shape[0] * outcomes.getOrDefault("504", 0));
           }
           StoreOverloadIT.requireServedOrBusy(
               Burst.once(
