@@ -240,11 +240,11 @@ final class FairScheduler {
             Violation.afterFaults(
                 "background",
                 "a message, a timer, a wake-up or a reply is missing after the faults have stopped",
-                router.outstanding(run.cluster.clocks().correctMillis())));
+                router.outstanding(run.cluster.clocks().slowestMillis())));
   }
 
   private boolean settle(SimulatedRouter router, long stepsMax) {
-    long time = run.cluster.clocks().correctMillis();
+    long time = run.cluster.clocks().slowestMillis();
     return runUntil(
         () ->
             router.outstanding(time).isEmpty()

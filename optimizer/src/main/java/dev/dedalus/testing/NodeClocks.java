@@ -40,6 +40,14 @@ final class NodeClocks implements SimulatedClocks {
     return START_MILLIS + elapsedMillis();
   }
 
+  /**
+   * Returns the wall time of the slowest clock. A service can be that far behind while a server is
+   * down.
+   */
+  long slowestMillis() {
+    return correctMillis() + offsetMillis.values().stream().reduce(0L, Math::min);
+  }
+
   /** Lets time pass without any timer firing, as if all nodes were paused. */
   void skip(long millis) {
     skippedMillis += millis;

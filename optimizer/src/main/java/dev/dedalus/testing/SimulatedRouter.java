@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 
 /**
  * Runs a router's {@link Courier}, {@link Waiters} and {@link ReplyMerger} in a test of a service.
@@ -272,8 +273,9 @@ final class SimulatedRouter {
     List<String> open = new ArrayList<>(isResting() ? List.of() : transactions.outstanding(time));
     deadlines.keySet().stream()
         .filter(request ->
-            !transactions.mustWait(
-                ServerTest.withoutLow(request), run.cluster.clocks().correctMillis()))
+            LongStream.of(
+                    run.cluster.clocks().slowestMillis(), run.cluster.clocks().correctMillis())
+                .noneMatch(now -> transactions.mustWait(ServerTest.withoutLow(request), now)))
         .map(run.history::showRequest)
         .forEach(open::add);
     return open;

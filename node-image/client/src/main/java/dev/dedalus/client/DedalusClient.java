@@ -103,7 +103,7 @@ public final class DedalusClient implements AutoCloseable {
   }
 
   /**
-   * Sends a request, and lets the service withhold a reply that {@code waits} for up to five
+   * Sends a request, and lets the service withhold a reply that means "not yet" for up to five
    * minutes. The timeout starts after the wait. Closing the client ends the wait, but cancelling
    * the future does not.
    */

@@ -121,19 +121,26 @@ final class Alarms {
     return new Uses(variables, tests);
   }
 
-  private void guard(Rule rule) {
-    Uses uses = uses(rule);
-    List<BodyItem> open = new ArrayList<>(rule.body());
-    open.removeAll(uses.tests());
+  /** Returns the items of a rule that need nothing from the omitted ones. */
+  private List<BodyItem> without(Rule rule, List<BodyItem> omitted) {
     Set<String> bound = flow.binds(rule.body());
-    List<BodyItem> kept = new ArrayList<>();
+    List<BodyItem> kept = List.of();
     for (int before = -1; before < kept.size(); ) {
       before = kept.size();
       Set<String> known = flow.binds(kept);
-      open.removeIf(item ->
-          flow.uses(item).stream().filter(bound::contains).allMatch(known::contains)
-              && kept.add(item));
+      kept =
+          rule.body().stream()
+              .filter(item ->
+                  !omitted.contains(item)
+                      && flow.uses(item).stream().filter(bound::contains).allMatch(known::contains))
+              .toList();
     }
+    return kept;
+  }
+
+  private void guard(Rule rule) {
+    Uses uses = uses(rule);
+    List<BodyItem> kept = without(rule, uses.tests());
     Term time =
         rule.literals().stream()
             .filter(read -> read.relation().equals(ReplicatedService.NOW))
