@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -31,6 +32,7 @@ class BankE2E {
   private final TestCluster cluster;
   private final KeyValues store;
   private final SecuredProtocol protocol;
+  private OptionalInt lost = OptionalInt.empty();
 
   BankE2E(TestCluster cluster) {
     cluster.require(Capability.FAULTS);
@@ -41,16 +43,25 @@ class BankE2E {
 
   @AfterEach
   void deleteAll() {
+    lost.ifPresent(host -> {
+      cluster.faults().start(host);
+      new Machines(cluster).await(host, "True");
+    });
     Namespaces.delete(cluster, NAMESPACE);
   }
 
   @Test
   void everyBalanceMatches() throws Exception {
     new Charts(cluster).prepare(NAMESPACE);
-    apply(4);
+    apply(5);
+    Machines machines = new Machines(cluster);
+    int victim = machines.expendable();
     try (RetryingClient http =
         new RetryingClient(
-            new CurlTransport(cluster, 1, List.of("--connect-timeout", "2", "--max-time", "15")),
+            new CurlTransport(
+                cluster,
+                machines.behind("kube-system", "kube-dns"),
+                List.of("--connect-timeout", "2", "--max-time", "15")),
             List.of("http://" + protocol.serviceAddress()),
             new RetryingClient.Policy(10, 500, true, false))) {
       Payments payments = new Payments(http);
@@ -65,11 +76,10 @@ class BankE2E {
         apply(8);
         assertTrue(Integer.parseInt(protocol.status("shards").strip()) > 1);
         load.awaitAnswers(PAYMENTS_PER_STAGE);
-        cluster.faults().kill(3);
-        new Machines(cluster).await(3, "Unknown");
-        cluster.faults().start(3);
+        cluster.faults().kill(victim);
+        lost = OptionalInt.of(victim);
+        machines.await(victim, "Unknown");
         http.restartDeadlines();
-        new Machines(cluster).await(3, "True");
         load.awaitAnswers(PAYMENTS_PER_STAGE);
         System.err.printf("%s, %s%n", http.summary(), load.takeWaits());
       }
@@ -84,7 +94,7 @@ class BankE2E {
         sample.substring(sample.indexOf("program:"), sample.indexOf("goals:"))
             + "goals: {maxPods: "
             + pods
-            + "}");
+            + "}\n  access: {routers: {min: 2, max: 2}}");
     protocol.await("all pods", () -> protocol.status("pods").equals(pods + "/" + pods));
     store.awaitReady(NAME);
   }
