@@ -1,5 +1,6 @@
 package dev.dedalus.plan;
 
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.semantics.RowRules;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -129,13 +130,19 @@ final class RelationMatching {
    * lack.
    */
   private String proposal(String name, DurableDeclaration old, DurableDeclaration now) {
-    List<String> stored = old.ownColumns().stream().map(String::valueOf).toList();
+    // The compiler extends the statement for a channel or a table of timers to its letters.
+    List<String> stored =
+        old.ownColumns().stream()
+            .map(String::valueOf)
+            .filter(one -> !one.startsWith("raft_"))
+            .toList();
     return "converts %s(%s) to %s{%s};"
         .formatted(
-            local(name),
+            local(name).replace(RouterProtocol.LETTERS, ""),
             String.join(", ", stored),
-            local(successor(name)),
+            local(successor(name)).replace(RouterProtocol.LETTERS, ""),
             now.ownColumns().stream()
+                .filter(one -> !one.name().startsWith("raft_"))
                 .map(one -> one.name() + (stored.contains(one.toString()) ? "" : ": VALUE"))
                 .collect(Collectors.joining(", ")));
   }

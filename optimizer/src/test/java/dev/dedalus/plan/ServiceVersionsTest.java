@@ -174,4 +174,38 @@ class ServiceVersionsTest {
     assertEquals(DurableSchema.of(Placement.asWritten(program)), schema(text));
     assertEquals(text, ProgramText.of(check(text).program().orElseThrow()));
   }
+
+  private static DurableSchema withLetters(String columns, String key, String statements) {
+    return schema(
+        """
+        program p; request go(k: int) sharded by k -> done; reply done();
+        channel m(%s) sharded by %s;
+        service db {
+          table t(%1$s) key (k) fires at k sharded by k;
+          done{} :~ go{}. reject("invalid", "") :~ m{}. reject("invalid", "") :~ fired t{}. %3$s
+        }
+        """
+            .formatted(columns, key, statements));
+  }
+
+  @Test
+  void lettersAreConvertedLikeRowsButKeepTheirReceiver() {
+    DurableSchema before = withLetters("k: int, a: int", "k", "");
+    String refusal =
+        SchemaChange.between(before, withLetters("k: int", "k", ""))
+            .refusal(List.of())
+            .orElseThrow();
+    List<String> proposals =
+        List.of("converts m(k: int, a: int) to m{k};", "converts t(k: int, a: int) to t{k};");
+    assertTrue(proposals.stream().allMatch(refusal::contains), refusal);
+    for (DurableSchema after :
+        List.of(
+            withLetters("k: int", "k", String.join("", proposals)),
+            withLetters("k: int, a: int, b: int = 1", "k", ""))) {
+      assertEquals(Optional.empty(), SchemaChange.between(before, after).refusal(List.of()));
+    }
+    assertEquals(
+        Set.of("db.raft::letters::m"),
+        SchemaChange.between(before, withLetters("k: int, a: int", "a", "")).losses().keySet());
+  }
 }

@@ -44,7 +44,7 @@ class RouterMemoryTest {
     assertEquals(14, (pod.memoryBytes() - pod.reservedHeapBytes() - pod.outboxBytes() - jvm) / MIB);
     assertTrue(ofPod(512).connections() >= 10_000);
     assertEquals(
-        List.of(28L, 52L, 31L, 14L, 52L),
+        List.of(28L, 47L, 31L, 14L, 47L, 9L),
         new MemoryPools(ofPod(512), 1).usage().stream().map(use -> use.bytesMax() / MIB).toList());
   }
 
@@ -55,7 +55,7 @@ class RouterMemoryTest {
     for (int i = 0; i < 500; i++) {
       parsed += pools.tryParse(1 << 20, () -> 0) ? 1 : 0;
     }
-    assertEquals(53, parsed);
+    assertEquals(48, parsed);
     pools.advance(50);
     assertTrue(pools.tryParse(1 << 20, () -> 0));
     while (pools.fits(0, 1 << 20)) {

@@ -22,7 +22,7 @@ class RequestPacingTest {
 
   @Test
   void largeRequestsWaitOrAreRejectedWhileSmallOnesPass() {
-    service.submit(60, "put", 1, MB);
+    service.submit(55, "put", 1, MB);
     assertEquals(9, sent.size());
     assertEquals(7, service.ended("BUSY"));
     service.submit(1, "put", 2, 10);
@@ -31,7 +31,7 @@ class RequestPacingTest {
       assertTrue(sent.size() <= 10);
       service.done(sent.removeFirst());
     }
-    assertEquals(54, service.ended("done"));
+    assertEquals(49, service.ended("done"));
     assertMemoryIsFree();
   }
 
@@ -212,7 +212,7 @@ class RequestPacingTest {
       service.done(sent.removeFirst());
     }
     assertEquals(9, service.ended("done"));
-    service.submit(45, "put", 1, MB);
+    service.submit(40, "put", 1, MB);
     assertEquals(3, service.ended("BUSY"));
     router.tracker.cutover().resume();
     assertEquals(9, sent.size());
@@ -222,7 +222,7 @@ class RequestPacingTest {
       assertTrue(sent.getFirst().id() >= low);
       service.done(sent.removeFirst());
     }
-    assertEquals(62, service.ended("done"));
+    assertEquals(57, service.ended("done"));
     assertMemoryIsFree();
   }
 
@@ -231,7 +231,7 @@ class RequestPacingTest {
     RequestForwarder forwarder =
         new RequestForwarder(
             0, router.tracker, router.replies, new FakeRouterLinks(), RouterLimits.standard());
-    for (int id = 1; id <= 55; id++) {
+    for (int id = 1; id <= 50; id++) {
       forwarder.submit(
           1,
           ShardedTracker.CLIENT,
