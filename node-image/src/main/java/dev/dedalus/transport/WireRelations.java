@@ -10,6 +10,7 @@ import dev.dedalus.placement.ShardRange;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Relation.Kind;
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
 import io.netty.buffer.ByteBuf;
@@ -19,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,8 @@ public final class WireRelations {
   public static final int SHARDED_RELATIONS_MAX = 1 << SHARD_SHIFT;
 
   private final int relationBits;
+
+  private final Set<String> routerChannels;
   private final ShardRange received;
   private final Relation[] relations;
   private final RowCodec[] rows;
@@ -57,6 +61,7 @@ public final class WireRelations {
    */
   public WireRelations(Placement placement, ShardRange received) {
     this.received = received;
+    this.routerChannels = RouterProtocol.channels(placement.program());
     this.relationBits = placement.shards() > 1 ? SHARD_SHIFT : Short.SIZE;
     TreeMap<String, Relation> all = new TreeMap<>(placement.program().globals());
     all.putAll(placement.generated());
@@ -192,6 +197,7 @@ public final class WireRelations {
   void requireSentByRouters(int number) throws MalformedFrameException {
     Relation relation = relations[number];
     if (relation.kind() != Kind.REQUEST
+        && !routerChannels.contains(relation.name())
         && !relation.name().equals(RouterRelations.REQUEST.name())
         && !relation.name().equals(RouterRelations.ANSWER.name())) {
       throw new MalformedFrameException("routers do not send " + relation.name());

@@ -11,8 +11,10 @@ import dev.dedalus.frame.WireInput;
 import dev.dedalus.health.SingleWriterCounter;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.ShardRange;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
+import dev.dedalus.testing.Tested;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
@@ -160,5 +162,23 @@ class ShardTagsTest {
         };
     SingleWriterCounter[] received = {new SingleWriterCounter(), new SingleWriterCounter()};
     vector().read(new WireInput(), receiver, fromRouter, 0, sink, received);
+  }
+
+  @Test
+  void routersMaySendOnlyTheChannelsOfAServiceThatBeginWithTheirSession()
+      throws MalformedFrameException {
+    Placement service =
+        Placement.asWritten(Tested.program(Tested.resource("/dev/dedalus/replicated/relay.ded")));
+    WireRelations wire = new WireRelations(service);
+    for (Relation channel : service.program().globals().values()) {
+      if (channel.kind() == Relation.Kind.CHANNEL
+          && channel.columns().getFirst().name().equals("router")) {
+        wire.requireSentByRouters(wire.number(channel.name()));
+      } else if (channel.kind() == Relation.Kind.CHANNEL) {
+        assertThrows(
+            MalformedFrameException.class,
+            () -> wire.requireSentByRouters(wire.number(channel.name())));
+      }
+    }
   }
 }

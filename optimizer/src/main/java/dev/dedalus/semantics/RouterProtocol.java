@@ -64,8 +64,19 @@ public final class RouterProtocol {
 
   /** The same for a program that may be no service, and may then use these names. */
   public static boolean isReply(CheckedProgram program, String relation) {
-    return isReply(relation)
-        && StoredAnswers.excludeReads(program, program.components().getFirst().name());
+    return isReply(relation) && isService(program);
+  }
+
+  /** Returns the channels on which routers may send to the nodes of a program. */
+  public static Set<String> channels(CheckedProgram program) {
+    return isService(program)
+        ? Set.of(SUBSCRIBE, ATTEND, COLLECT, DELIVER, ACKNOWLEDGE, REVIEW)
+        : Set.of();
+  }
+
+  private static boolean isService(CheckedProgram program) {
+    return program.components().stream()
+        .anyMatch(one -> StoredAnswers.excludeReads(program, one.name()));
   }
 
   /** Whether a request with this {@code low} may wait. */
