@@ -14,7 +14,6 @@ import dev.dedalus.placement.ShardRange;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
-import dev.dedalus.testing.Tested;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
@@ -167,8 +166,18 @@ class ShardTagsTest {
   @Test
   void routersMaySendOnlyTheChannelsOfAServiceThatBeginWithTheirSession()
       throws MalformedFrameException {
+    String text =
+        """
+        program p;
+        request go() -> done, otherwise none waits;
+        reply done(); reply none();
+        service s { table t(due: int) init (0) fires at due; t{due: 1} :+ fired t{}. done{} :~ go{}, !t{}. }
+        """;
     Placement service =
-        Placement.asWritten(Tested.program(Tested.resource("/dev/dedalus/replicated/relay.ded")));
+        Placement.asWritten(
+            Checker.check(Parser.parse("p.ded", text).program().orElseThrow(), Map.of())
+                .program()
+                .orElseThrow());
     WireRelations wire = new WireRelations(service);
     for (Relation channel : service.program().globals().values()) {
       if (channel.kind() == Relation.Kind.CHANNEL

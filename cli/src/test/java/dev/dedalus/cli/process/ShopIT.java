@@ -28,8 +28,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The sample {@code shop} with its worker, on four shards: waits, timers, messages, dead letters
- * and merged reads.
+ * The sample {@code shop} with its worker, on four shards with peer TLS: waits, timers, messages,
+ * dead letters and merged reads.
  */
 @Timeout(300)
 class ShopIT {
@@ -56,7 +56,18 @@ class ShopIT {
     Files.writeString(work.resolve("shop.yaml"), manifest);
     Files.writeString(work.resolve("steps.json"), "[{\"rewrite\": \"sharding\", \"shards\": 4}]");
     try (Running shop =
-            Running.start(temporary, "--steps", work + "/steps.json", work + "/shop.yaml");
+            Running.of(
+                CliProcess.startBy(
+                    PeerTlsDirectory.create(Files.createDirectory(work.resolve("tls")), "office-0")
+                        .launcher(),
+                    temporary,
+                    "run",
+                    "--output",
+                    "json",
+                    "--steps",
+                    work + "/steps.json",
+                    work + "/shop.yaml"),
+                temporary);
         DedalusClient client =
             DedalusClient.connect(shop.router(), ClientOptions.newSession().withTimeout(WAIT))) {
       for (int show : List.of(1, 2, 9)) {
