@@ -54,6 +54,7 @@ class RandomServicesTest {
         : RandomService.text(seed)
             .replace("component service replicated", "service db")
             .replace("sum(v; a)", "count(v)")
+            .replace("count(*)) :- e", "count(y)) :- e")
             .replace("count(*)", "count(k)");
   }
 
