@@ -49,15 +49,14 @@ public final class Courier {
   private final IntPredicate isPreferred;
   private final IntPredicate isOverQuota;
   private final LongSupplier clock;
-  private final List<Office> offices;
+  private final List<ShardState> states;
   private final Map<Long, Parcel> parcels = new LinkedHashMap<>();
   private long lastId;
   private long inFlightBytes;
   private long delivered;
   private boolean isResting;
 
-  /** The state of one shard. */
-  private static final class Office {
+  private static final class ShardState {
     final int shard;
     final LeaderContact leader = new LeaderContact();
     final BatchSize firings = new BatchSize(ROUND_TIMERS_MAX, ROUND_MILLIS);
@@ -69,15 +68,15 @@ public final class Courier {
     long usedReserveBytes;
     boolean hasNewCursors;
 
-    Office(int shard) {
+    ShardState(int shard) {
       this.shard = shard;
     }
   }
 
   /** The messages from one shard to another. */
   private static final class Route {
-    final Office source;
-    final Office target;
+    final ShardState source;
+    final ShardState target;
     final BatchSize size = new BatchSize(PARCEL_LETTERS_MAX, PARCEL_MILLIS);
 
     /** All messages up to this number have been executed. */
@@ -90,7 +89,7 @@ public final class Courier {
     long renewMillis;
     long resumeMillis = Long.MAX_VALUE;
 
-    Route(Office source, Office target) {
+    Route(ShardState source, ShardState target) {
       this.source = source;
       this.target = target;
     }
@@ -114,9 +113,9 @@ public final class Courier {
     this.isPreferred = isPreferred;
     this.isOverQuota = isOverQuota;
     this.clock = clock;
-    this.offices = IntStream.range(0, shards).mapToObj(Office::new).toList();
-    offices.forEach(
-        source -> offices.forEach(target -> source.routes.add(new Route(source, target))));
+    this.states = IntStream.range(0, shards).mapToObj(ShardState::new).toList();
+    states.forEach(
+        source -> states.forEach(target -> source.routes.add(new Route(source, target))));
   }
 
   /** Whether a program has channels or timers. */
@@ -126,7 +125,7 @@ public final class Courier {
 
   /** Returns the last report of a shard. Any thread may call this. */
   public ShardStatus status(int shard) {
-    return offices.get(shard).status;
+    return states.get(shard).status;
   }
 
   /** Returns the number of messages whose execution this courier has seen. */
@@ -143,100 +142,99 @@ public final class Courier {
   public void advance() {
     long now = clock.getAsLong();
     giveUp(parcel -> now - parcel.sentMillis() >= RECEIPT_MILLIS_MAX);
-    for (Office office : offices) {
-      if (now >= office.attendMillis) {
-        attend(office);
+    for (ShardState state : states) {
+      if (now >= state.attendMillis) {
+        attend(state);
       }
-      if (office.hasNewCursors) {
-        acknowledge(office);
+      if (state.hasNewCursors) {
+        acknowledge(state);
       }
-      office.routes.stream().filter(route -> now >= route.resumeMillis).forEach(this::collect);
+      state.routes.stream().filter(route -> now >= route.resumeMillis).forEach(this::collect);
     }
   }
 
   /** Handles a reply of a shard's server. */
   public void received(int shard, String reply, Row row) {
-    Office office = offices.get(shard);
+    ShardState state = states.get(shard);
     Columns columns = new Columns(row.values());
     switch (reply) {
-      case RouterProtocol.STATUS -> reported(office, columns);
+      case RouterProtocol.STATUS -> reported(state, columns);
       case RouterProtocol.MAIL ->
-          deliver(office.routes.get((int) columns.number(0)), columns.tuples(1));
+          deliver(state.routes.get((int) columns.number(0)), columns.tuples(1));
       case RouterProtocol.RECEIPT -> receipt(columns.number(0), columns.flag(1));
       case RouterProtocol.NUDGE -> {
-        endRound(office);
-        attend(office);
+        endRound(state);
+        attend(state);
       }
       default -> {}
     }
   }
 
-  private void attend(Office office) {
-    office.attendMillis = clock.getAsLong() + PERIOD_MILLIS;
+  private void attend(ShardState state) {
+    state.attendMillis = clock.getAsLong() + PERIOD_MILLIS;
     if (!isResting) {
       links.send(
-          office.shard,
-          office.leader.ask(),
+          state.shard,
+          state.leader.ask(),
           RouterProtocol.ATTEND,
           List.of(
-              Value.of(isPreferred.test(office.shard)),
-              Value.of(hasRoom(office) ? office.firings.get() : 0)));
+              Value.of(isPreferred.test(state.shard)),
+              Value.of(hasRoom(state) ? state.firings.get() : 0)));
     }
   }
 
-  private void reported(Office office, Columns row) {
-    boolean isNewTerm = row.number(0) != office.leader.term() || office.leader.isLost();
-    if (!office.leader.accept(row.number(0), row.number(1))) {
+  private void reported(ShardState state, Columns row) {
+    boolean isNewTerm = row.number(0) != state.leader.term() || state.leader.isLost();
+    if (!state.leader.accept(row.number(0), row.number(1))) {
       return;
     }
     long now = clock.getAsLong();
     ShardStatus status = ShardStatus.of(row);
-    boolean isNew = isNewTerm || !office.status.isCourier();
-    office.status = status;
+    boolean isNew = isNewTerm || !state.status.isCourier();
+    state.status = status;
     if (isNewTerm) {
-      office.routes.forEach(route -> route.cursor = 0);
-      giveUp(parcel -> parcel.route().target.equals(office));
+      state.routes.forEach(route -> route.cursor = 0);
+      giveUp(parcel -> parcel.route().target.equals(state));
     }
     if (!status.isCourier()) {
       return;
     }
     // Any message of the protocol may have been lost.
     if (isNew || status.messageAgeMillis() >= RENEWAL_MILLIS) {
-      office.hasNewCursors = true;
-      office.routes.stream()
+      state.hasNewCursors = true;
+      state.routes.stream()
           .filter(route -> isNew || now >= route.renewMillis)
           .forEach(this::collect);
     }
     if (!status.isFiring()) {
-      office.roundMillis = -1;
-    } else if (office.roundMillis < 0) {
-      office.roundMillis = now;
-      office.usedReserveBytes += (long) ENTRY_BYTES * office.firings.get();
+      state.roundMillis = -1;
+    } else if (state.roundMillis < 0) {
+      state.roundMillis = now;
+      state.usedReserveBytes += (long) ENTRY_BYTES * state.firings.get();
     }
     if (status.nextDue() > status.now()) {
-      office.attendMillis =
+      state.attendMillis =
           Math.min(
-              office.attendMillis, now + Math.min(status.nextDue() - status.now(), PERIOD_MILLIS));
+              state.attendMillis, now + Math.min(status.nextDue() - status.now(), PERIOD_MILLIS));
     }
   }
 
-  private void endRound(Office office) {
-    if (office.roundMillis >= 0) {
-      boolean isBehind = office.status.timerDelayMillis() > PERIOD_MILLIS;
-      office.firings.took(
-          clock.getAsLong() - office.roundMillis, isBehind ? office.firings.get() : 1);
-      office.roundMillis = -1;
+  private void endRound(ShardState state) {
+    if (state.roundMillis >= 0) {
+      boolean isBehind = state.status.timerDelayMillis() > PERIOD_MILLIS;
+      state.firings.took(clock.getAsLong() - state.roundMillis, isBehind ? state.firings.get() : 1);
+      state.roundMillis = -1;
     }
   }
 
-  private boolean hasRoom(Office office) {
-    if (!isOverQuota.test(office.shard)) {
-      office.usedReserveBytes = 0;
+  private boolean hasRoom(ShardState state) {
+    if (!isOverQuota.test(state.shard)) {
+      state.usedReserveBytes = 0;
     }
-    return office.usedReserveBytes < RESERVE_BYTES / Math.min(offices.size(), 16);
+    return state.usedReserveBytes < RESERVE_BYTES / Math.min(states.size(), 16);
   }
 
-  private boolean canSendTo(Office target) {
+  private boolean canSendTo(ShardState target) {
     return !isResting
         && inFlightBytes < IN_FLIGHT_BYTES_MAX
         && hasRoom(target)
@@ -325,9 +323,9 @@ public final class Courier {
     }
   }
 
-  private void acknowledge(Office office) {
+  private void acknowledge(ShardState state) {
     List<Value> cursors =
-        office.routes.stream()
+        state.routes.stream()
             .filter(route -> route.cursor > 0)
             .<Value>map(route ->
                 new Value.TupleValue(
@@ -336,13 +334,13 @@ public final class Courier {
                         Value.of(route.cursor),
                         Value.of(route.founded))))
             .toList();
-    office.hasNewCursors = isResting;
+    state.hasNewCursors = isResting;
     if (!isResting && !cursors.isEmpty()) {
-      send(office, RouterProtocol.ACKNOWLEDGE, new Value.SetValue(cursors));
+      send(state, RouterProtocol.ACKNOWLEDGE, new Value.SetValue(cursors));
     }
   }
 
-  private void send(Office office, String channel, Value... columns) {
-    links.send(office.shard, office.leader.server(), channel, List.of(columns));
+  private void send(ShardState state, String channel, Value... columns) {
+    links.send(state.shard, state.leader.server(), channel, List.of(columns));
   }
 }

@@ -45,9 +45,4 @@ public record ShardStatus(
   public long timerDelayMillis() {
     return Math.max(0, now - nextDue);
   }
-
-  /** Whether no message waits and no timer is due. */
-  public boolean isIdle() {
-    return now > 0 && messages == 0 && nextDue > now;
-  }
 }

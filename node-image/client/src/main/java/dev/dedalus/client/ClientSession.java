@@ -374,7 +374,10 @@ final class ClientSession {
      * Returns the request with this id, if this connection carries it, and no longer carries it.
      */
     private @Nullable Request take(long id) {
-      Request request = waiters.containsKey(id) ? waiters.get(id) : unanswered.get(id);
+      Request request = unanswered.get(id);
+      if (request == null) {
+        request = waiters.get(id);
+      }
       if (request == null || !equals(request.connection)) {
         return null;
       }

@@ -176,7 +176,7 @@ public final class RequestTracker {
 
   /** Returns the index of a request's shard. */
   int shard(RequestType entry, WireInput fields) {
-    return shardKeys.of(entry, ClientValue.NOBODY, fields);
+    return shardKeys.of(entry, fields);
   }
 
   /** Takes a place in the shard's window for a new request, or rejects it and returns false. */

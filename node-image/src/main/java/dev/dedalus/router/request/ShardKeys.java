@@ -41,7 +41,7 @@ final class ShardKeys {
   }
 
   /** Returns the index of a request's shard, without consuming the fields. */
-  int of(RequestType entry, ClientValue client, WireInput fields) {
+  int of(RequestType entry, WireInput fields) {
     KeySlot key = shards == 1 ? null : keys[entry.number()];
     if (key == null) {
       return 0;
@@ -49,8 +49,8 @@ final class ShardKeys {
     int from = fields.position();
     int end = from + fields.left();
     row.clear();
-    // Neither id nor low can be the key.
-    entry.rows().write(row, client, 0, 0, fields);
+    // The session, the id and low cannot be the key.
+    entry.rows().write(row, ClientValue.NOBODY, 0, 0, fields);
     fields.between(from, end);
     return CanonicalBytes.partition(key.of(row), shards);
   }
