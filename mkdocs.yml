@@ -55,6 +55,7 @@ nav:
       - Limits and known issues: concepts/limits.md
   - Write:
       - Replicated services: write/replicated.md
+      - "Waiting, timers and messages": write/workflows.md
       - Language: write/language.md
       - Testing: write/testing.md
       - Writing for scale: write/scaling.md
