@@ -175,7 +175,7 @@ final class InFlightRequest extends PacedRequest {
 
   /** Whether a retry can share the outcome. "Not yet" holds only for the attempt that has asked. */
   boolean canAnswer(Submission retry) {
-    return !RouterProtocol.isPatient(low) || retry.low() == low;
+    return !entry.details().canWait() || !RouterProtocol.isPatient(low) || retry.low() == low;
   }
 
   boolean hasIdempotencyKey() {

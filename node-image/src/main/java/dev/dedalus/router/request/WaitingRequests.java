@@ -69,6 +69,9 @@ public final class WaitingRequests {
     final boolean isBorrowed;
     final long endMillis;
 
+    /** Whether an attempt has had no answer, and may still take effect. */
+    boolean isUncertain;
+
     Request(
         RequestType entry,
         Submission submission,
@@ -208,6 +211,8 @@ public final class WaitingRequests {
       }
     } else if (answer instanceof Answer.Refused refused && isRepeated(attempt, refused.reason())) {
       attempt.failed();
+      sent.isUncertain |=
+          refused.reason().mayHaveTakenEffect() && !topics.isRead(sent.entry.form().name());
       if (tracker.nowMillis() >= sent.endMillis || sink.isStopping()) {
         end(sent, UNANSWERED);
       }
@@ -218,7 +223,11 @@ public final class WaitingRequests {
         end(request, new Answer.Replied(replied.reply(), new WireInput(row, 0, row.length)));
       }
     } else {
-      attempt.finished().forEach(request -> end(request, answer));
+      boolean deniesEffect = answer instanceof Answer.Refused refused && refused.isTemporary();
+      attempt
+          .finished()
+          .forEach(
+              request -> end(request, deniesEffect && request.isUncertain ? UNANSWERED : answer));
     }
   }
 
@@ -270,10 +279,11 @@ public final class WaitingRequests {
   }
 
   /**
-   * A binary client continues its wait at another router. An HTTP client gets the reply that waits.
+   * A binary client continues its wait at another router, unless an attempt is uncertain. Any other
+   * gets the reply that waits.
    */
   private void dismiss(Request request) {
-    if (request.submission.waiter() instanceof Retirable) {
+    if (request.submission.waiter() instanceof Retirable && !request.isUncertain) {
       end(request, RequestTracker.STOPPING);
     } else {
       waiters.expire(request);
