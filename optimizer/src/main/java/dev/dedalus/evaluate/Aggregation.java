@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The rows of an aggregating rule: of changed groups, the head's rows are computed anew. */
 final class Aggregation {
+  /** A group of this size that changes again gets a {@link RunningFold} for each column. */
+  static final int LARGE_ROWS = 256;
+
+  private final Map<Row, List<RunningFold>> large = new HashMap<>();
   private final AggregateRule rule;
   private final int index;
   private final Map<Row, Row> heads = new HashMap<>();
@@ -30,12 +34,16 @@ final class Aggregation {
   }
 
   /** A row of the body comes or goes. */
-  void mark(Row row) {
+  void mark(Row row, int sign) {
     Value[] group = new Value[rule.groupSize()];
     for (int i = 0; i < group.length; i++) {
       group[i] = row.get(i);
     }
-    changed.add(Row.wrap(group));
+    Row key = Row.wrap(group);
+    changed.add(key);
+    if (!large.isEmpty()) {
+      large.getOrDefault(key, List.of()).forEach(column -> column.change(row, sign));
+    }
   }
 
   /** Derives the heads of the groups that changed. */
@@ -47,7 +55,10 @@ final class Aggregation {
     changed = new LinkedHashSet<>();
     for (Row group : groups) {
       Bucket bucket = body.bucket(index, group.arity() == 1 ? group.get(0) : group);
-      Row now = bucket == null ? null : head(bucket);
+      if (bucket == null) {
+        large.remove(group);
+      }
+      Row now = bucket == null ? null : head(group, bucket);
       Row before = now == null ? heads.remove(group) : heads.put(group, now);
       if (!Objects.equals(now, before)) {
         replace(before, now, head, derivations);
@@ -66,7 +77,23 @@ final class Aggregation {
     }
   }
 
-  private Row head(Bucket bucket) {
+  private List<RunningFold> running(Bucket bucket) {
+    List<RunningFold> columns = rule.columns().stream().map(RunningFold::new).toList();
+    for (RunningFold column : columns) {
+      for (int i = 0; i < bucket.size; i++) {
+        column.change(bucket.cells[i].row, 1);
+      }
+    }
+    return columns;
+  }
+
+  private Row head(Row group, Bucket bucket) {
+    if (bucket.size >= LARGE_ROWS && heads.containsKey(group)) {
+      return Row.of(
+          large.computeIfAbsent(group, _ -> running(bucket)).stream()
+              .map(RunningFold::value)
+              .toList());
+    }
     List<Row> rows = new ArrayList<>(bucket.size);
     for (int i = 0; i < bucket.size; i++) {
       rows.add(bucket.cells[i].row);

@@ -16,6 +16,11 @@ final class BufferedTicks implements TickListener {
   }
 
   @Override
+  public void derived(String rule, long difference) {
+    events.add(listener -> listener.derived(rule, difference));
+  }
+
+  @Override
   public void tickEnded() {
     events.add(TickListener::tickEnded);
   }

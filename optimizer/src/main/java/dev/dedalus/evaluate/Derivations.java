@@ -84,6 +84,15 @@ final class Derivations {
     touched.clear();
   }
 
+  /** Reports the derivations of this tick. */
+  void report(List<String> ids, TickListener listener) {
+    for (int rule = touched.nextSetBit(0); rule >= 0; rule = touched.nextSetBit(rule + 1)) {
+      if (net[rule] != 0) {
+        listener.derived(ids.get(rule), net[rule]);
+      }
+    }
+  }
+
   /** Returns {@link StepCounts#fired}. */
   List<String> fired(List<String> ids) {
     return fired.stream().mapToObj(ids::get).toList();

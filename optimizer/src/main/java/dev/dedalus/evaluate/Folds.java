@@ -39,11 +39,11 @@ final class Folds {
   }
 
   /** A row of a store comes or goes. */
-  void mark(int store, Row row) {
+  void mark(int store, Row row, int sign) {
     Aggregation aggregation = aggregations[store];
     Numbering numbering = numberings[store];
     if (aggregation != null) {
-      aggregation.mark(row);
+      aggregation.mark(row, sign);
       pendingStages.add(stages[store]);
     } else if (numbering != null) {
       numbering.mark();

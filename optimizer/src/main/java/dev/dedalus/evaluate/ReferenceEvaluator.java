@@ -334,6 +334,7 @@ final class ReferenceEvaluator {
     }
     add(signalled, -1);
     signals.endTick(work);
+    derivations.report(rules.ruleIds(), listener);
     derivations.endTick();
     work.endTick();
     meter.endTick();
@@ -398,7 +399,7 @@ final class ReferenceEvaluator {
           outbox.change(store.shape.relation(), cell, sign);
         }
       }
-      case RELATION, PROJECTION, GROUPS, INNER, DELETE -> folds.mark(number, cell.row);
+      case RELATION, PROJECTION, GROUPS, INNER, DELETE -> folds.mark(number, cell.row, sign);
     }
   }
 }

@@ -21,6 +21,9 @@ public interface TickListener {
    */
   default void changed(Catalog.Role role, String relation, Row row, int sign) {}
 
+  /** A rule has gained derivations in the current tick, or lost some. */
+  default void derived(String rule, long difference) {}
+
   /** All changes of the current tick have been reported. */
   default void tickEnded() {}
 }
