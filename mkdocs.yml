@@ -12,7 +12,7 @@ theme:
 extra_css: [site/extra.css]
 
 plugins: [search]
-hooks: [docs/site/github_compatibility.py]
+hooks: [docs/site/github_compatibility.py, docs/site/highlighting.py]
 
 markdown_extensions:
   - pymdownx.highlight
@@ -56,6 +56,7 @@ nav:
   - Write:
       - Replicated services: write/replicated.md
       - "Waiting, timers and messages": write/workflows.md
+      - Development server and editors: write/development.md
       - Language: write/language.md
       - Testing: write/testing.md
       - Writing for scale: write/scaling.md
@@ -83,6 +84,7 @@ nav:
       - Scaling: operate/scaling.md
       - Live migration: operate/migration.md
       - Backups: operate/backups.md
+      - Query, export and import: operate/data.md
       - Failures and maintenance: operate/failures.md
       - Replica consistency: operate/replicas.md
       - Security: operate/security.md

@@ -89,7 +89,7 @@ final class ApplyCommand implements Callable<Integer> {
     }
     String name = prepared.get().inputs().name();
     Plan next = prepared.get().plan();
-    RunningProtocol.Reach reach = running.require(name, terminal).reach();
+    RunningProtocol.Reach reach = running.requireNodes(name, terminal).reach();
     if (!reach.moves() || reach.plan().isEmpty()) {
       throw CommandException.input(
           name + " cannot migrate, because it has no data directory; run it with --data FOLDER");

@@ -52,7 +52,7 @@ final class BackupCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
-    RunningProtocol.Reach reach = running.require(name, terminal).reach();
+    RunningProtocol.Reach reach = running.requireNodes(name, terminal).reach();
     if (reach.plan().isEmpty()) {
       throw CommandException.input(
           name + " runs an earlier version, which does not support backups");

@@ -1,11 +1,14 @@
 package dev.dedalus.cli;
 
+import dev.dedalus.cli.bulk.BulkOptions;
+import dev.dedalus.cli.bulk.Destination;
 import dev.dedalus.cli.running.ReplyText;
 import dev.dedalus.cli.running.RequestArguments;
 import dev.dedalus.cli.running.RunningProtocol;
 import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
+import dev.dedalus.cli.terminal.StopSignal;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.client.ClientOptions;
 import dev.dedalus.client.DedalusClient;
@@ -17,12 +20,16 @@ import dev.dedalus.process.ExitStatus;
 import dev.dedalus.value.Value;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -31,33 +38,38 @@ import picocli.CommandLine.Parameters;
 /** {@code dedalus call}. */
 @Command(
     name = "call",
-    description = "Sends one request to a local protocol and prints the reply.",
+    description = "Sends a request and prints the reply, or sends one for each row of a file.",
     footer = {
       "",
       "Examples:",
       "  dedalus call voting-small command hello",
       "  dedalus call quorum-write put item=a version=1 content=0x00ff",
       "  dedalus call quorum-write get --json '{\"item\": \"a\"}' --timeout 2s",
+      "  dedalus call users register --from users.csv --order-key email",
       "",
       "Give fields by name or by position. Write strings as plain text, bytes as text or as"
           + " 0x followed by hexadecimal digits, and tuples and sets as JSON. Put -- before a "
           + "value that starts with a dash.",
       "",
-      "The same user must have started the protocol. The JSON output is the router's HTTP"
+      "The same user must have started a local protocol. The JSON output is the router's HTTP"
           + " response, with bytes in base64.",
       "",
-      "Exits with status 3 if the request fails or no reply arrives in time."
+      "Exits with status 3 if the request fails or no reply arrives in time. With --from, exits with status 1 if a row was rejected, and with status 3 if rows remain to be sent."
     })
 final class CallCommand implements Callable<Integer> {
   private static final Duration TIMEOUT_MAX = Duration.ofMinutes(5);
+  private static final Pattern URL =
+      Pattern.compile("(https?)://([\\w.-]+|\\[[\\p{XDigit}:.]+])(?::([0-9]{1,5}))?/?");
 
   private final Terminal terminal;
+  private final StopSignal signal;
   private final RunningProtocols running;
 
   @Parameters(
       index = "0",
       paramLabel = "NAME",
-      description = "Name of the local protocol, as printed by 'dedalus run'.")
+      description =
+          "Name of the local protocol, as printed by 'dedalus run', or the URL of a router's client port.")
   private String name = "";
 
   @Parameters(
@@ -93,6 +105,9 @@ final class CallCommand implements Callable<Integer> {
           "How long a service may withhold a reply that is marked 'waits'. The timeout starts afterwards.")
   private Duration wait = Duration.ZERO;
 
+  @ArgGroup(exclusive = false)
+  private @Nullable BulkOptions bulk;
+
   @Mixin private CredentialOptions credentials = new CredentialOptions();
 
   @Option(
@@ -101,7 +116,8 @@ final class CallCommand implements Callable<Integer> {
       description = "Output format: text (default) or json.")
   private OutputFormat output = OutputFormat.text;
 
-  CallCommand(Terminal terminal, RunningProtocols running) {
+  CallCommand(Terminal terminal, StopSignal signal, RunningProtocols running) {
+    this.signal = signal;
     this.terminal = terminal;
     this.running = running;
   }
@@ -117,30 +133,64 @@ final class CallCommand implements Callable<Integer> {
     if (wait.compareTo(TIMEOUT_MAX) > 0) {
       throw CommandException.usage("--wait is at most " + TIMEOUT_MAX.toMinutes() + "m");
     }
-    RunningProtocol protocol = running.require(name, terminal);
-    InetSocketAddress router =
-        new InetSocketAddress(
-            protocol.reach().clientHost(), protocol.reach().clientPorts().getFirst());
-    try (DedalusClient client =
-        DedalusClient.connect(
-            router,
-            ClientOptions.newSession().withTimeout(timeout),
-            credentials.security(router.getAddress()))) {
-      send(client, protocol);
-      return ExitStatus.DONE;
+    if (bulk != null && (json.isPresent() || !words.isEmpty() || !wait.isZero())) {
+      throw CommandException.usage("--from cannot be combined with fields, --json or --wait");
+    }
+    Destination destination = destination();
+    try {
+      if (bulk != null) {
+        signal.attendWithoutInterrupt();
+        return bulk.run(
+            new BulkOptions.Invocation(
+                destination,
+                request,
+                timeout,
+                output,
+                terminal,
+                InstantSource.system(),
+                signal::isTold));
+      }
+      try (DedalusClient client =
+          DedalusClient.connect(
+              destination.router().find(),
+              ClientOptions.newSession().withTimeout(timeout),
+              destination.security())) {
+        send(client);
+        return ExitStatus.DONE;
+      }
     } catch (RequestException e) {
       throw CommandException.failed(
           name + ": " + e.reason().message(String.valueOf(e.getMessage())));
     }
   }
 
-  private void send(DedalusClient client, RunningProtocol protocol) throws CommandException {
-    RequestForm form;
-    try {
-      form = client.catalogue().request(request);
-    } catch (NoSuchElementException e) {
-      throw CommandException.usage(name + " has " + e.getMessage());
+  private Destination destination() throws CommandException {
+    if (!name.contains("://")) {
+      Destination.Lookup router =
+          () -> {
+            RunningProtocol.Reach reach = running.require(name, terminal).reach();
+            return new InetSocketAddress(reach.clientHost(), reach.clientPorts().getFirst());
+          };
+      return new Destination(
+          name, router, credentials.security(router.find().getAddress()), credentials.caller());
     }
+    Matcher url = URL.matcher(name);
+    if (!url.matches()) {
+      throw CommandException.usage(
+          "expected a URL without a path, such as https://users.example.org:8080");
+    }
+    boolean isSecure = url.group(1).equals("https");
+    int port = url.group(3) != null ? Integer.parseInt(url.group(3)) : isSecure ? 443 : 80;
+    Ranges.check("the port", Optional.of(port), 1, Ranges.PORT_MAX);
+    return new Destination(
+        name,
+        () -> new InetSocketAddress(url.group(2), port),
+        credentials.security(url.group(2), isSecure),
+        credentials.caller());
+  }
+
+  private void send(DedalusClient client) throws CommandException {
+    RequestForm form = RequestArguments.form(client.catalogue(), name, request);
     RequestArguments fields = new RequestArguments(form, client.details(request));
     Value[] values = json.isPresent() ? fields.readJson(json.get()) : fields.read(words);
     if (!form.answered()) {
@@ -165,7 +215,8 @@ final class CallCommand implements Callable<Integer> {
     FieldDetails declared = client.details(reply.relation());
     FieldDetails details =
         declared.types().isEmpty()
-            ? ReplyText.detailsInPlan(reply, protocol.reach().plan())
+            ? ReplyText.detailsInPlan(
+                reply, running.find(name).flatMap(local -> local.reach().plan()))
             : declared;
     switch (output) {
       case text -> terminal.print(ReplyText.text(reply, details));

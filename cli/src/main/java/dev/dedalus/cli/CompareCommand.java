@@ -40,7 +40,7 @@ final class CompareCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
-    RunningProtocol.Reach reach = running.require(name, terminal).reach();
+    RunningProtocol.Reach reach = running.requireNodes(name, terminal).reach();
     Path plan =
         reach
             .plan()

@@ -1,11 +1,15 @@
 package dev.dedalus.cli;
 
+import com.nimbusds.jwt.SignedJWT;
+import dev.dedalus.cli.input.TextFile;
 import dev.dedalus.cli.running.RouterAccess;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.client.ClientSecurity;
 import dev.dedalus.router.access.ClientPortFiles;
+import dev.dedalus.value.Sha256;
 import java.net.InetAddress;
 import java.nio.file.Path;
+import java.text.ParseException;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -58,18 +62,42 @@ final class CredentialOptions {
    * @throws CommandException if an option lacks another one, or a file does not exist
    */
   ClientSecurity security(InetAddress routers) throws CommandException {
+    return security(RouterAccess.serverName(routers), false);
+  }
+
+  /** The same for the host of a URL, whose scheme may require TLS. */
+  ClientSecurity security(String host, boolean requiresTls) throws CommandException {
     if (certificate.isPresent() != key.isPresent()) {
       throw CommandException.usage("--cert and --key must be given together");
     }
     ClientPortOptions.requireExisting(List.of(authorities, certificate, key, token));
     ClientSecurity security = authorities.map(ClientSecurity::tls).orElse(ClientSecurity.NONE);
-    if (usesTls()) {
-      security = security.withServerName(serverName.orElse(RouterAccess.serverName(routers)));
+    if (usesTls() || requiresTls) {
+      security = security.withServerName(serverName.orElse(host));
     }
     if (certificate.isPresent()) {
       security = security.withCertificate(certificate.get(), key.orElseThrow());
     }
     return token.isPresent() ? security.withTokenFile(token.get()) : security;
+  }
+
+  /**
+   * Returns a hash of the certificate and of the token's subject, which stays the same when the
+   * token is renewed.
+   */
+  String caller() throws CommandException {
+    return Sha256.hex(
+        (certificate.isPresent() ? TextFile.read(certificate.get()).text() : "")
+            + (token.isPresent() ? subject(TextFile.read(token.get()).text().strip()) : ""),
+        Long.BYTES);
+  }
+
+  private static String subject(String token) {
+    try {
+      return String.valueOf(SignedJWT.parse(token).getJWTClaimsSet().getSubject());
+    } catch (ParseException invalid) {
+      return token;
+    }
   }
 
   private boolean usesTls() {

@@ -16,6 +16,7 @@ import picocli.CommandLine.ScopeType;
     footer = {
       "",
       "Start with:",
+      "  dedalus dev crds/samples/tickets.yaml",
       "  dedalus run crds/samples/voting-small.yaml",
       "",
       "Exit status:",

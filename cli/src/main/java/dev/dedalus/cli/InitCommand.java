@@ -89,7 +89,7 @@ final class InitCommand implements Callable<Integer> {
     String kind = replicated ? "replicated service" : "protocol";
     return """
     %s has a %s with tests. Try:
-      %s test %s.ded
+      %s dev %s.ded
       %s run %s.yaml
     """
         .formatted(folder, kind, terminal.command(), path, terminal.command(), path);

@@ -94,7 +94,8 @@ final class LocalStatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
-    if (name.isPresent() && running.require(name.get(), terminal).reach().healthPorts().isEmpty()) {
+    if (name.isPresent()
+        && running.requireNodes(name.get(), terminal).reach().healthPorts().isEmpty()) {
       throw CommandException.input(
           name.get() + " runs an earlier version, which does not report its status");
     }
@@ -132,7 +133,10 @@ final class LocalStatusCommand implements Callable<Integer> {
   }
 
   private List<StatusSnapshot> look() throws CommandException {
-    List<String> names = name.map(List::of).orElseGet(running::names);
+    List<String> names =
+        name.map(List::of).orElseGet(running::names).stream()
+            .filter(one -> running.find(one).flatMap(found -> found.reach().devPage()).isEmpty())
+            .toList();
     if (name.isPresent() && running.find(name.get()).isEmpty()) {
       throw CommandException.failed(name.get() + " has stopped");
     }

@@ -50,15 +50,18 @@ public final class Main {
     commands.put("compare", new CompareCommand(terminal, running));
     commands.put("backup", new BackupCommand(terminal, running));
     commands.put("calibrate", new CalibrateCommand(terminal, running));
-    commands.put("call", new CallCommand(terminal, running));
+    commands.put("call", new CallCommand(terminal, signal, running));
     commands.put("check", new CheckCommand(terminal));
     commands.put("completion", new CompletionCommand(terminal));
     commands.put("convert", new ConvertCommand(terminal));
+    commands.put("dev", new DevCommand(terminal, signal, running));
     commands.put("explain", new ExplainCommand(terminal));
     commands.put("expand", new ExpandCommand(terminal));
     commands.put("init", new InitCommand(terminal));
     commands.put("log", new LogCommand(terminal));
+    commands.put("lsp", new LspCommand(terminal));
     commands.put("plan", new PlanCommand(terminal));
+    commands.put("query", new QueryCommand(terminal, running));
     commands.put("run", new RunCommand(terminal, signal, running));
     commands.put("status", new LocalStatusCommand(terminal, signal, running));
     commands.put("test", new TestCommand(terminal));
@@ -77,6 +80,7 @@ public final class Main {
     all.setUsageHelpWidth(100);
     all.setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8));
     all.setErr(new PrintWriter(terminal.errors(), true, StandardCharsets.UTF_8));
+    all.setExecutionStrategy(parsed -> reportingFailure(parsed, terminal));
     all.setParameterExceptionHandler((wrong, given) -> usage(wrong, terminal));
     all.setExecutionExceptionHandler((e, command, parsed) -> {
       if (e instanceof CommandException expected) {
@@ -90,6 +94,21 @@ public final class Main {
     } catch (Throwable defect) {
       return InternalErrorReport.report(defect, terminal, arguments);
     }
+  }
+
+  /** The reason for a failure may be on standard output, which can be redirected. */
+  private static int reportingFailure(CommandLine.ParseResult parsed, Terminal terminal) {
+    int status = new CommandLine.RunLast().execute(parsed);
+    if (status == ExitStatus.WRONG_INPUT || status == ExitStatus.FAILED) {
+      terminal
+          .errors()
+          .println(
+              "dedalus: "
+                  + parsed.asCommandLineList().getLast().getCommandName()
+                  + " failed with exit status "
+                  + status);
+    }
+    return status;
   }
 
   private static int usage(ParameterException wrong, Terminal terminal) {

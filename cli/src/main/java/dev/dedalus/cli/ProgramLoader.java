@@ -166,14 +166,14 @@ final class ProgramLoader {
     return PlanningOutcome.search(reading, inputs);
   }
 
-  /** Prints errors, to standard output if the output format is JSON. */
+  /** Prints errors, also to standard output if the output format is JSON. */
   void report(List<Finding> findings) {
     if (findings.isEmpty()) {
       return;
     }
-    switch (output) {
-      case text -> terminal.errors().print(DiagnosticText.print(findings));
-      case json -> terminal.print(DiagnosticJson.of(source.file().toString(), findings).toString());
+    terminal.errors().print(DiagnosticText.print(findings));
+    if (output == OutputFormat.json) {
+      terminal.print(DiagnosticJson.of(source.file().toString(), findings).toString());
     }
   }
 

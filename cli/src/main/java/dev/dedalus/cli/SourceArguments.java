@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -55,12 +56,17 @@ final class SourceArguments {
 
   /** The words that say this, as a shell takes them. */
   String words() {
-    StringBuilder words = new StringBuilder();
-    parameters.forEach(
-        (name, value) -> words.append("-p ").append(quoted(name + "=" + value)).append(' '));
+    StringBuilder words = new StringBuilder(words(parameters));
     profile.ifPresent(
         path -> words.append("--profile ").append(quoted(path.toString())).append(' '));
     return words.append(quoted(file.toString())).toString();
+  }
+
+  /** Returns the options for some parameters, each followed by a space. */
+  static String words(Map<String, String> parameters) {
+    return parameters.entrySet().stream()
+        .map(one -> "-p " + quoted(one.getKey() + "=" + one.getValue()) + " ")
+        .collect(Collectors.joining());
   }
 
   /** A word as a shell takes it. */

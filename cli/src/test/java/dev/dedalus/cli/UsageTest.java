@@ -31,6 +31,9 @@ class UsageTest {
         "check",
         "completion",
         "convert",
+        "dev",
+        "lsp",
+        "query",
         "explain",
         "init",
         "log",
@@ -48,7 +51,9 @@ class UsageTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"approve", "backup", "compare", "diff", "explain", "replace", "restore", "status"})
+      strings = {
+        "approve", "backup", "compare", "diff", "explain", "query", "replace", "restore", "status"
+      })
   void everyCommandOfThePluginHasAPage(String command) throws IOException {
     Outcome outcome = Outcome.ofPlugin(command, "--help");
     assertEquals(0, outcome.status());

@@ -47,7 +47,8 @@ public final class FileText {
     return out.toString();
   }
 
-  private static Charset charset(byte[] bytes) {
+  /** Returns the encoding that the first bytes of a file announce, or else UTF-8. */
+  public static Charset charset(byte[] bytes) {
     int first = at(bytes, 0) << 8 | at(bytes, 1);
     int second = at(bytes, 2) << 8 | at(bytes, 3);
     if ((first == 0xFFFE && second == 0) || (first == 0 && second == 0xFEFF)) {

@@ -119,7 +119,12 @@ class ArchitectureTest {
     confine(
         "io.netty..",
         in(ProductModule.NODE_IMAGE, ProductModule.CLIENT)
-            .or(in("dev.dedalus.cli.bench", "dev.dedalus.cli.local")));
+            .or(
+                in(
+                    "dev.dedalus.cli.bench",
+                    "dev.dedalus.cli.bulk",
+                    "dev.dedalus.cli.dev",
+                    "dev.dedalus.cli.local")));
   }
 
   /** The node image lacks the SDK, and one class must control all of its defaults. */

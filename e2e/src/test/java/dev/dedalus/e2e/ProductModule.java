@@ -24,7 +24,7 @@ enum ProductModule {
       "trace",
       "testing.service",
       "cost replication testing testing.sharding",
-      "plan",
+      "plan query",
       "plan.search",
       "plan.explain",
       "advice",
@@ -77,7 +77,8 @@ enum ProductModule {
       "cli.terminal cli.local",
       "cli.input cli.bench",
       "cli.calibrate cli.running cli.table",
-      "cli.kubectl",
+      "cli.query cli.lsp",
+      "cli.kubectl cli.dev cli.bulk",
       "cli");
 
   @SuppressWarnings("ImmutableEnumChecker") // an unmodifiable list

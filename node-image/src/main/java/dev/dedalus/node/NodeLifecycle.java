@@ -1,6 +1,7 @@
 package dev.dedalus.node;
 
 import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.admin.transfer.QueryPort;
 import dev.dedalus.cutover.Fence;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
@@ -20,6 +21,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -131,7 +134,32 @@ final class NodeLifecycle {
     return ports;
   }
 
+  /**
+   * A local node keeps its port across restarts, so that it takes no port of another restarting
+   * process.
+   */
+  private void serveQueries(SnapshotServer copies) {
+    Integer fixed = Integer.getInteger(QueryPort.PROPERTY);
+    Path file = QueryPort.file(options.plan(), options.node());
+    try {
+      if (fixed != null) {
+        copies.serveQueries(fixed);
+      } else if (options.parent().isPresent()) {
+        String before = Files.exists(file) ? Files.readString(file) : "";
+        Files.deleteIfExists(file);
+        Files.writeString(
+            file,
+            String.valueOf(copies.serveQueries(before.isEmpty() ? 0 : Integer.parseInt(before))));
+      }
+    } catch (IOException unbound) {
+      log.warn("serves no queries: " + sentence(unbound));
+    }
+  }
+
   private Outcome serve(NodeProcess node, SnapshotServer copies, Duration addressesMax) {
+    if (copies.port().isPresent()) {
+      serveQueries(copies);
+    }
     PortAnnouncement ports = announce(node.port(), node.healthPort(), copies.port());
     if (kept.flatMap(NodeWal::migration).isEmpty()) {
       // Promote the start-up objects now, or the first collection under load would copy them all.

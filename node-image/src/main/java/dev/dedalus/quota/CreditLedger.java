@@ -60,6 +60,16 @@ public final class CreditLedger {
     return new CreditLedger(placement.shards(), nodes, network);
   }
 
+  /** Returns a ledger for one shard whose nodes have no quota. */
+  public static CreditLedger unlimited() {
+    return new CreditLedger(
+        1,
+        new LinkedHashMap<>(),
+        (node, _) -> {
+          throw new IllegalStateException(node + " has no quota");
+        });
+  }
+
   /** Returns the credit for the shard with this index. */
   public ShardCredit shard(int index) {
     return byShard.get(index);

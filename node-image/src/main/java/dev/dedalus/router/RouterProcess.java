@@ -129,14 +129,7 @@ final class RouterProcess
     this.forwarder = new RequestForwarder(settings.router(), tracker, replies, peers, limits);
     this.forwarded = new ForwardedRequests(tracker, entries, peers);
     RouterChannels channels = new RouterChannels(network);
-    Opened greeting =
-        new Opened(
-            ClientValue.NOBODY,
-            limits.payloadBytes(),
-            catalogue,
-            List.of(),
-            false,
-            ProgramCatalogue.details(settings.placement().program()));
+    Opened greeting = ProgramCatalogue.greeting(settings.placement().program(), limits);
     this.successors =
         new Successors(settings.name(), loop, channels, pass, greeting, replies, tracker.cutover());
     ClientCounters counters = new ClientCounters();

@@ -4,13 +4,15 @@ import dev.dedalus.admin.transfer.ByteStream;
 import dev.dedalus.admin.transfer.DataNetwork;
 import dev.dedalus.admin.transfer.Listener;
 import dev.dedalus.admin.transfer.TransferSecret;
-import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
 /**
@@ -18,10 +20,11 @@ import java.util.function.Supplier;
  * The server has one client at a time: a new connection closes the previous one.
  */
 public final class SnapshotServer implements AutoCloseable {
-  private final Optional<Listener> server;
+  private final List<Listener> listeners = new ArrayList<>();
+  private final Optional<CopySessions> sessions;
 
-  private SnapshotServer(Optional<Listener> server) {
-    this.server = server;
+  private SnapshotServer(Optional<CopySessions> sessions) {
+    this.sessions = sessions;
   }
 
   /**
@@ -55,21 +58,36 @@ public final class SnapshotServer implements AutoCloseable {
 
   private static SnapshotServer start(
       Listener socket, PausableNode node, Supplier<Optional<DataNetwork>> network) {
-    Thread.ofPlatform().daemon().name("copies").start(() -> listen(socket, node, network));
-    return new SnapshotServer(Optional.of(socket));
+    ExecutorService thread =
+        Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("copy").factory());
+    CopySessions sessions = new CopySessions(node, network, thread);
+    Thread.ofPlatform()
+        .daemon()
+        .name("copies")
+        .start(() -> {
+          try (thread) {
+            accept(socket, sessions::displace);
+          }
+        });
+    SnapshotServer server = new SnapshotServer(Optional.of(sessions));
+    server.listeners.add(socket);
+    return server;
+  }
+
+  /** Also listens on the {@link QueryPort}, and returns its number. The server must have a node. */
+  public int serveQueries(int port) throws IOException {
+    Listener socket = Listener.onLoopback(port, TransferSecret.of(System.getenv()));
+    listeners.add(socket);
+    Thread.ofPlatform()
+        .daemon()
+        .name("queries")
+        .start(() -> accept(socket, sessions.orElseThrow()::offer));
+    return socket.port();
   }
 
   /** Returns the bound port, or empty if the server does not listen. */
   public OptionalInt port() {
-    return server.map(socket -> OptionalInt.of(socket.port())).orElse(OptionalInt.empty());
-  }
-
-  private static void listen(
-      Listener listener, PausableNode node, Supplier<Optional<DataNetwork>> network) {
-    try (ExecutorService sessions =
-        Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().name("copy").factory())) {
-      serve(listener, node, network, sessions);
-    }
+    return listeners.stream().mapToInt(Listener::port).findFirst();
   }
 
   /**
@@ -83,15 +101,19 @@ public final class SnapshotServer implements AutoCloseable {
       PausableNode node,
       Supplier<Optional<DataNetwork>> network,
       Executor sessions) {
-    Closeable before = () -> {};
+    accept(listener, new CopySessions(node, network, sessions)::displace);
+  }
+
+  private interface Admission {
+    void take(ByteStream client) throws IOException, InterruptedException;
+  }
+
+  private static void accept(Listener listener, Admission admission) {
     try {
       while (!listener.isClosed()) {
-        ByteStream next = listener.accept();
-        before.close();
-        before = next;
-        sessions.execute(() -> CopySession.serve(next, node, network.get()));
+        admission.take(listener.accept());
       }
-    } catch (IOException closed) {
+    } catch (IOException | InterruptedException | RejectedExecutionException closed) {
       // The node is shutting down.
     }
   }
@@ -99,8 +121,8 @@ public final class SnapshotServer implements AutoCloseable {
   @Override
   public void close() {
     try {
-      if (server.isPresent()) {
-        server.get().close();
+      for (Listener listener : listeners) {
+        listener.close();
       }
     } catch (IOException ignored) {
       // The process is exiting.

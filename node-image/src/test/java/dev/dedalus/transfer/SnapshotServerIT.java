@@ -1,9 +1,11 @@
 package dev.dedalus.transfer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.QueryPort;
 import dev.dedalus.admin.transfer.SnapshotClient;
 import dev.dedalus.admin.transfer.TransferProtocol;
 import java.io.IOException;
@@ -51,6 +53,33 @@ class SnapshotServerIT {
           second.awaitPaused();
           assertEquals(List.of("stand", "go on", "stand"), told);
           assertThrows(IOException.class, first::requireStayedPaused);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aQueryYieldsToABackupAndNeverDisplacesOne() throws Exception {
+    try (SnapshotServer server = SnapshotServer.start(0, Optional.of(node))) {
+      Endpoint queries =
+          QueryPort.of(
+              Endpoint.at(
+                  new InetSocketAddress(InetAddress.getLoopbackAddress(), server.serveQueries(0))));
+      Endpoint copies =
+          Endpoint.at(
+              new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port().orElseThrow()));
+      try (SnapshotClient query = SnapshotClient.connect("query", queries)) {
+        query.ask(TransferProtocol.COPY);
+        query.awaitPaused();
+        try (SnapshotClient backup = SnapshotClient.connect("backup", copies)) {
+          assertThrows(IOException.class, query::requireStayedPaused);
+          assertInstanceOf(
+              Endpoint.ForbiddenException.class,
+              assertThrows(IOException.class, () -> SnapshotClient.connect("query", queries))
+                  .getCause());
+          backup.ask(TransferProtocol.COPY);
+          backup.awaitPaused();
+          assertEquals(List.of("stand", "go on", "stand"), told);
         }
       }
     }

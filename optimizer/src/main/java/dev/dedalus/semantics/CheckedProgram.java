@@ -81,6 +81,30 @@ public record CheckedProgram(
     return copy.build();
   }
 
+  /**
+   * Returns this program with one instance of each component. An expansion then has a quorum of
+   * one.
+   */
+  public CheckedProgram withSingleInstances() {
+    Copy copy = new Copy();
+    copy.components =
+        components.stream()
+            .map(one ->
+                new Component(
+                    one.name(),
+                    1,
+                    0,
+                    one.keeps(),
+                    one.ready(),
+                    one.recoversFromPeers(),
+                    one.merge(),
+                    one.relations(),
+                    one.rules(),
+                    one.facts()))
+            .toList();
+    return copy.build();
+  }
+
   /** Returns this program as the expansion of a replicated component. */
   public CheckedProgram expanding(ReplicatedService written) {
     Copy copy = new Copy();
@@ -165,6 +189,7 @@ public record CheckedProgram(
 
   /** The components that a copy can change. The others come from this record. */
   private final class Copy {
+    List<Component> components = components();
     Set<String> repeating = repeating();
     boolean durable = durable();
     Optional<ReplicatedService> service = service();

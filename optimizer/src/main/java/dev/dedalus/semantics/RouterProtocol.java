@@ -74,7 +74,8 @@ public final class RouterProtocol {
         : Set.of();
   }
 
-  private static boolean isService(CheckedProgram program) {
+  /** Whether a program is the expansion of a service or of a replicated component. */
+  public static boolean isService(CheckedProgram program) {
     return program.components().stream()
         .anyMatch(one -> StoredAnswers.excludeReads(program, one.name()));
   }

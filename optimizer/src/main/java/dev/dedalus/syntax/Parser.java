@@ -1,8 +1,11 @@
 package dev.dedalus.syntax;
 
+import dev.dedalus.syntax.grammar.DedalusLexer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads program texts. Whatever the text, it answers with a tree or with diagnostics, in time and
@@ -38,6 +41,40 @@ public final class Parser {
     List<Declaration> statements =
         new StatementReader(text.name(), text.text(), Optional.of(text), errors).included();
     return new ParsedStatements(errors.isEmpty() ? statements : List.of(), errors.sorted());
+  }
+
+  /**
+   * Returns the statements that can be read from a program or an included file, even if others have
+   * errors.
+   */
+  public static ParsedProgram outline(String file, String text) {
+    return new StatementReader(
+            file, isTooLarge(text) ? "" : text, Optional.empty(), new SyntaxErrors())
+        .program(file);
+  }
+
+  /** Returns the keywords, most of which are not reserved. */
+  public static List<String> keywords() {
+    Stream<String> words =
+        IntStream.rangeClosed(1, DedalusLexer.VOCABULARY.getMaxTokenType())
+            .mapToObj(DedalusLexer.VOCABULARY::getDisplayName)
+            .filter(name -> name.matches("'[a-z]+'"))
+            .map(name -> name.replace("'", ""));
+    Stream<String> contextual =
+        Stream.of(
+            "exempt from quota",
+            "expires at",
+            "fired",
+            "fires at",
+            "from all shards",
+            "limit",
+            "may repeat",
+            "otherwise",
+            "per shard",
+            "sharded by",
+            "stores answers",
+            "waits");
+    return Stream.concat(words, contextual).sorted().toList();
   }
 
   private static boolean isTooLarge(String text) {

@@ -158,11 +158,16 @@ final class Cluster implements AutoCloseable {
    * @param plan the name of the plan that they run
    */
   Map<String, Endpoint> transferPorts(String plan, List<String> nodes) throws CommandException {
+    return endpoints(plan, nodes, TransferProtocol.POD_PORT);
+  }
+
+  /** Returns one port of each of these nodes. */
+  Map<String, Endpoint> endpoints(String plan, List<String> nodes, int port)
+      throws CommandException {
     Map<String, Endpoint> endpoints = new TreeMap<>();
     pods(plan, nodes)
-        .forEach((node, pod) ->
-            endpoints.put(
-                node, new PodEndpoint(client, namespace(), pod, TransferProtocol.POD_PORT)));
+        .forEach(
+            (node, pod) -> endpoints.put(node, new PodEndpoint(client, namespace(), pod, port)));
     return endpoints;
   }
 

@@ -47,6 +47,7 @@ public final class KubectlCommand implements Callable<Integer> {
     commands.put("compare", new ComparePodsCommand(terminal));
     commands.put("diff", new DiffCommand(terminal));
     commands.put("explain", new ExplainPlanCommand(terminal));
+    commands.put("query", new QueryPodsCommand(terminal));
     commands.put("replace", new ReplaceCommand(terminal));
     commands.put("restore", new RestoreCommand(terminal));
     commands.put("status", new StatusCommand(terminal, signal));

@@ -1,6 +1,7 @@
 package dev.dedalus.cli.local;
 
 import dev.dedalus.admin.transfer.Endpoint;
+import dev.dedalus.admin.transfer.QueryPort;
 import dev.dedalus.admin.transfer.TransferSecret;
 import dev.dedalus.process.PortAnnouncement;
 import java.io.IOException;
@@ -8,7 +9,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -33,6 +36,25 @@ public final class TransferPorts {
     return Files.notExists(secret)
         ? Endpoint.at(addresses)
         : TransferSecret.read(secret).presentTo(Endpoint.at(addresses));
+  }
+
+  /** Returns the {@link QueryPort} of each of some nodes. */
+  public static Map<String, Endpoint> ofQueries(Path plan, Collection<String> nodes) {
+    Map<String, Endpoint> endpoints = new TreeMap<>();
+    for (String node : nodes) {
+      endpoints.put(
+          node,
+          millisMax -> {
+            Path file = QueryPort.file(plan, node);
+            String port = Files.exists(file) ? Files.readString(file) : "";
+            if (port.isEmpty()) {
+              throw new IOException("it does not serve queries");
+            }
+            return Objects.requireNonNull(of(plan, Map.of(node, Integer.valueOf(port))).get(node))
+                .connect(millisMax);
+          });
+    }
+    return endpoints;
   }
 
   /** Returns the control ports of the processes whose names match. */

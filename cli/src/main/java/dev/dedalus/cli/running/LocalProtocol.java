@@ -212,6 +212,7 @@ public final class LocalProtocol implements BenchedProtocol {
         Optional.of(cluster.plan()),
         false,
         LastMigration.NONE,
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -47,7 +47,7 @@ public final class ReplyText {
         DeclaredType.collection(
             DeclaredType.Kind.SET,
             DeclaredType.record(names, names.size() == 1 ? List.of(row) : row.parts()));
-    return new FieldDetails(Map.of(Declaration.Reply.ROWS, rows), Map.of(), false);
+    return new FieldDetails(Map.of(Declaration.Reply.ROWS, rows));
   }
 
   private static List<String> rowColumns(Reply reply, Optional<Path> plan) {
@@ -82,7 +82,8 @@ public final class ReplyText {
         .collect(Collectors.joining(", ", reply.relation() + "(", ")"));
   }
 
-  private static String text(Value value, DeclaredType type) {
+  /** Returns a value as people read it. */
+  public static String text(Value value, DeclaredType type) {
     if (type.isPlain()) {
       return text(value);
     }
@@ -116,11 +117,16 @@ public final class ReplyText {
 
   /** As the router answers over HTTP. */
   public static String json(Reply reply, FieldDetails details) {
+    return document(reply, details).toString();
+  }
+
+  /** The same as a tree. */
+  public static ObjectNode document(Reply reply, FieldDetails details) {
     ObjectNode document = JsonNodeFactory.instance.objectNode().put("reply", reply.relation());
     ObjectNode fields = document.putObject("fields");
     for (Field field : reply.form().columns()) {
       fields.set(field.name(), JsonValues.write(reply.value(field.name()), details.type(field)));
     }
-    return document.toString();
+    return document;
   }
 }

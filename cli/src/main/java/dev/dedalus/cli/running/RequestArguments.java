@@ -5,18 +5,22 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectReader;
 import dev.dedalus.cli.terminal.CommandException;
+import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.encoding.Json;
 import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.inputs.TypedValues;
+import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -38,6 +42,16 @@ public final class RequestArguments {
   public RequestArguments(RequestForm form, FieldDetails details) {
     this.form = form;
     this.details = details;
+  }
+
+  /** Returns the request that a user has named. */
+  public static RequestForm form(Catalogue catalogue, String protocol, String request)
+      throws CommandException {
+    try {
+      return catalogue.request(request);
+    } catch (NoSuchElementException e) {
+      throw CommandException.usage(protocol + " has " + e.getMessage());
+    }
   }
 
   /**
@@ -86,13 +100,17 @@ public final class RequestArguments {
     if (!json.isObject()) {
       throw CommandException.usage("--json must be an object; " + describe());
     }
+    return readJson(json, TypedValues::read);
+  }
+
+  /** The same for a parsed object, given the reader of its plain values. */
+  public Value[] readJson(JsonNode json, BiFunction<JsonNode, Type, Value> plain)
+      throws CommandException {
     Map<String, Value> values = new TreeMap<>();
     for (Map.Entry<String, JsonNode> entry : json.properties()) {
       Field field = field(entry.getKey());
       try {
-        values.put(
-            field.name(),
-            JsonValues.read(entry.getValue(), details.type(field), TypedValues::read));
+        values.put(field.name(), JsonValues.read(entry.getValue(), details.type(field), plain));
       } catch (IllegalArgumentException e) {
         throw wrong(field, e);
       }

@@ -36,6 +36,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
    * @param moves whether it can get another plan
    * @param last the timeline of its latest migration
    * @param next the hash of the plan that it is getting
+   * @param devPage the URL of its page, if {@code dedalus dev} serves it
    */
   public record Reach(
       InetAddress clientHost,
@@ -45,18 +46,10 @@ public record RunningProtocol(String name, long process, String started, Reach r
       Optional<Path> plan,
       boolean moves,
       LastMigration last,
-      Optional<String> next) {
+      Optional<String> next,
+      Optional<String> devPage) {
     /** Nowhere yet. */
-    static final Reach NONE =
-        new Reach(
-            InetAddress.getLoopbackAddress(),
-            List.of(),
-            new TreeMap<>(),
-            new TreeMap<>(),
-            Optional.empty(),
-            false,
-            LastMigration.NONE,
-            Optional.empty());
+    static final Reach NONE = withoutNodes(List.of(), Optional.empty());
 
     public Reach {
       clientPorts = List.copyOf(clientPorts);
@@ -64,15 +57,38 @@ public record RunningProtocol(String name, long process, String started, Reach r
       copyPorts = Collections.unmodifiableSortedMap(new TreeMap<>(copyPorts));
     }
 
+    /** Returns the ports of a protocol that has no processes of its own. */
+    public static Reach withoutNodes(List<Integer> clientPorts, Optional<String> devPage) {
+      return new Reach(
+          InetAddress.getLoopbackAddress(),
+          clientPorts,
+          new TreeMap<>(),
+          new TreeMap<>(),
+          Optional.empty(),
+          false,
+          LastMigration.NONE,
+          Optional.empty(),
+          devPage);
+    }
+
     /** Returns a copy for a protocol that can migrate. */
     Reach moving(LastMigration latest) {
-      return new Reach(clientHost, clientPorts, healthPorts, copyPorts, plan, true, latest, next);
+      return new Reach(
+          clientHost, clientPorts, healthPorts, copyPorts, plan, true, latest, next, devPage);
     }
 
     /** The same while it is getting another plan. */
     Reach movingTo(String hash) {
       return new Reach(
-          clientHost, clientPorts, healthPorts, copyPorts, plan, moves, last, Optional.of(hash));
+          clientHost,
+          clientPorts,
+          healthPorts,
+          copyPorts,
+          plan,
+          moves,
+          last,
+          Optional.of(hash),
+          devPage);
     }
   }
 
@@ -104,6 +120,7 @@ public record RunningProtocol(String name, long process, String started, Reach r
     ObjectNode copies = json.putObject("copyPorts");
     reach.copyPorts().forEach(copies::put);
     reach.plan().ifPresent(plan -> json.put("plan", plan.toString()));
+    reach.devPage().ifPresent(url -> json.put("devPage", url));
     json.put("moves", reach.moves());
     reach.last().addTo(json);
     reach.next().ifPresent(hash -> json.put("next", hash));
@@ -132,7 +149,8 @@ public record RunningProtocol(String name, long process, String started, Reach r
                   Optional.ofNullable(json.path("plan").textValue()).map(Path::of),
                   json.path("moves").asBoolean(),
                   LastMigration.read(json),
-                  Optional.ofNullable(json.path("next").textValue()))));
+                  Optional.ofNullable(json.path("next").textValue()),
+                  Optional.ofNullable(json.path("devPage").textValue()))));
     } catch (JsonProcessingException | IllegalArgumentException e) {
       return Optional.empty();
     }

@@ -95,6 +95,19 @@ public final class RunningProtocols {
     return found.get();
   }
 
+  /** Like {@link #require}, for a command that needs the protocol's node processes. */
+  public RunningProtocol requireNodes(String name, Terminal terminal) throws CommandException {
+    RunningProtocol found = require(name, terminal);
+    if (found.reach().devPage().isPresent()) {
+      throw CommandException.input(
+          name
+              + " is served by 'dedalus dev' at "
+              + found.reach().devPage().get()
+              + "; this command needs 'dedalus run'");
+    }
+    return found;
+  }
+
   /** The names of all, in order. */
   public List<String> names() {
     List<String> names = new ArrayList<>();

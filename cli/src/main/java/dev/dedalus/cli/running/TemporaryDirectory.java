@@ -1,6 +1,7 @@
 package dev.dedalus.cli.running;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -12,6 +13,19 @@ public record TemporaryDirectory(Path path) implements AutoCloseable {
   /** Creates an empty directory in the system's temporary directory. */
   public static TemporaryDirectory create() throws IOException {
     return new TemporaryDirectory(Files.createTempDirectory("dedalus-"));
+  }
+
+  /** Also deletes the directory if the process is told to stop. */
+  public void deleteOnExit() {
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(() -> {
+              try {
+                close();
+              } catch (IOException inUse) {
+                throw new UncheckedIOException(inUse);
+              }
+            }));
   }
 
   /** Deletes the directory recursively. */

@@ -22,6 +22,7 @@ public final class StopSignal {
   private final CountDownLatch told = new CountDownLatch(1);
   private final CompletableFuture<Integer> ended = new CompletableFuture<>();
   private volatile boolean attended;
+  private volatile boolean interrupts = true;
 
   private StopSignal(Thread command) {
     this.command = command;
@@ -41,6 +42,15 @@ public final class StopSignal {
 
   /** From now on the command cleans up before the process ends. */
   public void attend() {
+    attended = true;
+  }
+
+  /**
+   * Like {@link #attend}, for a command that polls {@link #isTold}. An interrupt would close its
+   * files.
+   */
+  public void attendWithoutInterrupt() {
+    interrupts = false;
     attended = true;
   }
 
@@ -87,7 +97,9 @@ public final class StopSignal {
     if (!attended) {
       return;
     }
-    command.interrupt();
+    if (interrupts) {
+      command.interrupt();
+    }
     told.countDown();
     try {
       Runtime.getRuntime().halt(ended.get(CLEAN_UP_SECONDS_MAX, TimeUnit.SECONDS));

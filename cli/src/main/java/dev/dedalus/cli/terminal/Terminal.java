@@ -2,8 +2,12 @@ package dev.dedalus.cli.terminal;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
 
 /**
  * Where a command prints.
@@ -14,6 +18,9 @@ import java.nio.charset.StandardCharsets;
  * @param command how the command was called, for lines that are meant to be pasted
  */
 public record Terminal(PrintStream out, PrintStream errors, boolean interactive, String command) {
+  private static final Pattern CONTROL =
+      Pattern.compile("[\\p{Cc}\\x{202a}-\\x{202e}\\x{2066}-\\x{2069}]");
+
   /** The process's own streams, in UTF-8 whatever the locale; the launcher says the rest. */
   public static Terminal ofProcess() {
     return new Terminal(
@@ -38,5 +45,25 @@ public record Terminal(PrintStream out, PrintStream errors, boolean interactive,
   public void print(String text) {
     out.print(text.endsWith("\n") || text.isEmpty() ? text : text + "\n");
     out.flush();
+  }
+
+  /** Returns standard output as a stream that fails on a full disk or a closed pipe. */
+  public OutputStream checkedOut() {
+    return new FilterOutputStream(out) {
+      @Override
+      public void write(byte[] bytes, int from, int length) throws IOException {
+        out().write(bytes, from, length);
+        if (out().checkError()) {
+          throw new IOException("cannot write to standard output");
+        }
+      }
+    };
+  }
+
+  /** Escapes the characters that would control a terminal, or change the direction of its text. */
+  public static String printable(String text) {
+    return CONTROL
+        .matcher(text)
+        .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
   }
 }

@@ -81,6 +81,12 @@ class AuthenticationPageIT {
       assertFails(3, "forbidden: ", call("--token-file @reader kv put hello world"));
       assertFails(3, "forbidden: ", call("--token-file @reader kv note hello"));
       assertFails(3, "unauthenticated: ", call("kv get hello"));
+      Files.writeString(directory.resolve("rows.csv"), "key,value\na,1\nb,2\n");
+      assertFails(
+          3, "forbidden: ", call("--token-file @reader " + store.url() + " put --from @rows.csv"));
+      assertEquals(
+          "2 of 2 rows: 2 stored, 0 rejected\n",
+          call("--token-file @token " + store.url() + " put --from @rows.csv").out());
       assertFails(3, "may require TLS", store.call("kv", "get", "hello"));
     }
   }

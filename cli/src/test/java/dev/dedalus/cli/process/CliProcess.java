@@ -1,5 +1,7 @@
 package dev.dedalus.cli.process;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import dev.dedalus.cli.Main;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -246,5 +248,14 @@ final class CliProcess implements AutoCloseable {
     void join() throws InterruptedException {
       reader.join();
     }
+  }
+
+  /** Skips a test if a program is not installed, except in CI. */
+  static void assumeInstalled(String program) {
+    assumeTrue(
+        "true".equals(System.getenv("CI"))
+            || Stream.of(System.getenv().getOrDefault("PATH", "").split(":"))
+                .anyMatch(entry -> Files.isExecutable(Path.of(entry, program))),
+        program + " is not installed");
   }
 }

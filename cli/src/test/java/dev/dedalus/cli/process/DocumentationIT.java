@@ -91,7 +91,9 @@ class DocumentationIT {
   /** The calls that are shown, by protocol. */
   private static SortedMap<String, List<List<String>>> calls() throws IOException {
     SortedMap<String, List<List<String>>> byProtocol = new TreeMap<>();
-    for (String command : commands("call")) {
+    // BulkLoadIT has files to send.
+    for (String command :
+        commands("call").stream().filter(one -> !one.contains("--from")).toList()) {
       List<String> words = words(command);
       byProtocol.computeIfAbsent(words.get(1), name -> new ArrayList<>()).add(words);
     }

@@ -40,13 +40,14 @@ class TutorialIT {
   @TempDir private Path folder = Path.of("");
 
   private final List<CliProcess> running = new ArrayList<>();
+  private Optional<CliProcess> dev = Optional.empty();
   private int edits;
   private int commands;
 
   @Test
   void theReplicatedServiceIsAsThePageSays() throws Exception {
     follow("docs/start/tutorial.md");
-    assertTrue(edits >= 7 && commands >= 17, edits + " edits, " + commands + " commands");
+    assertTrue(edits >= 6 && commands >= 13, edits + " edits, " + commands + " commands");
   }
 
   @Tag("slow-docs")
@@ -67,6 +68,10 @@ class TutorialIT {
           execute(line.substring(COMMAND.length()), output(lines));
         } else if (line.equals(KILL)) {
           killAServer();
+        } else if (line.startsWith("Press Ctrl-C to stop `dedalus dev`")) {
+          dev.orElseThrow().stop();
+          assertEquals(0, running.removeLast().status());
+          dev = Optional.empty();
         }
       }
       for (CliProcess command : running) {
@@ -102,7 +107,12 @@ class TutorialIT {
       }
       text.addAll(block);
     }
+    int printed = dev.map(command -> command.out().length()).orElse(0);
     Files.write(file, text);
+    dev.ifPresent(command ->
+        command.await(
+            () -> command.out().substring(printed).matches("(?s).*(reloaded in|are unchanged).*"),
+            "the reload"));
   }
 
   /** Applies a diff, which must fit in exactly one place so that a reader cannot misplace it. */
@@ -143,7 +153,8 @@ class TutorialIT {
     commands++;
     CliProcess command = CliProcess.startIn(folder, temporary, words.split(" "));
     Pattern pattern = pattern(expected);
-    if (words.startsWith("run ")) {
+    if (words.matches("(run|dev) .*")) {
+      dev = Optional.of(command).filter(_ -> words.startsWith("dev "));
       running.add(command);
       var _ = command.awaitLine("Press Ctrl-C");
       assertTrue(pattern.matcher(command.out()).matches(), command.toString());

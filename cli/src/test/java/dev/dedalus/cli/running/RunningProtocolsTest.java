@@ -43,7 +43,8 @@ class RunningProtocolsTest {
         Optional.of(Path.of("plan.json")),
         true,
         new LastMigration(12, Map.of(Timeline.Stage.Holding, Duration.ofMillis(12))),
-        Optional.of("0123"));
+        Optional.of("0123"),
+        Optional.empty());
   }
 
   @Test

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The JSON encoding of the catalogue that a router sends when a session opens.
@@ -134,6 +135,13 @@ public final class CatalogueJson {
 
   private static void writeFields(
       ObjectNode owner, List<Field> fields, FieldDetails details, Catalogue catalogue) {
+    details.shardKey().ifPresent(key -> owner.put("shardKey", key));
+    if (details.isDeduplicated()) {
+      owner.put("deduplicated", true);
+    }
+    if (details.status() != FieldDetails.OK) {
+      owner.put("status", details.status());
+    }
     ArrayNode list = owner.putArray("fields");
     for (Field field : fields) {
       ObjectNode json =
@@ -177,7 +185,13 @@ public final class CatalogueJson {
       }
       details.put(
           message.path("name").asText(),
-          new FieldDetails(types, defaults, message.path("waits").asBoolean()));
+          new FieldDetails(
+              types,
+              defaults,
+              message.path("waits").asBoolean(),
+              Optional.ofNullable(message.path("shardKey").textValue()),
+              message.path("deduplicated").asBoolean(),
+              message.path("status").asInt(FieldDetails.OK)));
     }
     details.values().removeIf(FieldDetails.NONE::equals);
     return details;

@@ -6,6 +6,7 @@ import dev.dedalus.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,15 +18,32 @@ import java.util.stream.Stream;
  *     a set of records.
  * @param defaults the values of the fields that a request may omit
  * @param canWait whether a request has a reply that is marked {@code waits}
+ * @param shardKey the field by which a request is sharded
+ * @param isDeduplicated whether a retry of a request within 10 minutes is known to have no further
+ *     effect
+ * @param status the HTTP status of a reply
  */
 public record FieldDetails(
-    Map<String, DeclaredType> types, Map<String, Value> defaults, boolean canWait) {
+    Map<String, DeclaredType> types,
+    Map<String, Value> defaults,
+    boolean canWait,
+    Optional<String> shardKey,
+    boolean isDeduplicated,
+    int status) {
+  /** The status of a reply that declares none. */
+  public static final int OK = 200;
+
   /** The details of a message that has none. */
-  public static final FieldDetails NONE = new FieldDetails(Map.of(), Map.of(), false);
+  public static final FieldDetails NONE = new FieldDetails(Map.of());
 
   public FieldDetails {
     types = Map.copyOf(types);
     defaults = Map.copyOf(defaults);
+  }
+
+  /** Creates details that have only types. */
+  public FieldDetails(Map<String, DeclaredType> types) {
+    this(types, Map.of(), false, Optional.empty(), false, OK);
   }
 
   /** Returns the declared type of a field. */

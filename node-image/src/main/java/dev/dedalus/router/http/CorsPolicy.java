@@ -68,7 +68,7 @@ public record CorsPolicy(List<String> allowed) {
    *
    * @param local the address at which the request arrived
    */
-  boolean permits(HttpHeaders headers, SocketAddress local) {
+  public boolean permits(HttpHeaders headers, SocketAddress local) {
     String origin = headers.get(HttpHeaderNames.ORIGIN);
     if (origin == null || allowed.contains(ALL) || allowed.contains(origin)) {
       return true;

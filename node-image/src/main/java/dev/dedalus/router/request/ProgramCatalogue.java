@@ -3,6 +3,7 @@ package dev.dedalus.router.request;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
+import dev.dedalus.client.Opened;
 import dev.dedalus.client.ReplyForm;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.courier.Topics;
@@ -16,6 +17,7 @@ import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
+import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -64,8 +66,20 @@ public final class ProgramCatalogue {
     return new Catalogue(requests, replies, instances);
   }
 
+  /** Returns what a router tells each new session. */
+  public static Opened greeting(CheckedProgram program, RouterLimits limits) {
+    return new Opened(
+        Value.ClientValue.NOBODY,
+        limits.payloadBytes(),
+        of(program),
+        List.of(),
+        false,
+        details(program));
+  }
+
   /** Returns the details of the requests and replies that have any, by name. */
   public static Map<String, FieldDetails> details(CheckedProgram program) {
+    boolean isService = RouterProtocol.isService(program);
     Topics topics = new Topics(program);
     DeclaredTypes types = new DeclaredTypes(program.source().declarations());
     Map<String, FieldDetails> details = new HashMap<>();
@@ -75,7 +89,10 @@ public final class ProgramCatalogue {
           new FieldDetails(
               types.structured(request.columns()),
               program.request(request.name()).defaults(),
-              topics.canWait(request.name())));
+              topics.canWait(request.name()),
+              request.shardedBy().map(Declaration.ColumnName::name),
+              isService,
+              FieldDetails.OK));
     }
     for (Declaration.Reply reply : program.source().declarations(Declaration.Reply.class)) {
       Map<String, DeclaredType> declared = types.structured(reply.writtenColumns());
@@ -85,7 +102,9 @@ public final class ProgramCatalogue {
                 ReplyRows.names(program.source(), reply.name()), types.of(reply.rows()));
         declared.put(Declaration.Reply.ROWS, DeclaredType.collection(DeclaredType.Kind.SET, row));
       }
-      details.put(reply.name(), new FieldDetails(declared, Map.of(), false));
+      details.put(
+          reply.name(),
+          new FieldDetails(declared, Map.of(), false, Optional.empty(), false, reply.status()));
     }
     details.values().removeIf(FieldDetails.NONE::equals);
     return details;

@@ -6,10 +6,8 @@ import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.ReplyForm;
 import dev.dedalus.frame.RowCodec;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.syntax.Declaration;
 import dev.dedalus.value.DeclaredType;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -35,11 +33,6 @@ public record ReplyType(
   public static List<ReplyType> of(CheckedProgram program, Catalogue catalogue) {
     ClientCodecs codecs = new ClientCodecs(catalogue);
     Map<String, FieldDetails> details = ProgramCatalogue.details(program);
-    Map<String, Integer> statuses = new HashMap<>();
-    program
-        .source()
-        .declarations(Declaration.Reply.class)
-        .forEach(reply -> statuses.put(reply.name(), reply.status()));
     List<ReplyType> replies = new ArrayList<>();
     for (ReplyForm form : catalogue.replies()) {
       int number = replies.size();
@@ -53,7 +46,7 @@ public record ReplyType(
               form,
               form.idColumn(),
               types,
-              statuses.getOrDefault(form.name(), Declaration.Reply.OK),
+              details.getOrDefault(form.name(), FieldDetails.NONE).status(),
               codecs.reply(number)));
     }
     return replies;

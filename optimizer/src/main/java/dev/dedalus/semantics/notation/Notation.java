@@ -14,6 +14,7 @@ import dev.dedalus.syntax.Term;
 import dev.dedalus.syntax.TestProperties;
 import dev.dedalus.syntax.TypeName;
 import dev.dedalus.value.DeclaredType;
+import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -86,6 +87,25 @@ public final class Notation {
         new ParsedProgram(written.file(), written.text(), written.name(), parameters, declarations),
         notation.unsplit,
         notation.diagnostics);
+  }
+
+  /**
+   * Returns the declared types of a head's columns, given a valid rule of a program with one
+   * component, and their stored types.
+   */
+  public static List<DeclaredType> headTypes(ParsedProgram written, Rule rule, List<Type> stored) {
+    Notation notation = new Notation(written, false);
+    Scope scope =
+        notation.top.inside(written.declarations(Declaration.Component.class).getFirst().body());
+    ValueShapes shapes = notation.shapes.in(scope);
+    shapes.infer(
+        List.of(new NamedColumns(scope, false).statement(new Declaration.RuleStatement(rule))));
+    return IntStream.range(0, stored.size())
+        .mapToObj(i ->
+            Optional.of(shapes.column(rule.head().literal(), i))
+                .filter(shape -> shape.stored().equals(stored.get(i)))
+                .orElse(DeclaredType.of(stored.get(i))))
+        .toList();
   }
 
   private static Declaration withId(Declaration declaration, Set<String> implicitIds) {

@@ -20,8 +20,12 @@ import java.util.TreeMap;
 public record StatusPage(String html, String policy) {
   /** The page as it is shipped. */
   public static StatusPage load() {
-    try (InputStream file =
-        Objects.requireNonNull(StatusPage.class.getResourceAsStream("page.html"))) {
+    return load(StatusPage.class);
+  }
+
+  /** Loads the {@code page.html} of another package, which has one script and one style sheet. */
+  public static StatusPage load(Class<?> owner) {
+    try (InputStream file = Objects.requireNonNull(owner.getResourceAsStream("page.html"))) {
       String html = new String(file.readAllBytes(), StandardCharsets.UTF_8);
       return new StatusPage(
           html,

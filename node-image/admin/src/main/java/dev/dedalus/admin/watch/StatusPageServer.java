@@ -1,6 +1,7 @@
 package dev.dedalus.admin.watch;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,13 +17,15 @@ public final class StatusPageServer implements AutoCloseable {
   private static final int METHOD_NOT_ALLOWED = 405;
   private static final int MISDIRECTED = 421;
 
-  private final StatusPage page = StatusPage.load();
-  private final Supplier<String> picture;
+  private final StatusPage page;
+  private final HttpHandler data;
   private final HttpServer server;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 
-  private StatusPageServer(int port, Supplier<String> picture) throws IOException {
-    this.picture = picture;
+  /** Serves a page on loopback, and passes all other requests for this host to a handler. */
+  public StatusPageServer(int port, StatusPage page, HttpHandler data) throws IOException {
+    this.page = page;
+    this.data = data;
     this.server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
     server.createContext("/", this::answer);
@@ -38,7 +41,18 @@ public final class StatusPageServer implements AutoCloseable {
    * @throws IOException if the port is in use
    */
   public static StatusPageServer start(int port, Supplier<String> picture) throws IOException {
-    return new StatusPageServer(port, picture);
+    return new StatusPageServer(
+        port,
+        StatusPage.load(),
+        exchange -> {
+          if (!exchange.getRequestMethod().equals("GET")) {
+            send(exchange, METHOD_NOT_ALLOWED, "text/plain", "only GET is allowed\n");
+          } else if (exchange.getRequestURI().getPath().equals("/picture.json")) {
+            send(exchange, 200, "application/json", picture.get());
+          } else {
+            send(exchange, 404, "text/plain", "not found: the paths are / and /picture.json\n");
+          }
+        });
   }
 
   /** Where browsers find the page. */
@@ -48,21 +62,18 @@ public final class StatusPageServer implements AutoCloseable {
 
   private void answer(HttpExchange exchange) throws IOException {
     try (exchange) {
+      page.headers().forEach(exchange.getResponseHeaders()::set);
       if (!isForUs(exchange)) {
         send(
             exchange,
             MISDIRECTED,
             "text/plain",
             "this page is served only for the hosts 127.0.0.1 and localhost\n");
-      } else if (!exchange.getRequestMethod().equals("GET")) {
-        send(exchange, METHOD_NOT_ALLOWED, "text/plain", "only GET is allowed\n");
+      } else if (exchange.getRequestMethod().equals("GET")
+          && exchange.getRequestURI().getPath().equals("/")) {
+        send(exchange, 200, "text/html", page.html());
       } else {
-        switch (exchange.getRequestURI().getPath()) {
-          case "/" -> send(exchange, 200, "text/html", page.html());
-          case "/picture.json" -> send(exchange, 200, "application/json", picture.get());
-          default ->
-              send(exchange, 404, "text/plain", "not found: the paths are / and /picture.json\n");
-        }
+        data.handle(exchange);
       }
     }
   }
@@ -73,10 +84,11 @@ public final class StatusPageServer implements AutoCloseable {
     return host.matches("(127\\.0\\.0\\.1|localhost|\\[::1])(:[0-9]+)?");
   }
 
-  private void send(HttpExchange exchange, int status, String type, String text)
+  /** Sends a whole response. */
+  public static void send(HttpExchange exchange, int status, String type, String text)
       throws IOException {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    page.headers().forEach(exchange.getResponseHeaders()::set);
+
     exchange.getResponseHeaders().set("Content-Type", type + "; charset=utf-8");
     exchange.sendResponseHeaders(status, bytes.length);
     try (OutputStream out = exchange.getResponseBody()) {

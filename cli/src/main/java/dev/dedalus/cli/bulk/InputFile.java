@@ -1,0 +1,70 @@
+package dev.dedalus.cli.bulk;
+
+import com.dynatrace.hash4j.hashing.HashStream64;
+import com.dynatrace.hash4j.hashing.Hashing;
+import dev.dedalus.client.FieldDetails;
+import dev.dedalus.client.RequestForm;
+import dev.dedalus.encoding.CanonicalBytes;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A CSV or JSON lines file, which can be read several times.
+ *
+ * @param ignored the columns or members that are not sent
+ */
+record InputFile(Path path, Charset encoding, List<String> ignored) {
+  /** The lines in which the header is searched. */
+  static final int HEADER_LINES_MAX = 20;
+
+  /** The number of rows, and a hash of the requests that they give. */
+  record Summary(long rows, String hash) {}
+
+  /** Opens the file. Its first character decides the format. */
+  RowReader open(RequestForm form, FieldDetails details) throws IOException {
+    List<String> lines = new ArrayList<>();
+    try (TextInput text = TextInput.open(path, encoding)) {
+      BufferedReader reader = new BufferedReader(text);
+      for (String line = reader.readLine();
+          line != null && lines.size() < HEADER_LINES_MAX;
+          line = reader.readLine()) {
+        lines.add(line);
+        text.startRow(lines.size() + 1);
+      }
+    }
+    if (lines.stream()
+        .filter(line -> !line.isBlank())
+        .limit(1)
+        .allMatch(line -> line.strip().startsWith("{"))) {
+      return new JsonRows(TextInput.open(path, encoding), form, details, ignored);
+    }
+    CsvRows.Header header = CsvRows.header(lines, form, details, ignored);
+    return new CsvRows(TextInput.open(path, encoding), header);
+  }
+
+  /** Reads the whole file, so that an error in its structure is found before any row is sent. */
+  Summary scan(RequestForm form, FieldDetails details) throws IOException {
+    HashStream64 hash = Hashing.xxh3_64().hashStream().putString(form.name());
+    long rows = 0;
+    try (RowReader reader = open(form, details)) {
+      for (Optional<InputRow> row = reader.next(); row.isPresent(); row = reader.next()) {
+        hash.putByteArray(bytes(row.get()));
+        rows++;
+      }
+    }
+    return new Summary(rows, Long.toHexString(hash.getAsLong()));
+  }
+
+  private static byte[] bytes(InputRow row) {
+    try {
+      return CanonicalBytes.ofKey(row.fields().get().values());
+    } catch (IllegalArgumentException invalid) {
+      return new byte[0];
+    }
+  }
+}

@@ -1,0 +1,51 @@
+package dev.dedalus.cli.bulk;
+
+import dev.dedalus.value.Value.ClientValue;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * How far a file has been sent. Rows are numbered from 1.
+ *
+ * @param done the outcomes of all rows up to this one have been reported
+ * @param marks a character for each of the next rows: {@link #UNSENT}, {@link #SENT} or {@link
+ *     #FINISHED}
+ * @param sinceMillis when the oldest row without a known outcome was first sent
+ * @param accepted the number of accepted rows, by their replies
+ */
+record Progress(
+    int version,
+    Identity identity,
+    long done,
+    String marks,
+    long sinceMillis,
+    SortedMap<String, Long> accepted,
+    long rejected) {
+  static final int VERSION = 1;
+  static final char UNSENT = '.';
+  static final char SENT = 's';
+  static final char FINISHED = 'f';
+
+  /**
+   * What is sent where.
+   *
+   * @param input the hash of all requests
+   * @param scope what else decides whether a service recognizes a retry: the caller and the shard
+   *     key
+   */
+  record Identity(String target, String input, String scope, long sessionHigh, long sessionLow) {
+    ClientValue session() {
+      return new ClientValue(sessionHigh, sessionLow);
+    }
+  }
+
+  static Progress start(Identity identity) {
+    return new Progress(VERSION, identity, 0, "", 0, new TreeMap<>(), 0);
+  }
+
+  char mark(long row) {
+    return row <= done
+        ? FINISHED
+        : row - done <= marks.length() ? marks.charAt((int) (row - done - 1)) : UNSENT;
+  }
+}

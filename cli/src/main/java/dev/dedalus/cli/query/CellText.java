@@ -1,0 +1,94 @@
+package dev.dedalus.cli.query;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.dedalus.encoding.Json;
+import dev.dedalus.encoding.JsonValues;
+import dev.dedalus.inputs.TypedValues;
+import dev.dedalus.value.DeclaredType;
+import dev.dedalus.value.Type;
+import dev.dedalus.value.Value;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/**
+ * Values as the cells of a CSV file. Bytes are {@code 0x} and hexadecimal digits, and a value with
+ * parts is JSON.
+ */
+public final class CellText {
+  /**
+   * Text that a spreadsheet would evaluate. Leading apostrophes count, so that escaping is
+   * reversible.
+   */
+  private static final Pattern FORMULA = Pattern.compile("'*+ *+[-=+@\\t\\r\\n＝＋－＠]");
+
+  private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]+");
+
+  private CellText() {}
+
+  /** Returns the text of a value, which is empty for an absent one. */
+  public static String of(Value value, DeclaredType type) {
+    if (type.kind() == DeclaredType.Kind.OPTIONAL) {
+      return type.split(value).stream().findFirst().map(one -> of(one, type.part(0))).orElse("");
+    }
+    if (type.isPlain() && value instanceof Value.BytesValue bytes) {
+      return "0x" + HexFormat.of().formatHex(bytes.array());
+    }
+    JsonNode json = JsonValues.write(value, type);
+    return json.isTextual() ? json.textValue() : json.toString();
+  }
+
+  /** Puts an apostrophe before text that a spreadsheet would evaluate. */
+  static String escaped(String text) {
+    return FORMULA.matcher(text).lookingAt() ? "'" + text : text;
+  }
+
+  /**
+   * Reads a cell, and removes the apostrophe of an escaped one.
+   *
+   * @throws IllegalArgumentException if it is no value of the type
+   */
+  public static Value parse(String cell, DeclaredType type) {
+    if (type.kind() == DeclaredType.Kind.OPTIONAL) {
+      return type.join(cell.isEmpty() ? List.of() : List.of(parse(cell, type.part(0))));
+    }
+    if (type.kind() != DeclaredType.Kind.BASIC) {
+      return type.isCollection() && cell.isBlank()
+          ? type.join(List.of())
+          : JsonValues.read(json(cell), type, JsonValues::read);
+    }
+    String word =
+        switch ((Type.Basic) type.stored()) {
+          case INT ->
+              NUMBER.matcher(cell.strip()).matches()
+                  ? cell.strip().replaceFirst("^\\+?(-?)0*(?=.)", "$1")
+                  : cell;
+          case BOOL -> cell.toLowerCase(Locale.ROOT);
+          default ->
+              cell.startsWith("'") && FORMULA.matcher(cell).lookingAt() ? cell.substring(1) : cell;
+        };
+    return TypedValues.parse(word, type);
+  }
+
+  /**
+   * Parses JSON as strictly as a router does.
+   *
+   * @throws IllegalArgumentException if the text is not JSON
+   */
+  public static JsonNode json(String text) {
+    try {
+      return Json.MAPPER
+          .reader()
+          .with(
+              DeserializationFeature.FAIL_ON_TRAILING_TOKENS,
+              DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY,
+              DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .readTree(text);
+    } catch (JsonProcessingException wrong) {
+      throw new IllegalArgumentException("invalid JSON: " + wrong.getOriginalMessage(), wrong);
+    }
+  }
+}

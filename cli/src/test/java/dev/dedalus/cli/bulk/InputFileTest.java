@@ -1,0 +1,158 @@
+package dev.dedalus.cli.bulk;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.client.Field;
+import dev.dedalus.client.FieldDetails;
+import dev.dedalus.client.RequestForm;
+import dev.dedalus.value.DeclaredType;
+import dev.dedalus.value.Type;
+import dev.dedalus.value.Value;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class InputFileTest {
+  private static final DeclaredType HOME =
+      DeclaredType.record(
+          List.of("city", "floor"),
+          List.of(
+              DeclaredType.of(Type.Basic.STRING),
+              DeclaredType.collection(
+                  DeclaredType.Kind.OPTIONAL, DeclaredType.of(Type.Basic.INT))));
+  private static final RequestForm FORM =
+      new RequestForm(
+          "add",
+          List.of(
+              new Field("full_name", Type.Basic.STRING),
+              new Field("zip", Type.Basic.INT),
+              new Field("paid", Type.Basic.BOOL),
+              new Field("home", HOME.stored())),
+          List.of("added"));
+  private static final FieldDetails DETAILS =
+      new FieldDetails(
+          Map.of("home", HOME),
+          Map.of("paid", Value.of(false)),
+          false,
+          Optional.empty(),
+          true,
+          FieldDetails.OK);
+  private static final String HEADER = "full_name,zip,paid,home.city\n";
+  private static final String CLEAN = HEADER + "\"Zoë, A\",123,true,Köln\n=1,-4,,York\n";
+
+  @TempDir private Path directory = Path.of("");
+
+  private InputFile file(byte[] bytes, Charset encoding, String... ignored) throws IOException {
+    return new InputFile(Files.write(directory.resolve("rows"), bytes), encoding, List.of(ignored));
+  }
+
+  private InputFile.Summary scan(String text, String... ignored) throws IOException {
+    return file(text.getBytes(UTF_8), UTF_8, ignored).scan(FORM, DETAILS);
+  }
+
+  private List<String> rows(String text) throws IOException {
+    List<String> rows = new ArrayList<>();
+    try (RowReader reader = file(text.getBytes(UTF_8), UTF_8).open(FORM, DETAILS)) {
+      while (reader.next().orElse(null) instanceof InputRow row) {
+        try {
+          rows.add(row.line() + " " + row.fields().get());
+        } catch (IllegalArgumentException invalid) {
+          rows.add(row.line() + " " + invalid.getMessage());
+        }
+      }
+    }
+    return rows;
+  }
+
+  @Test
+  void aCleanFileGivesItsRowsAndTheDefaults() throws IOException {
+    assertLinesMatch(
+        List.of("2 \\(\"Zoë, A\", 123, true, \\(\"Köln\", ..\\)\\)", "3 \\(\"=1\", -4, false, .*"),
+        rows(CLEAN));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "\ufeffFull Name;ZIP;Paid;Home.City\r\nZoë, A;00123;TRUE;Köln\r\n;;;\r\n\r\n'=1; -4 ;FALSE;York",
+        "sep=;\n\"Users\" by zip, 2026;;\n;zip;\n;full-name;zip;paid;home.city;\n;Zoë, A;123;true;Köln;\n;=1;-4;;York;\n",
+        "zip\tfull_name\thome.city\tpaid\thome.floor\r123\tZoë, A\tKöln\tTrue\t\r-4\t=1\tYork\t\t\r",
+"""
+\ufeff{"full_name": "Zoë, A", "zip": 123, "paid": true, "home": {"city": "Köln"}}
+
+{"zip": -4.0, "full_name": "=1", "home": {"city": "York", "floor": null}}\
+"""
+      })
+  void aSavedFileGivesTheRequestsOfACleanOne(String text) throws IOException {
+    assertEquals(scan(CLEAN), scan(text));
+  }
+
+  @Test
+  void otherEncodingsNeedAMarkOrTheirName() throws IOException {
+    Charset windows = Charset.forName("windows-1252");
+    assertEquals(
+        scan(CLEAN),
+        file(("\ufeff" + CLEAN).getBytes(StandardCharsets.UTF_16LE), UTF_8).scan(FORM, DETAILS));
+    assertEquals(scan(CLEAN), file(CLEAN.getBytes(windows), windows).scan(FORM, DETAILS));
+    assertRefused(
+        "line 5002 is not valid UTF-8",
+        () ->
+            file((HEADER + "a,1,,b\n".repeat(5_000) + "ö,1,,b").getBytes(windows), UTF_8)
+                .scan(FORM, DETAILS));
+  }
+
+  @Test
+  void aWrongRowNamesTheLineWhereItStarts() throws IOException {
+    assertLinesMatch(
+        List.of(
+            "3 zip: expected int.*",
+            "6 a value has no column.*",
+            "7 the row has fewer cells.*",
+            "8 zip: expected int.*",
+            "9 zip: expected int.*"),
+        rows(
+            "Title\n"
+                + HEADER
+                + "\"a\nb\",1.000,,c\n\na,b,1,,c\na,1\na,1E+15,,c\na,9223372036854775808,,c"));
+    assertLinesMatch(
+        List.of("1 invalid JSON.*", "2 expected a JSON object", "3 add has no field zap.*"),
+        rows("{\"zip\": 1, \"zip\": 2}\n[]\n{\"zap\": 1}"));
+  }
+
+  @Test
+  void aWrongStructureIsRefusedAsAWhole() throws IOException {
+    assertRefused("\"payd\" is no field", () -> scan(CLEAN.replace("paid", "payd")));
+    assertEquals(2, scan(CLEAN.replace("paid", "payd"), "PAYD").rows());
+    assertRefused("the column home.city is missing", () -> scan("full_name,zip,home.floor\n"));
+    assertRefused("several columns give zip", () -> scan("ZIP," + CLEAN));
+    assertRefused(
+        "line 4 has a misplaced or missing quote", () -> scan(CLEAN + "\"a,1,,b\nc,1,,d\n"));
+    assertRefused(
+        "line 4 exceeds 4 MiB",
+        () -> scan(CLEAN + "\"" + "a,1,,b\n".repeat(TextInput.ROW_CHARS_MAX / 6)));
+    assertEquals(scan(CLEAN), scan("title\n".repeat(InputFile.HEADER_LINES_MAX - 1) + CLEAN));
+    assertRefused(
+        "with a header", () -> scan("title\n".repeat(InputFile.HEADER_LINES_MAX) + CLEAN));
+    assertRefused("workbook", () -> scan("PK\3\4"));
+  }
+
+  private static void assertRefused(String part, Executable read) {
+    String message = assertThrows(IOException.class, read).toString();
+    assertTrue(message.contains(part), message);
+  }
+}

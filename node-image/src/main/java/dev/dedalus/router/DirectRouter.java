@@ -1,0 +1,248 @@
+package dev.dedalus.router;
+
+import dev.dedalus.client.Catalogue;
+import dev.dedalus.client.FlushPass;
+import dev.dedalus.courier.Topics;
+import dev.dedalus.evaluate.Message;
+import dev.dedalus.frame.FrameLayout;
+import dev.dedalus.frame.RowCodec;
+import dev.dedalus.frame.WireInput;
+import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.quota.CreditLedger;
+import dev.dedalus.router.access.ClientPortSecurity;
+import dev.dedalus.router.binary.BinaryApi;
+import dev.dedalus.router.http.CorsPolicy;
+import dev.dedalus.router.http.HttpApi;
+import dev.dedalus.router.request.Answer;
+import dev.dedalus.router.request.ClientCounters;
+import dev.dedalus.router.request.NodeLinks;
+import dev.dedalus.router.request.ProgramCatalogue;
+import dev.dedalus.router.request.ProgramRejection;
+import dev.dedalus.router.request.ReplyType;
+import dev.dedalus.router.request.RequestForwarder;
+import dev.dedalus.router.request.RequestTracker;
+import dev.dedalus.router.request.RequestType;
+import dev.dedalus.router.request.RouterLimits;
+import dev.dedalus.router.request.RouterLinks;
+import dev.dedalus.router.request.RoutingRequestSink;
+import dev.dedalus.router.request.ServiceSink;
+import dev.dedalus.router.request.SessionNumbers;
+import dev.dedalus.router.request.TimerWheel;
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.Request;
+import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.syntax.Declaration;
+import dev.dedalus.transport.RouterChannels;
+import dev.dedalus.transport.RowBytes;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
+import dev.dedalus.value.Value.ClientValue;
+import io.netty.channel.EventLoop;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A router without a peer network, for unsharded nodes that run on its own thread. Methods that
+ * block must be called on another thread, and all others on that one.
+ */
+public final class DirectRouter implements AutoCloseable {
+  /** More than a frame adds to a reply. */
+  private static final int HEADER_BYTES = 64;
+
+  private final CheckedProgram program;
+  private final Map<String, ReplyType> replies = new HashMap<>();
+  private final RequestTracker tracker;
+  private final ServiceSink sink;
+  private final ClientServer clients;
+  private final Future<?> clock;
+  private boolean isRetired;
+
+  /**
+   * Creates a router that does not listen yet.
+   *
+   * @param nodes receives the messages for the nodes, and must not call this router at once
+   */
+  public DirectRouter(
+      EventLoop loop, Placement placement, int port, CorsPolicy origins, Consumer<Message> nodes) {
+    this.program = placement.program();
+    Catalogue catalogue = ProgramCatalogue.of(program);
+    List<RequestType> entries = RequestType.of(placement, catalogue);
+    List<ReplyType> replyTypes = ReplyType.of(program, catalogue);
+    replyTypes.forEach(reply -> replies.put(reply.name(), reply));
+    RouterLimits limits = RouterLimits.standard();
+    Links links =
+        new Links(
+            program,
+            catalogue,
+            message -> {
+              if (!isRetired) {
+                nodes.accept(message);
+              }
+            });
+    CreditLedger credit = CreditLedger.unlimited();
+    FlushPass pass = new FlushPass(loop);
+    SessionNumbers numbers = new SessionNumbers(0, 1, new SecureRandom());
+    this.tracker = new RequestTracker(entries, placement, links, credit, limits, 0);
+    RequestForwarder forwarder = new RequestForwarder(0, tracker, replyTypes, links, limits);
+    this.sink =
+        new ServiceSink(
+            placement,
+            new RoutingRequestSink(tracker, numbers, forwarder),
+            tracker,
+            numbers,
+            links,
+            credit,
+            pass);
+    this.clients =
+        new ClientServer(
+            loop,
+            port,
+            origins,
+            new HttpApi(program.source().name(), catalogue, entries, replyTypes, sink, limits),
+            new BinaryApi(
+                ProgramCatalogue.greeting(program, limits),
+                entries,
+                tracker,
+                numbers,
+                sink,
+                limits,
+                new ClientCounters()),
+            pass,
+            ClientPortSecurity.none());
+    long startNanos = System.nanoTime();
+    this.clock =
+        loop.scheduleWithFixedDelay(
+            () -> {
+              tracker.advance(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+              sink.advance();
+              forwarder.review();
+            },
+            0,
+            TimerWheel.TICK_MILLIS,
+            TimeUnit.MILLISECONDS);
+  }
+
+  private record Links(CheckedProgram program, Catalogue catalogue, Consumer<Message> nodes)
+      implements NodeLinks, RouterLinks {
+    @Override
+    public long passNanos() {
+      return System.nanoTime();
+    }
+
+    @Override
+    public NodeLinks.Link to(PhysicalNode node, String relation, int shard) {
+      RowCodec codec =
+          new RowCodec(
+              program.global(relation).columns().stream().map(Relation.Column::type).toList(),
+              catalogue.instanceCounts());
+      return new NodeLinks.Link() {
+        @Override
+        public void send(RowBytes row) {
+          nodes.accept(
+              new Message(
+                  relation, node.logical(), codec.row(new WireInput(row.array(), 0, row.size()))));
+        }
+
+        @Override
+        public boolean isOpen() {
+          return true;
+        }
+      };
+    }
+
+    @Override
+    public void send(int router, Relation relation, Row row) {
+      throw new IllegalStateException("there is no router " + router);
+    }
+
+    @Override
+    public RouterChannels.State watch(int router) {
+      return RouterChannels.State.DOWN;
+    }
+  }
+
+  /** Binds the client port, and returns it. The future fails if the port is in use. */
+  public CompletableFuture<Integer> listen() {
+    return clients.listen().thenApply(_ -> clients.port());
+  }
+
+  /** Takes a node's message to a client. */
+  public void deliver(String node, Message message) {
+    ClientValue client = (ClientValue) message.location();
+    Row row = message.row();
+    ReplyType reply = replies.get(message.relation());
+    if (reply != null) {
+      long id = reply.hasId() ? ((Value.IntValue) row.get(reply.idColumn())).value() : 0;
+      WireInput bytes = reply.codec().bytes(row);
+      if (bytes.left() > FrameLayout.BODY_BYTES_MAX - HEADER_BYTES) {
+        tracker.replyTooLarge(0, client, id, reply.name());
+      } else {
+        tracker.replied(node, 0, client, id, new Answer.Replied(reply, bytes));
+      }
+    } else if (RouterProtocol.isReply(message.relation())) {
+      sink.received(node, 0, client, message.relation(), row);
+    } else {
+      ProgramRejection rejection = ProgramRejection.of(row);
+      tracker.rejected(0, client, rejection.id(), rejection.refusal());
+    }
+  }
+
+  /** Whether this router can also serve another version of its service. */
+  public boolean fits(CheckedProgram other) {
+    return RouterProtocol.isService(other) && interfaceOf(other).equals(interfaceOf(program));
+  }
+
+  private static List<Object> interfaceOf(CheckedProgram program) {
+    String component = program.components().getFirst().name();
+    return List.of(
+        component,
+        program.requests(),
+        program.globals(),
+        program.requests().stream()
+            .map(Request::relation)
+            .map(new Topics(program)::isRead)
+            .toList(),
+        Stream.of(RouterProtocol.TOPIC, RouterProtocol.SENDER, RouterProtocol.HANDLER)
+            .map(name -> RouterProtocol.facts(program, name))
+            .toList(),
+        program.source().declarations().stream()
+            .filter(one ->
+                one instanceof Declaration.Request
+                    || one instanceof Declaration.Reply
+                    || one instanceof Declaration.TypeAlias)
+            .toList(),
+        program.source().statements(component, Declaration.Table.class).stream()
+            .filter(one -> one.name().startsWith(RouterProtocol.LETTERS))
+            .toList());
+  }
+
+  /** Ends all requests and waits, and asks the clients to connect again. */
+  public void retire() {
+    isRetired = true;
+    clients.retire();
+    tracker.stop();
+    sink.waiting().drain();
+    tracker.giveUp();
+  }
+
+  /** Releases the port. Blocks. */
+  public void stopListening() {
+    clients.close();
+  }
+
+  /** Closes the connections, after their last responses. Blocks. */
+  @Override
+  public void close() {
+    clients.finish();
+    clock.cancel(false);
+  }
+}
