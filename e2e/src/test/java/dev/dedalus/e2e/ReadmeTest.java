@@ -5,25 +5,27 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks that the README quotes its program and its manifest exactly. */
 class ReadmeTest {
-  private static final Path SAMPLE = Path.of("crds/samples/tickets.yaml");
+  private static final Path SAMPLE = Path.of("crds/samples/voting-small.yaml");
 
   @Test
-  void theProgramAndTheManifestAreTheSample() {
-    MarkdownPage readme = MarkdownPage.read(Path.of("README.md"));
-    String program = readme.blocks("ded").getFirst().text().indent(6).replaceAll("(?m) +$", "");
-    String manifest =
-        readme.blocks("yaml").getFirst().text().replace("      // the program above\n", program);
+  void theManifestIsTheSample() {
     String sample = String.join("\n", Repository.lines(SAMPLE)) + "\n";
-    assertEquals(sample.substring(sample.indexOf("apiVersion")), manifest);
+    assertEquals(
+        sample.substring(sample.indexOf("apiVersion")),
+        MarkdownPage.read(Path.of("README.md")).blocks("yaml").getFirst().text());
   }
 
-  @Test
-  void theTrialSampleRunsTheSameProgram() {
+  @ParameterizedTest
+  @ValueSource(strings = {"tickets.yaml", "trial.yaml"})
+  void theProgramIsThatOfTheSamples(String name) {
     String program = MarkdownPage.read(Path.of("README.md")).blocks("ded").getFirst().text();
-    String trial = String.join("\n", Repository.lines(Path.of("crds/samples/trial.yaml")));
-    assertTrue(trial.contains(program.indent(6).replaceAll("(?m) +$", "")));
+    assertTrue(
+        String.join("\n", Repository.lines(SAMPLE.resolveSibling(name)))
+            .contains(program.indent(6).replaceAll("(?m) +$", "")));
   }
 }
