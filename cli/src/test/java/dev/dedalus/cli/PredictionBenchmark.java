@@ -41,8 +41,8 @@ class PredictionBenchmark {
   private static final double OFF_MAX = 0.25;
   private static final double CORES_MAX = 0.1;
 
-  /** Two short rounds vary by up to 28 %, so a plan that misses the limit is measured longer. */
-  private static final int DECIDING_ROUNDS = 7;
+  /** Two short rounds vary by up to 28 %. */
+  private static final int ROUNDS = 5;
 
   /** These samples divide their load by client, so a few clients would leave some nodes idle. */
   private static final Map<String, Integer> CONNECTIONS = Map.of("twopc", 48, "quorum-write", 24);
@@ -79,10 +79,7 @@ class PredictionBenchmark {
             + " --connections "
             + CONNECTIONS.getOrDefault(words[0], BenchOptions.CONNECTIONS)
             + LOADS.getOrDefault(words[0], "");
-    JsonNode report = bench(options, file);
-    if (Math.abs(error(report)) > OFF_MAX) {
-      report = bench(options + " --rounds " + DECIDING_ROUNDS, file);
-    }
+    JsonNode report = bench(options + " --rounds " + ROUNDS, file);
     System.err.printf(
         Locale.ROOT,
         "| `%s` | %s | %d | %.3f | %.2f | %.2f | %+.0f %% | %.2f |%n",

@@ -25,6 +25,7 @@ class ReleaseCheckTest {
       [ "$*" != "slow list" ] || exec printf 'kills  one group\\nstorage  another\\n'
       echo "$*" >>target/ran
       [ ! -e "target/kill-${2:-}" ] || kill -9 $PPID
+      ! cat "target/output${2:-}.txt" 2>/dev/null || exit 1
       [ ! -e "target/fail-${2:-}" ]
       """;
 
@@ -63,6 +64,19 @@ class ReleaseCheckTest {
 
     shell("rm target/fail-kills; e2e/release-check").assertHas(0, "| kills | passed |");
     assertEquals(List.of("slow kills"), takeRuns());
+  }
+
+  @Test
+  void aFigureMayMissItsTargetAndEveryAttemptIsListed() throws Exception {
+    String script =
+        "echo 'Failures: 1, Errors: %d, Skipped: 0' >target/output-Dtest=%s.txt; e2e/release-check %s";
+    shell(script.formatted(1, "PredictionBenchmark", ""))
+        .assertHas(1, "| prediction | FAILED | figure |");
+    Outcome second = shell(script.formatted(0, "PredictionBenchmark", ""));
+    second.assertHas(0, "| prediction | missed | figure |");
+    second.assertHas(0, "| FAILED (");
+    shell(script.formatted(0, "IdleBenchmark", "idle"))
+        .assertHas(1, "| idle | FAILED | required |");
   }
 
   @Test
