@@ -35,11 +35,13 @@ class CheckCommandTest {
     String name = "check/" + input.substring(0, input.lastIndexOf('.'));
     Outcome text = Outcome.of("check", file);
     Golden.check(name + ".txt", text.out());
-    assertEquals("", text.errors());
+    assertEquals(
+        text.status() == 0 ? "" : "dedalus: check failed with exit status 1\n", text.errors());
     assertEquals(text.out().contains(": error DED-") ? 1 : 0, text.status());
     Outcome json = Outcome.of("check", "--output", "json", file);
     Golden.check(name + ".json", json.out());
-    assertEquals("", json.errors());
+    assertEquals(
+        json.status() == 0 ? "" : "dedalus: check failed with exit status 1\n", json.errors());
     assertEquals(text.status(), json.status());
   }
 

@@ -114,7 +114,7 @@ class KubectlIT {
   @Test
   void statusSaysWhatIsWaitedForAndThatItIsNotReady() throws IOException {
     Outcome outcome = plugin("status", "voting-small");
-    assertEquals("", outcome.errors());
+    assertEquals("dedalus: status failed with exit status 1\n", outcome.errors());
     Golden.check("cluster/status.txt", outcome.out());
     assertEquals(1, outcome.status());
     Outcome json = plugin("status", "voting-small", "--output", "json");

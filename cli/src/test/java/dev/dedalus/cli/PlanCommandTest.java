@@ -150,7 +150,7 @@ class PlanCommandTest {
     Golden.check("plan/" + name + ".txt", forPeople.errors());
     Outcome forPrograms = Outcome.of(arguments);
     assertEquals(1, forPrograms.status());
-    assertEquals("", forPrograms.errors());
+    assertEquals(forPeople.errors(), forPrograms.errors());
     Golden.check("plan/" + name + ".json", forPrograms.out());
   }
 

@@ -17,11 +17,11 @@ class TestCommandTest {
   void saysWhichTestsHoldAndWhyOthersFail() throws IOException {
     Outcome text = Outcome.of("test", SHOP);
     Golden.check("test/shop.txt", text.out());
-    assertEquals("", text.errors());
+    assertEquals("dedalus: test failed with exit status 1\n", text.errors());
     assertEquals(1, text.status());
     Outcome json = Outcome.of("test", "--output", "json", SHOP);
     Golden.check("test/shop.json", json.out());
-    assertEquals("", json.errors());
+    assertEquals("dedalus: test failed with exit status 1\n", json.errors());
     assertEquals(1, json.status());
   }
 

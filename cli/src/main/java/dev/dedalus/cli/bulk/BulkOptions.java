@@ -56,7 +56,7 @@ public final class BulkOptions {
   @Option(
       names = "--progress",
       paramLabel = "FILE",
-      description = "Record the progress in this file (default: the input's name with .progress).")
+      description = "Record the progress in this file (default: FILE.progress beside the input).")
   private Optional<Path> progress = Optional.empty();
 
   @Option(
