@@ -75,8 +75,8 @@ class ReleaseCheckTest {
     Outcome second = shell(script.formatted(0, "PredictionBenchmark", ""));
     second.assertHas(0, "| prediction | missed | figure |");
     second.assertHas(0, "| FAILED (");
-    shell(script.formatted(0, "IdleBenchmark", "idle"))
-        .assertHas(1, "| idle | FAILED | required |");
+    shell(script.formatted(0, "FailoverBenchmark", "failover"))
+        .assertHas(1, "| failover | FAILED | required |");
   }
 
   @Test
