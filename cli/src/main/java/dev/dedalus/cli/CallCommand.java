@@ -54,7 +54,8 @@ import picocli.CommandLine.Parameters;
       "The same user must have started a local protocol. The JSON output is the router's HTTP"
           + " response, with bytes in base64.",
       "",
-      "Exits with status 3 if the request fails or no reply arrives in time. With --from, exits with status 1 if a row was rejected, and with status 3 if rows remain to be sent."
+      "Exits with status 3 if the request fails or no reply arrives in time. With"
+          + " --from, exits with status 1 if a row was rejected, and with status 3 if rows remain to be sent."
     })
 final class CallCommand implements Callable<Integer> {
   private static final Duration TIMEOUT_MAX = Duration.ofMinutes(5);

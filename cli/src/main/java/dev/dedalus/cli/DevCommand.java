@@ -31,14 +31,16 @@ import picocli.CommandLine.Parameters;
     name = "dev",
     description = {
       "Serves a program from one process, and reloads it whenever you save it.",
-      "A service keeps its data across saves, and any other protocol restarts empty. Nothing is durable or replicated. Each save also runs the tests."
+      "A service keeps its data across saves, and any other protocol restarts empty."
+          + " Nothing is durable or replicated. Each save also runs the tests."
     },
     footer = {
       "",
       "Example:",
       "  dedalus dev crds/samples/users.yaml",
       "",
-      "The command prints the URLs of the client API and of a page that shows the requests and the tables. Both listen on loopback. See docs/write/development.md."
+      "The command prints the URLs of the client API and of a page that shows the requests"
+          + " and the tables. Both listen on loopback. See docs/write/development.md."
     })
 final class DevCommand implements Callable<Integer> {
   private static final Duration POLL_PERIOD = Duration.ofMillis(50);

@@ -177,7 +177,8 @@ final class BulkLoad {
         + window.sent().stream()
             .map(row -> String.valueOf(row.input.line()))
             .collect(Collectors.joining(", "))
-        + ". The protocol may not recognize a retry. Check the data, and continue with --uncertain skip or --uncertain resend";
+        + ". The protocol may not recognize a retry. Check the data,"
+        + " and continue with --uncertain skip or --uncertain resend";
   }
 
   private void stop(String reason) {

@@ -38,7 +38,8 @@ public final class BulkOptions {
       names = "--order-key",
       paramLabel = "FIELD",
       description =
-          "Keep the order only among rows that agree in this field (default: the field of `sharded by`, or else all rows keep their order).")
+          "Keep the order only among rows that agree in this field"
+              + " (default: the field of `sharded by`, or else all rows keep their order).")
   private Optional<String> orderKey = Optional.empty();
 
   @Option(

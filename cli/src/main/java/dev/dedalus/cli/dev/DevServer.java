@@ -111,7 +111,7 @@ final class DevServer implements AutoCloseable {
       port = await(onLoop(router::listen));
       before.ifPresent(old -> {
         old.stopListening();
-        Thread.ofVirtual().start(old::close);
+        Thread.ofPlatform().daemon().start(old::close);
       });
     }
   }

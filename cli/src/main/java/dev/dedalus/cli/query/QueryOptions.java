@@ -39,7 +39,8 @@ import picocli.CommandLine.Parameters;
 public final class QueryOptions {
   /** The last paragraph of the commands' help. */
   public static final String EXIT_STATUSES =
-      "Exits with status 1 if the query is invalid or too large, and with status 3 if the data cannot be read. See docs/operate/data.md.";
+      "Exits with status 1 if the query is invalid or too large,"
+          + " and with status 3 if the data cannot be read. See docs/operate/data.md.";
 
   @Parameters(
       index = "+",

@@ -90,7 +90,8 @@ class InputFileTest {
   @ValueSource(
       strings = {
         "\ufeffFull Name;ZIP;Paid;Home.City\r\nZoë, A;00123;TRUE;Köln\r\n;;;\r\n\r\n'=1; -4 ;FALSE;York",
-        "sep=;\n\"Users\" by zip, 2026;;\n;zip;\n;full-name;zip;paid;home.city;\n;Zoë, A;123;true;Köln;\n;=1;-4;;York;\n",
+        "sep=;\n\"Users\" by zip, 2026;;\n;zip;\n;full-name;zip;paid;home.city;\n"
+            + ";Zoë, A;123;true;Köln;\n;=1;-4;;York;\n",
         "zip\tfull_name\thome.city\tpaid\thome.floor\r123\tZoë, A\tKöln\tTrue\t\r-4\t=1\tYork\t\t\r",
 """
 \ufeff{"full_name": "Zoë, A", "zip": 123, "paid": true, "home": {"city": "Köln"}}

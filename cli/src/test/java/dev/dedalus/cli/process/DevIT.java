@@ -61,7 +61,8 @@ class DevIT {
           "add `converts people(", dev.edit("zip: int", "zip: string", "check zip >= 8", ""));
       dev.edit(
           "  table holds",
-          "converts people(email: string, name: string, zip: int, writes: int) to people{zip: to_string(zip)};\ntable holds",
+          "converts people(email: string, name: string, zip: int, writes: int)"
+              + " to people{zip: to_string(zip)};\ntable holds",
           "holds",
           "leases");
       dev.command().awaitError("a migration would refuse this change: the rows of db.holds");
