@@ -67,9 +67,9 @@ nav:
       - Choosing a service: library/index.md
       - store: library/store.md
       - queue: library/queue.md
+      - lock and sharded-lock: library/locks.md
       - kv: library/kv.md
       - raft: library/raft.md
-      - lock and sharded-lock: library/locks.md
       - log: library/log.md
       - chain: library/chain.md
       - quorum-write: library/quorum-write.md

@@ -35,6 +35,19 @@ class ReleasedServiceIT {
         inspected.out().lines().skip(1).toList());
   }
 
+  @Test
+  void aQueryFindsEachRowOnceInBothFiles() throws IOException {
+    for (Path source : List.of(unpack(), FILES.resolve("seats.backup"))) {
+      Outcome rows =
+          InProcess.run(
+              temporary, "query", source.toString(), "holds{show, seat}", "--output", "csv");
+      assertEquals(
+          List.of("ballet,7", "circus,7", "jazz,7", "opera,1", "opera,2"),
+          rows.out().replace("\"", "").lines().skip(1).sorted().toList(),
+          rows.errors());
+    }
+  }
+
   /** Stored commands and answers name {@code hold}, {@code held} and {@code taken} by hashes. */
   @Test
   void theCompilerStillGivesTheMessagesTheirStoredHashes() {
