@@ -208,7 +208,11 @@ final class BulkLoad {
       return;
     }
     Map<Long, Row> round = new LinkedHashMap<>();
-    while (inFlight.size() < limit && window.take().orElse(null) instanceof Pending row) {
+    while (inFlight.size() < limit) {
+      Pending row = window.take().orElse(null);
+      if (row == null) {
+        break;
+      }
       row.isRetry = row.mark == Progress.SENT;
       if (row.isRetry && !mayRetry(row.sinceMillis)) {
         stop(lastRefusal);

@@ -281,14 +281,15 @@ final class DevServer implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw CommandException.failed("interrupted");
     } catch (ExecutionException failed) {
-      throw switch (failed.getCause()) {
+      Throwable cause = Objects.requireNonNull(failed.getCause());
+      throw switch (cause) {
         case CommandException known -> known;
         case IOException _, StepException _, FunctionException _ ->
-            CommandException.input(String.valueOf(failed.getCause().getMessage()));
+            CommandException.input(String.valueOf(cause.getMessage()));
         case OutOfMemoryError _ ->
             CommandException.failed(
                 "the heap is full; raise it, as in DEDALUS_JAVA_OPTIONS=-Xmx8g");
-        case null, default -> throw new IllegalStateException(failed);
+        default -> throw new IllegalStateException(failed);
       };
     }
   }

@@ -68,7 +68,8 @@ class InputFileTest {
   private List<String> rows(String text) throws IOException {
     List<String> rows = new ArrayList<>();
     try (RowReader reader = file(text.getBytes(UTF_8), UTF_8).open(FORM, DETAILS)) {
-      while (reader.next().orElse(null) instanceof InputRow row) {
+      for (var next = reader.next(); next.isPresent(); next = reader.next()) {
+        InputRow row = next.get();
         try {
           rows.add(row.line() + " " + row.fields().get());
         } catch (IllegalArgumentException invalid) {
@@ -90,8 +91,14 @@ class InputFileTest {
   @ValueSource(
       strings = {
         "\ufeffFull Name;ZIP;Paid;Home.City\r\nZoë, A;00123;TRUE;Köln\r\n;;;\r\n\r\n'=1; -4 ;FALSE;York",
-        "sep=;\n\"Users\" by zip, 2026;;\n;zip;\n;full-name;zip;paid;home.city;\n"
-            + ";Zoë, A;123;true;Köln;\n;=1;-4;;York;\n",
+        """
+        sep=;
+        "Users" by zip, 2026;;
+        ;zip;
+        ;full-name;zip;paid;home.city;
+        ;Zoë, A;123;true;Köln;
+        ;=1;-4;;York;
+        """,
         "zip\tfull_name\thome.city\tpaid\thome.floor\r123\tZoë, A\tKöln\tTrue\t\r-4\t=1\tYork\t\t\r",
 """
 \ufeff{"full_name": "Zoë, A", "zip": 123, "paid": true, "home": {"city": "Köln"}}
