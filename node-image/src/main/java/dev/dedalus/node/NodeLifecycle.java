@@ -139,12 +139,12 @@ final class NodeLifecycle {
    * process.
    */
   private void serveQueries(SnapshotServer copies) {
-    Integer fixed = Integer.getInteger(QueryPort.PROPERTY);
+    int port = Integer.getInteger(QueryPort.PROPERTY, -1);
     Path file = QueryPort.file(options.plan(), options.node());
     try {
-      if (fixed != null) {
-        copies.serveQueries(fixed);
-      } else if (options.parent().isPresent()) {
+      if (port > 0) {
+        copies.serveQueries(port);
+      } else if (port == 0) {
         String before = Files.exists(file) ? Files.readString(file) : "";
         Files.deleteIfExists(file);
         Files.writeString(

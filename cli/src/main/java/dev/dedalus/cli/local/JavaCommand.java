@@ -1,5 +1,6 @@
 package dev.dedalus.cli.local;
 
+import dev.dedalus.admin.transfer.QueryPort;
 import dev.dedalus.process.ListenAddress;
 import dev.dedalus.transport.address.AddressFile;
 import java.net.InetAddress;
@@ -129,6 +130,7 @@ final class JavaCommand {
     command.add("-Dio.netty.allocator.maxOrder=6");
     command.add("-Dio.netty.leakDetection.level=disabled");
     command.add("-D" + AddressFile.SECONDS_MAX + "=" + ADDRESSES_SECONDS_MAX);
+    command.add("-D" + QueryPort.PROPERTY + "=0");
     command.add(ListenAddress.INTERNAL.jvmOption(InetAddress.getLoopbackAddress()));
     command.add(ListenAddress.CLIENTS.jvmOption(clientAddress));
     command.add("-cp");

@@ -57,16 +57,20 @@ class LoadAndQueryIT {
         .toString();
   }
 
+  /** The migration succeeds, and each query is either complete or refused. */
   private void queryDuringASplit() throws Exception {
     try (CliProcess apply =
         CliProcess.start(temporary, "apply", "--steps", shards(4), Developed.PEOPLE)) {
       boolean[] wasRefused = {false};
       apply.await(
           () -> {
-            wasRefused[0] |=
-                InProcess.run(temporary, "query", "people", "holds")
-                    .errors()
-                    .contains("is copying it");
+            Outcome outcome =
+                InProcess.run(temporary, "query", "people", "n(count(email)) :- people{email}");
+            wasRefused[0] |= outcome.errors().contains("is copying it");
+            assertTrue(
+                outcome.out().contains("100000")
+                    || (outcome.status() == 3 && outcome.out().isEmpty()),
+                outcome::toString);
             return ProcessHandle.of(apply.pid()).isEmpty();
           },
           "the migration");

@@ -13,7 +13,10 @@ public final class QueryPort {
   /** The port in a pod. */
   public static final int POD_PORT = 9403;
 
-  /** The system property with which the image sets the port. */
+  /**
+   * The system property that sets the port. With 0, the node records a free one in its {@link
+   * #file}.
+   */
   public static final String PROPERTY = "dedalus.query.port";
 
   private static final String FREE = "free\n";
