@@ -35,6 +35,8 @@ class DataFolderIT {
       }
       Outcome backup = InProcess.run(temporary, "backup", "quorum-write", "-o", file);
       assertEquals(0, backup.status(), backup.toString());
+      Outcome items = InProcess.run(temporary, "query", "quorum-write", "entries{item}");
+      assertTrue(items.out().contains("(" + ITEMS + " rows)"), items::toString);
       for (long process : running.pids()) {
         CliProcess.signal("KILL", process);
       }
