@@ -11,6 +11,8 @@ import dev.dedalus.value.Fact;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Counts the rows that scans of large tables read, and checks when their indexes are built. */
 class OrderedIndexCostTest {
@@ -48,10 +50,12 @@ class OrderedIndexCostTest {
       }
       """;
 
-  @Test
-  void theFirstTopNReadsNRowsAlthoughAllTie() {
+  /** The scan builds all, some or none of the index. */
+  @ParameterizedTest
+  @ValueSource(ints = {ROWS, 32_767, 32_768, 34_000, 100_000})
+  void theFirstTopNReadsNRowsAlthoughAllTie(int rows) {
     CompiledNode node = start(EXPIRY);
-    step(node, request("fill", 5, 0, ROWS));
+    step(node, request("fill", 5, 0, rows));
 
     assertEquals("[(1, 100)]", step(node, request("expire", 1, 0, 5)));
     assertEquals("[(2, 200)]", step(node, request("expire", 2, 0, 5)));

@@ -156,6 +156,10 @@ final class GroupByOperator implements MemoryOwner {
   /** Aggregates a transient body. */
   void foldTransient() {
     budget.enter(rule.rule(), rule.head(), 0);
+    if (body.top == 1) {
+      foldOnlyRow();
+      return;
+    }
     try {
       for (int row = 0; row < body.top; row++) {
         budget.work.visit();
@@ -170,6 +174,15 @@ final class GroupByOperator implements MemoryOwner {
       touched.clear();
       groups.clear();
     }
+  }
+
+  private void foldOnlyRow() {
+    budget.work.visit(2, 0);
+    rows.clear();
+    rows.add(0);
+    folds.rescan(0, rows);
+    folds.make(0, body.page(0), 0, 1);
+    head.derive(folds.made, 0);
   }
 
   private boolean isMade(int from) {

@@ -23,7 +23,7 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
   private StageWorklist.Stages readers = StageWorklist.Stages.of();
   private boolean ends;
 
-  /** Whether the rows of this tick are hashed. */
+  /** Whether the rows of this tick are hashed. Most ticks have one row, which never is. */
   private boolean hashed;
 
   /** Whether {@link #later} has rows. Most ticks then end without reading that table. */
@@ -46,7 +46,7 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
   public TransientRelation(
       Table table, Index[] indexes, StageWorklist worklist, int number, boolean distinct) {
     this.distinct = distinct;
-    this.hashed = distinct;
+
     this.table = table;
     this.indexes = indexes;
     this.worklist = worklist;
@@ -103,14 +103,21 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
   }
 
   private void add(long[] cells, int from) {
-    if (!hashed && needsHashing(table)) {
+    if (table.top == 0) {
+      table.append(cells, from);
+      begin();
+    } else {
+      addAnother(cells, from);
+    }
+  }
+
+  private void addAnother(long[] cells, int from) {
+    if (!hashed && (distinct || needsHashing(table))) {
       hashed = true;
       table.deduplicate();
     }
     int row = hashed ? table.add(cells, from) : table.append(cells, from);
-    if (row == 0) {
-      begin();
-    }
+
     if (hashed && row >= 0) {
       checkLimits(table, sizeBefore);
     }
@@ -148,7 +155,6 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
    */
   public boolean endTick() {
     ends = false;
-    hashed = distinct;
     sizeBefore = table.top;
     laterSizeBefore = hasLater ? later.top : 0;
     tickAfter = worklist.budget.tick();
@@ -166,6 +172,7 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
   }
 
   private void clear() {
+    hashed = false;
     for (Index index : indexes) {
       index.clear();
     }

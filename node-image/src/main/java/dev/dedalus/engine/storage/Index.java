@@ -68,6 +68,21 @@ public final class Index {
 
   /** The first row with these columns, or {@link Table#NONE}. */
   public int first() {
+    if (clear && !deferred) {
+      return Table.NONE;
+    }
+    if (hasOneDeferredRow()) {
+      return isKey(0) ? 0 : Table.NONE;
+    }
+    return firstLinked();
+  }
+
+  /** A tick usually handles one request, and comparing its row costs less than indexing it. */
+  private boolean hasOneDeferredRow() {
+    return deferred && table.top == 1;
+  }
+
+  private int firstLinked() {
     if (columns.length == 0) {
       return firstOfAll();
     }
@@ -82,6 +97,9 @@ public final class Index {
 
   /** Like {@link #first}, for an index with an empty key. */
   public int firstOfAll() {
+    if (hasOneDeferredRow()) {
+      return 0;
+    }
     noteLookup();
     return firstOfAll;
   }
@@ -98,7 +116,7 @@ public final class Index {
    * since {@link #first}.
    */
   public int next(int row) {
-    return Math.max(after(row), Table.NONE);
+    return deferred ? Table.NONE : Math.max(after(row), Table.NONE);
   }
 
   private int after(int row) {

@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  * updates that the index would have needed, and then for sorting more rows, in the order of their
  * numbers. Scans use the index once it is complete. If updates outweigh its use again, it is
  * dropped. So no step sorts a large table, and a program that gains nothing maintains nothing.
+ *
+ * <p>A scan for the first rows must never read a long list, so its index is <em>eager</em>. In a
+ * small table, the first scan builds all of it. In a large one, insertions do.
  */
 public final class OrderedIndex {
   /** The size of a row's pointer to its block, and of its entry in a block that is half full. */
@@ -22,8 +25,14 @@ public final class OrderedIndex {
   /** An update costs about as much as a scan of this many rows. */
   static final int UPDATE_COST = 16;
 
-  /** An eager index is built as soon as this many rows share their key with another row. */
-  static final int EAGER_ROWS = 1 << 12;
+  /** Insertions build an eager index once its table has this many rows. */
+  static final int EAGER_ROWS = 1 << 15;
+
+  /** An eager index is needed once this many rows share their key with another row. */
+  static final int SHARED_ROWS_MIN = 1 << 12;
+
+  /** In a smaller table, it is dropped after so many updates for each row without a scan. */
+  private static final int UNUSED_UPDATES_MAX = 8;
 
   private static final int ROWS_BUILT_PER_INSERTION = 8;
   private static final int ROWS_BUILT_PER_SCAN_MAX = 1 << 16;
@@ -42,6 +51,8 @@ public final class OrderedIndex {
 
   /** The updates that scans have not paid for. */
   private long debt;
+
+  private long updatesSinceUse;
 
   /** The number of rows that scans have read, with or without the order. */
   long visited;
@@ -81,6 +92,10 @@ public final class OrderedIndex {
 
   /** Returns the sorted rows for a scan, or null if the scan must use the hash index. */
   @Nullable SortedRows use() {
+    updatesSinceUse = 0;
+    if (isRequired()) {
+      build(EAGER_ROWS);
+    }
     if (covered != COMPLETE) {
       return null;
     }
@@ -140,7 +155,7 @@ public final class OrderedIndex {
     if (rows != null && row < covered) {
       rows.add(row);
     }
-    if (isRequired()) {
+    if (table.size() >= EAGER_ROWS && isRequired()) {
       build(ROWS_BUILT_PER_INSERTION);
     }
     noteUpdate();
@@ -155,15 +170,20 @@ public final class OrderedIndex {
   }
 
   private boolean isRequired() {
-    return eager && table.size() - hashed.keys() >= EAGER_ROWS;
+    return eager && table.size() - hashed.keys() >= SHARED_ROWS_MIN;
+  }
+
+  private boolean mayDrop() {
+    return isRequired()
+        ? table.size() < EAGER_ROWS && updatesSinceUse > (long) UNUSED_UPDATES_MAX * table.size()
+        : covered != COMPLETE || table.size() <= Index.SUSPENDED_ROWS_MAX;
   }
 
   private void noteUpdate() {
+    updatesSinceUse++;
     if (debt < DEBT_MIN + table.size() / 8) {
       debt++;
-    } else if (rows != null
-        && !isRequired()
-        && (covered != COMPLETE || table.size() <= Index.SUSPENDED_ROWS_MAX)) {
+    } else if (rows != null && mayDrop()) {
       drop();
     }
   }

@@ -20,7 +20,7 @@ final class SortedRows {
   private static final int PREFETCH_ROWS = 16;
 
   /** The rows of this many blocks are assumed to be in the processor's cache. */
-  private static final int CACHED_BLOCKS = 64;
+  private static final int CACHED_BLOCKS = 256;
 
   /** Only keeps the compiler from removing the reads of a prefetch. */
   long prefetched;

@@ -71,6 +71,13 @@ public final class Table implements StoredRows {
 
   /** Like {@link #find()}, for the row at an offset of another array. */
   public int find(long[] other, int from) {
+    if (!hashed) {
+      return top == 1 && isSame(0, other, from) ? 0 : NONE;
+    }
+    return findHashed(other, from);
+  }
+
+  private int findHashed(long[] other, int from) {
     int hash = hasher.ofKey(other, from);
     int row = chains.first(hash);
     while (row >= 0 && !(chains.hash(row) == hash && isSame(row, other, from))) {
@@ -116,7 +123,8 @@ public final class Table implements StoredRows {
   }
 
   /**
-   * Appends a row without hashing it. The row cannot be found, and only {@link #clear} removes it.
+   * Appends a row without hashing it. It can be found only while it is the sole row, and only
+   * {@link #clear} removes it.
    */
   public int append(long[] other, int from) {
     int row = hashed && free.size > 0 ? free.items[--free.size] : top++;

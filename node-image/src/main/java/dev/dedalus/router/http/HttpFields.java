@@ -142,8 +142,10 @@ final class HttpFields {
   }
 
   private static void refuseUnknown(RequestForm form, String name) throws ProblemException {
-    if (form.fields().stream().anyMatch(field -> field.name().equals(name))) {
-      return;
+    for (Field field : form.fields()) {
+      if (field.name().equals(name)) {
+        return;
+      }
     }
     String why =
         name.equals("id") || name.equals("low")

@@ -75,8 +75,9 @@ public record DeclaredType(Kind kind, Type stored, List<String> names, List<Decl
 
   /** Whether it contains no record, list or optional value. */
   public boolean isPlain() {
-    return (kind == Kind.BASIC || kind == Kind.TUPLE || kind == Kind.SET)
-        && parts.stream().allMatch(DeclaredType::isPlain);
+    return kind == Kind.BASIC
+        || ((kind == Kind.TUPLE || kind == Kind.SET)
+            && parts.stream().allMatch(DeclaredType::isPlain));
   }
 
   /** Returns the type of the member or the element at a position. */
