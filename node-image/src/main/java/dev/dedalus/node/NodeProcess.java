@@ -146,7 +146,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
         host.health()
             .beginPhase(
                 new HealthPort.Answers(
-                    watchdog::isAlive,
+                    () -> watchdog.isAlive() || kept.filter(NodeWal::blocksNode).isPresent(),
                     () -> fence().waitsFor().or(barrier::waitsFor).or(this::waitsFor),
                     () -> guard.status().map(quota::addTo),
                     () -> fence().progress().orElseGet(progress::status),

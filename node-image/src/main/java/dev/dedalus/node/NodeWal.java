@@ -7,6 +7,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.GateDurabilityCheck;
 import dev.dedalus.storage.NodeStorage;
 import dev.dedalus.storage.StorageEnvironment;
+import dev.dedalus.timer.Clock;
 import dev.dedalus.transfer.DeltaReceiver;
 import dev.dedalus.transfer.PausableNode;
 import dev.dedalus.wal.ChangeBuffer;
@@ -32,15 +33,16 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * Connects a node's step loop to its WAL. A writer thread appends the changes of passes, as {@link
- * GroupCommit} directs. Another thread writes snapshots and copies.
+ * Connects a node's step loop to its WAL. The {@link WalWriter} appends the changes of passes, as
+ * {@link GroupCommit} directs. Another thread writes snapshots and copies.
  */
 public final class NodeWal implements DurabilityBarrier, PausableNode {
   private static final int CLOSE_SECONDS_MAX = 2;
   private static final int WRITES_SECONDS_MAX = 10;
   private static final int ROOM_MILLIS = 1_000;
 
-  private final ExecutorService writer = daemonThread("log");
+  private final ExecutorService writerThread = daemonThread("log");
+  private final WalWriter writer = new WalWriter(writerThread, Clock.SYSTEM);
   private final ExecutorService others = daemonThread("snapshots");
   private final GroupCommit commit = new GroupCommit(this::startWrite);
   private final ChangeBuffer changes = commit.changes();
@@ -165,6 +167,11 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
     log.write(changes, lifeMillis);
     commit.startWrittenLife(lifeMillis);
     return lifeMillis;
+  }
+
+  /** Returns whether the node's thread waits for the disk, which a restart would not cure. */
+  boolean blocksNode() {
+    return writer.blocksCaller();
   }
 
   /** Returns the writer thread. */
@@ -343,7 +350,10 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
   }
 
   private void startWrite(ChangeBuffer rows, long life, Runnable whenDurable) {
-    writer.execute(() -> write(rows, life, whenDurable));
+    writer.write(
+        rows.size(),
+        () -> !broken && log.fitsInSegment(rows),
+        () -> write(rows, life, whenDurable));
   }
 
   private void write(ChangeBuffer rows, long life, Runnable whenDurable) {
@@ -449,10 +459,10 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
   public void close() {
     ends.countDown();
     writer.execute(this::writeRest);
-    writer.shutdown();
+    writerThread.shutdown();
     try {
-      if (!writer.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
-        var _ = writer.shutdownNow();
+      if (!writerThread.awaitTermination(CLOSE_SECONDS_MAX, TimeUnit.SECONDS)) {
+        var _ = writerThread.shutdownNow();
       }
     } catch (InterruptedException again) {
       Thread.currentThread().interrupt();
@@ -468,7 +478,7 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
 
   /** Waits until no thread of this closed WAL can touch the directory any more. */
   void awaitClosed() {
-    writer.close();
+    writerThread.close();
     others.close();
   }
 

@@ -2,7 +2,9 @@ package dev.dedalus.transport;
 
 import dev.dedalus.frame.Bytes;
 import io.netty.buffer.ByteBuf;
+import java.lang.ref.WeakReference;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A buffer of rows in wire format, in which the session precedes the row of a reply. It uses a byte
@@ -14,7 +16,11 @@ public final class RowBytes {
 
   private final int bytesKept;
   private byte[] bytes = new byte[FIRST_BYTES];
+  private byte[] retained = bytes;
   private int size;
+
+  /** The last large array. A busy buffer reuses it, and the garbage collector frees an idle one. */
+  private @Nullable WeakReference<byte[]> released;
 
   /**
    * Creates an empty buffer.
@@ -77,7 +83,8 @@ public final class RowBytes {
   public void clear() {
     size = 0;
     if (bytes.length > bytesKept) {
-      bytes = new byte[FIRST_BYTES];
+      released = new WeakReference<>(bytes);
+      bytes = retained;
     }
   }
 
@@ -92,6 +99,15 @@ public final class RowBytes {
   }
 
   private void grow() {
-    bytes = Arrays.copyOf(bytes, Math.max(size, 2 * Integer.highestOneBit(size - 1)));
+    byte[] large = released == null || size <= bytesKept ? null : released.get();
+    if (large != null && large.length >= size) {
+      System.arraycopy(bytes, 0, large, 0, bytes.length);
+      bytes = large;
+    } else {
+      bytes = Arrays.copyOf(bytes, Math.max(size, 2 * Integer.highestOneBit(size - 1)));
+    }
+    if (bytes.length <= bytesKept) {
+      retained = bytes;
+    }
   }
 }

@@ -1,6 +1,7 @@
 package dev.dedalus.wal;
 
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.process.MemoryBudget;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -26,7 +27,10 @@ public final class ChangeBuffer {
   static final int LIFE = GOES - 1;
 
   private static final int FIRST_BYTES = 16 * 1024;
-  private static final int BYTES_KEPT = 1024 * 1024;
+
+  /** The share of each of a node's two buffers in its memory budget. */
+  private static final long BYTES_KEPT =
+      Math.min(WalSettings.FILE_BYTES, MemoryBudget.PROCESS.changeBytes() * 3 / 2);
 
   /** The size of the blocks in an overflow segment, after its first. */
   private static final int OVERFLOW_BLOCK_BYTES = 256 * 1024;

@@ -4,6 +4,7 @@ import com.dynatrace.hash4j.hashing.Hasher64;
 import com.dynatrace.hash4j.hashing.Hashing;
 import dev.dedalus.frame.WireInput;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
@@ -15,9 +16,6 @@ final class LatestChanges {
   private static final int BYTES_FIRST = 256 * 1024;
   private static final int CHANGES_FIRST = 1024;
 
-  /** A larger array of changes is not worth keeping between compactions. */
-  private static final int BYTES_KEPT = 8 * 1024 * 1024;
-
   /** The memory of a change in the other arrays, and in those that sort it. */
   private static final int ENTRY_BYTES = 40;
 
@@ -28,6 +26,9 @@ final class LatestChanges {
   private byte[] bytes = new byte[BYTES_FIRST];
 
   private int size;
+
+  /** The large array of the last compaction, until the garbage collector needs its space. */
+  private WeakReference<byte[]> released = new WeakReference<>(bytes);
 
   /** The offset of each change. */
   private int[] starts = new int[CHANGES_FIRST];
@@ -48,6 +49,10 @@ final class LatestChanges {
   /** Starts a compaction with an empty set, which is full at about the given size in memory. */
   void start(int memoryBytesMax, OlderRows olderRows) {
     clear();
+    byte[] large = released.get();
+    if (large != null && large.length > bytes.length) {
+      bytes = large;
+    }
     older = olderRows;
     memoryBytes = memoryBytesMax;
   }
@@ -56,7 +61,8 @@ final class LatestChanges {
   void end() {
     count = 0;
     older = OlderRows.unknown();
-    if (bytes.length > Math.min(BYTES_KEPT, memoryBytes / 2)) {
+    if (bytes.length > memoryBytes / 2) {
+      released = new WeakReference<>(bytes);
       bytes = new byte[BYTES_FIRST];
       starts = new int[CHANGES_FIRST];
       hashes = new int[CHANGES_FIRST];

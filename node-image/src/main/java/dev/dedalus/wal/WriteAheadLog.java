@@ -278,6 +278,11 @@ public final class WriteAheadLog implements Closeable {
     marked = false;
   }
 
+  /** Returns whether writing these changes needs no new segment, and so never waits for space. */
+  public boolean fitsInSegment(ChangeBuffer changes) {
+    return active.fits((long) changes.size() + BlockFormat.SECTOR);
+  }
+
   private void writeBlock(ChangeBuffer changes) throws IOException {
     long bytes = changes.block().writerIndex();
     if (!active.fits(bytes)) {

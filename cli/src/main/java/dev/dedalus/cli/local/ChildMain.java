@@ -26,6 +26,7 @@ public final class ChildMain {
     Thread watch = new Thread(() -> endWithParent(arguments), "parent-watch");
     watch.setDaemon(true);
     watch.start();
+    GarbageLimit.start();
     Class<?> main = Class.forName(arguments[0]);
     String[] rest = Arrays.copyOfRange(arguments, 1, arguments.length);
     MethodHandles.publicLookup()
