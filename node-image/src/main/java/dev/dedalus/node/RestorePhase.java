@@ -114,7 +114,9 @@ final class RestorePhase implements Closeable {
   /** Finishes the JVM's background work before the cutover, while no client waits for this node. */
   private static void settle() {
     System.gc();
-    JitCompilers.awaitIdle(JIT_WAIT_MAX);
+    if (JitCompilers.wantsWarmUp()) {
+      JitCompilers.awaitIdle(JIT_WAIT_MAX);
+    }
   }
 
   @Override

@@ -5,6 +5,7 @@ import dev.dedalus.engine.plan.NotCompiledException;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
+import dev.dedalus.process.JitCompilers;
 import dev.dedalus.transfer.DeltaReceiver;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.wal.DurableRowSink;
@@ -59,7 +60,9 @@ final class TrialStart {
       throws IOException {
     Optional<DeltaReceiver> migration = wal.migration();
     if (migration.isPresent() && !wal.schema().orElseThrow().relations().isEmpty()) {
-      executors.warmUp(life);
+      if (JitCompilers.wantsWarmUp()) {
+        executors.warmUp(life);
+      }
       new TrialStart(executors, quota, migration.get()).run(life, wal.log()::restore);
     }
   }

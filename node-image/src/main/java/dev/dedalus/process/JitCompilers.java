@@ -14,7 +14,15 @@ public final class JitCompilers {
   /** The compilers count as idle if they work less than this between two polls. */
   private static final long BUSY_MILLIS = 20;
 
+  /** Set to {@code false} for the target of a migration whose pause no client would notice. */
+  public static final String WARM_UP_PROPERTY = "dedalus.migration.warmUp";
+
   private JitCompilers() {}
+
+  /** Returns whether this process should have its code compiled before a migration's cutover. */
+  public static boolean wantsWarmUp() {
+    return Boolean.parseBoolean(System.getProperty(WARM_UP_PROPERTY, "true"));
+  }
 
   /** Returns the time that all compiler threads have worked; 0 in a JVM that does not compile. */
   public static long workMillis() {

@@ -77,8 +77,10 @@ final class ClusterStartup {
         (name, announcement) -> addresses.put(name, "127.0.0.1:" + announcement.port()));
     directory.writeAddresses(addresses);
     if (migration.isPresent()) {
-      ControlGroup.warmUp(
-          TransferPorts.ofControl(directory.plan(), announcements, _ -> true), Scheduler.SYSTEM);
+      if (migration.get().hasTraffic()) {
+        ControlGroup.warmUp(
+            TransferPorts.ofControl(directory.plan(), announcements, _ -> true), Scheduler.SYSTEM);
+      }
       migration
           .get()
           .cutOver(

@@ -1,6 +1,7 @@
 package dev.dedalus.cli.local;
 
 import dev.dedalus.admin.transfer.QueryPort;
+import dev.dedalus.process.JitCompilers;
 import dev.dedalus.process.ListenAddress;
 import dev.dedalus.transport.address.AddressFile;
 import java.net.InetAddress;
@@ -75,8 +76,15 @@ final class JavaCommand {
   private final int heapMiB;
   private final InetAddress clientAddress;
 
-  /** Prepares commands for so many processes. */
-  JavaCommand(int processes, InetAddress clientAddress) {
+  private final boolean warmsUp;
+
+  /**
+   * Prepares commands for so many processes.
+   *
+   * @param warmsUp whether the target of a migration warms up before the cutover
+   */
+  JavaCommand(int processes, InetAddress clientAddress, boolean warmsUp) {
+    this.warmsUp = warmsUp;
     this.clientAddress = clientAddress;
     heapMiB = Math.min(HEAP_MIB_MAX, HEAPS_MIB / Math.max(1, processes));
   }
@@ -130,6 +138,7 @@ final class JavaCommand {
     command.add("-Dio.netty.allocator.maxOrder=6");
     command.add("-Dio.netty.leakDetection.level=disabled");
     command.add("-D" + AddressFile.SECONDS_MAX + "=" + ADDRESSES_SECONDS_MAX);
+    command.add("-D" + JitCompilers.WARM_UP_PROPERTY + "=" + warmsUp);
     command.add("-D" + QueryPort.PROPERTY + "=0");
     command.add(ListenAddress.INTERNAL.jvmOption(InetAddress.getLoopbackAddress()));
     command.add(ListenAddress.CLIENTS.jvmOption(clientAddress));

@@ -46,7 +46,10 @@ public final class LocalCluster implements AutoCloseable {
     this.directory = directory;
     this.command =
         new ProcessCommand(
-            new JavaCommand(options.processes().size(), options.clientAddress()),
+            new JavaCommand(
+                options.processes().size(),
+                options.clientAddress(),
+                options.takeover().map(MigrationSource::hasTraffic).orElse(true)),
             directory,
             options.data().orElseGet(directory::data),
             options.budget(),

@@ -14,6 +14,9 @@ public interface MigrationSource {
   /** The names of the new nodes that wait for state. */
   Set<String> nodes();
 
+  /** Whether clients use the old cluster, so that the new processes should warm up first. */
+  boolean hasTraffic();
+
   /**
    * Copies the bulk of the state to the waiting nodes, before any other process of the new cluster
    * runs. Afterwards the nodes lack only the changes made since the copy began.

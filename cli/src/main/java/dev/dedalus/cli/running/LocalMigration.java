@@ -43,6 +43,7 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
   private final DataDirectory.Generation target;
   private Optional<PreCopyTransfer> preCopy = Optional.empty();
   private final Timeline timeline = new Timeline(System::nanoTime);
+  private final boolean hasTraffic;
   private long attempt;
 
   /** Whether the commit has been tried, and is not known to have failed. */
@@ -69,6 +70,12 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
     this.conversion = change.conversion();
     this.resize = change.resize();
     this.target = directory.next(to);
+    this.hasTraffic = RouterTraffic.isPresent(from);
+  }
+
+  @Override
+  public boolean hasTraffic() {
+    return hasTraffic;
   }
 
   /** The directory for the WALs of the new nodes. */

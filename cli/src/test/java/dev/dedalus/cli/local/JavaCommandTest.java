@@ -15,7 +15,7 @@ class JavaCommandTest {
   void localProcessesHaveTheCompilerAndNettyOptionsOfTheImage() throws IOException {
     assertEquals(
         tuning(Files.readAllLines(Path.of("../dist/images/node.args"))),
-        tuning(new JavaCommand(1, InetAddress.getLoopbackAddress()).of("Main", List.of())));
+        tuning(new JavaCommand(1, InetAddress.getLoopbackAddress(), true).of("Main", List.of())));
   }
 
   private static List<String> tuning(List<String> options) {

@@ -175,7 +175,7 @@ class LocalClusterIT {
   void childrenEndWhenTheirParentIsKilled() throws Exception {
     Process parent =
         new ProcessBuilder(
-                new JavaCommand(1, InetAddress.getLoopbackAddress())
+                new JavaCommand(1, InetAddress.getLoopbackAddress(), true)
                     .of(OrphanParent.class.getName(), List.of()))
             .start();
     try (BufferedReader output = parent.inputReader(StandardCharsets.UTF_8)) {
