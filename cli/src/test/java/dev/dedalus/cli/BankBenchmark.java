@@ -60,7 +60,7 @@ class BankBenchmark {
     var _ = measure(atomic, 4);
     System.err.printf("%.2f times the credits%n", sixteen.credits() / four.credits());
     assertTrue(sixteen.credits() >= 2.5 * four.credits());
-    // A message waits for the previous parcel, and is then collected, executed and acknowledged.
+    // A message waits for the previous delivery, and is then collected, executed and acknowledged.
     assertTrue(Math.max(four.backlog(), sixteen.backlog()) <= 4, "the outboxes grow");
   }
 

@@ -99,7 +99,8 @@ public final class Meter {
         atRouters(0, perRequest, relation);
       }
     }
-    // A parcel is one message, but its letters pass through a node, a router and a node one by one.
+    // A delivery is one message, but its letters pass through a node, a router and a node one by
+    // one.
     double letters =
         placement.part(node.part()).rules().stream()
             .filter(rule -> rule.rule().head().relation().equals("raft::enclosed"))

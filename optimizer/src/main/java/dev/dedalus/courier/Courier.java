@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /**
  * Carries the messages of a service between its shards, and starts the rounds of its timers
- * (docs/decisions/0075-routers-are-couriers.md). Each pair of shards has at most one parcel in
+ * (docs/decisions/0075-routers-are-couriers.md). Each pair of shards has at most one delivery in
  * flight. The courier keeps no copy: after a loss, it collects the messages again.
  */
 public final class Courier {
@@ -24,7 +24,7 @@ public final class Courier {
   static final long RECEIPT_MILLIS_MAX = 5_000;
   static final long PAUSE_MILLIS = 100;
 
-  /** No further parcel leaves while those in flight have this size. */
+  /** No further delivery leaves while those in flight have this size. */
   static final long IN_FLIGHT_BYTES_MAX = 8L << 20;
 
   /**
@@ -34,23 +34,23 @@ public final class Courier {
   static final long RESERVE_BYTES = 16L << 20;
 
   private static final int ENTRY_BYTES = 256;
-  private static final int PARCEL_LETTERS_MAX = 4_096;
+  private static final int DELIVERY_LETTERS_MAX = 4_096;
   private static final int ROUND_TIMERS_MAX = 512;
   private static final long ROUND_MILLIS = 125;
   private static final long RENEWAL_MILLIS = 1_000;
 
   /**
-   * Includes the wait behind requests. With less, parcels would shrink under load, and the outboxes
-   * would grow.
+   * Includes the wait behind requests. With less, deliveries would shrink under load, and the
+   * outboxes would grow.
    */
-  private static final long PARCEL_MILLIS = 2_000;
+  private static final long DELIVERY_MILLIS = 2_000;
 
   private final ServerLinks links;
   private final IntPredicate isPreferred;
   private final IntPredicate isOverQuota;
   private final LongSupplier clock;
   private final List<ShardState> states;
-  private final Map<Long, Parcel> parcels = new LinkedHashMap<>();
+  private final Map<Long, Delivery> deliveries = new LinkedHashMap<>();
   private long lastId;
   private long inFlightBytes;
   private long delivered;
@@ -62,7 +62,7 @@ public final class Courier {
     final BatchSize firings = new BatchSize(ROUND_TIMERS_MAX, ROUND_MILLIS);
     final List<Route> routes = new ArrayList<>();
     volatile ShardStatus status = ShardStatus.UNKNOWN;
-    long attendMillis;
+    long pollMillis;
 
     long roundMillis = -1;
     long usedReserveBytes;
@@ -77,7 +77,7 @@ public final class Courier {
   private static final class Route {
     final ShardState source;
     final ShardState target;
-    final BatchSize size = new BatchSize(PARCEL_LETTERS_MAX, PARCEL_MILLIS);
+    final BatchSize size = new BatchSize(DELIVERY_LETTERS_MAX, DELIVERY_MILLIS);
 
     /** All messages up to this number have been executed. */
     long cursor;
@@ -95,7 +95,7 @@ public final class Courier {
     }
   }
 
-  private record Parcel(Route route, long last, int letters, long bytes, long sentMillis) {}
+  private record Delivery(Route route, long last, int letters, long bytes, long sentMillis) {}
 
   /**
    * Creates a courier that knows nothing yet.
@@ -141,10 +141,10 @@ public final class Courier {
   /** Sends what is due. The period of the calls limits the precision of timers. */
   public void advance() {
     long now = clock.getAsLong();
-    giveUp(parcel -> now - parcel.sentMillis() >= RECEIPT_MILLIS_MAX);
+    giveUp(delivery -> now - delivery.sentMillis() >= RECEIPT_MILLIS_MAX);
     for (ShardState state : states) {
-      if (now >= state.attendMillis) {
-        attend(state);
+      if (now >= state.pollMillis) {
+        poll(state);
       }
       if (state.hasNewCursors) {
         acknowledge(state);
@@ -162,21 +162,21 @@ public final class Courier {
       case RouterProtocol.MAIL ->
           deliver(state.routes.get((int) columns.number(0)), columns.tuples(1));
       case RouterProtocol.RECEIPT -> receipt(columns.number(0), columns.flag(1));
-      case RouterProtocol.NUDGE -> {
+      case RouterProtocol.TIMER_DUE -> {
         endRound(state);
-        attend(state);
+        poll(state);
       }
       default -> {}
     }
   }
 
-  private void attend(ShardState state) {
-    state.attendMillis = clock.getAsLong() + PERIOD_MILLIS;
+  private void poll(ShardState state) {
+    state.pollMillis = clock.getAsLong() + PERIOD_MILLIS;
     if (!isResting) {
       links.send(
           state.shard,
           state.leader.ask(),
-          RouterProtocol.ATTEND,
+          RouterProtocol.POLL_STATUS,
           List.of(
               Value.of(isPreferred.test(state.shard)),
               Value.of(hasRoom(state) ? state.firings.get() : 0)));
@@ -194,7 +194,7 @@ public final class Courier {
     state.status = status;
     if (isNewTerm) {
       state.routes.forEach(route -> route.cursor = 0);
-      giveUp(parcel -> parcel.route().target.equals(state));
+      giveUp(delivery -> delivery.route().target.equals(state));
     }
     if (!status.isCourier()) {
       return;
@@ -213,9 +213,9 @@ public final class Courier {
       state.usedReserveBytes += (long) ENTRY_BYTES * state.firings.get();
     }
     if (status.nextDue() > status.now()) {
-      state.attendMillis =
+      state.pollMillis =
           Math.min(
-              state.attendMillis, now + Math.min(status.nextDue() - status.now(), PERIOD_MILLIS));
+              state.pollMillis, now + Math.min(status.nextDue() - status.now(), PERIOD_MILLIS));
     }
   }
 
@@ -281,9 +281,9 @@ public final class Courier {
     long bytes = letters.stream().mapToLong(letter -> ENTRY_BYTES + letter.bytes(3).length).sum();
     route.isBusy = true;
     inFlightBytes += bytes;
-    parcels.put(
+    deliveries.put(
         ++lastId,
-        new Parcel(route, letters.getLast().number(0), letters.size(), bytes, clock.getAsLong()));
+        new Delivery(route, letters.getLast().number(0), letters.size(), bytes, clock.getAsLong()));
     send(
         route.target,
         RouterProtocol.DELIVER,
@@ -294,8 +294,8 @@ public final class Courier {
                 .toList()));
   }
 
-  private void giveUp(Predicate<Parcel> isLost) {
-    parcels.entrySet().stream()
+  private void giveUp(Predicate<Delivery> isLost) {
+    deliveries.entrySet().stream()
         .filter(one -> isLost.test(one.getValue()))
         .map(Map.Entry::getKey)
         .toList()
@@ -303,20 +303,21 @@ public final class Courier {
   }
 
   private void receipt(long id, boolean isExecuted) {
-    Parcel parcel = parcels.remove(id);
-    if (parcel == null) {
+    Delivery delivery = deliveries.remove(id);
+    if (delivery == null) {
       return;
     }
-    Route route = parcel.route();
+    Route route = delivery.route();
     route.isBusy = false;
-    inFlightBytes -= parcel.bytes();
+    inFlightBytes -= delivery.bytes();
     route.size.took(
-        isExecuted ? clock.getAsLong() - parcel.sentMillis() : Long.MAX_VALUE, parcel.letters());
+        isExecuted ? clock.getAsLong() - delivery.sentMillis() : Long.MAX_VALUE,
+        delivery.letters());
     if (isExecuted) {
-      delivered += parcel.letters();
-      route.cursor = parcel.last();
+      delivered += delivery.letters();
+      route.cursor = delivery.last();
       route.source.hasNewCursors = true;
-      route.target.usedReserveBytes += parcel.bytes();
+      route.target.usedReserveBytes += delivery.bytes();
       collect(route);
     } else {
       pause(route);

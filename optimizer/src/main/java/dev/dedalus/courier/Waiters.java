@@ -270,10 +270,10 @@ public final class Waiters<W> {
     feed.byTopic.values().forEach(all -> all.forEach(Group::change));
   }
 
-  /** Handles a {@link RouterProtocol#BULLETIN}. */
-  public void received(int shard, Row bulletin) {
+  /** Handles a {@link RouterProtocol#NOTIFICATION}. */
+  public void received(int shard, Row notification) {
     Feed feed = feeds.get(shard);
-    Columns row = new Columns(bulletin.values());
+    Columns row = new Columns(notification.values());
     long known = row.number(0) == feed.leader.term() && !feed.leader.isLost() ? feed.issue : -1;
     if (!feed.leader.accept(row.number(0), row.number(1))) {
       return;
@@ -320,7 +320,7 @@ public final class Waiters<W> {
     dispatch();
   }
 
-  /** Makes the attempts that are due. Call this after a batch of outcomes and bulletins. */
+  /** Makes the attempts that are due. Call this after a batch of outcomes and notifications. */
   public void dispatch() {
     for (int shard = 0; shard < feeds.size(); shard++) {
       Feed feed = feeds.get(shard);

@@ -12,12 +12,12 @@ import java.util.stream.Stream;
  */
 public final class RouterProtocol {
   public static final String SUBSCRIBE = "raft::subscribe";
-  public static final String BULLETIN = "raft::bulletin";
+  public static final String NOTIFICATION = "raft::notification";
   public static final String NOT_YET = "raft::not_yet";
 
-  public static final String ATTEND = "raft::attend";
+  public static final String POLL_STATUS = "raft::poll_status";
   public static final String STATUS = "raft::status";
-  public static final String NUDGE = "raft::nudge";
+  public static final String TIMER_DUE = "raft::timer_due";
   public static final String COLLECT = "raft::collect_mail";
   public static final String MAIL = "raft::mail";
   public static final String DELIVER = "raft::deliver";
@@ -50,10 +50,10 @@ public final class RouterProtocol {
   public static final String DEAD_LETTERS = "dead_letters";
 
   /** The highest {@code low} of an attempt that may wait. */
-  public static final long PATIENT_LOW = -16;
+  public static final long MAY_WAIT_LOW = -16;
 
   private static final Set<String> REPLIES =
-      Set.of(BULLETIN, NOT_YET, STATUS, NUDGE, MAIL, RECEIPT);
+      Set.of(NOTIFICATION, NOT_YET, STATUS, TIMER_DUE, MAIL, RECEIPT);
 
   private RouterProtocol() {}
 
@@ -70,7 +70,7 @@ public final class RouterProtocol {
   /** Returns the channels on which routers may send to the nodes of a program. */
   public static Set<String> channels(CheckedProgram program) {
     return isService(program)
-        ? Set.of(SUBSCRIBE, ATTEND, COLLECT, DELIVER, ACKNOWLEDGE, REVIEW)
+        ? Set.of(SUBSCRIBE, POLL_STATUS, COLLECT, DELIVER, ACKNOWLEDGE, REVIEW)
         : Set.of();
   }
 
@@ -81,8 +81,8 @@ public final class RouterProtocol {
   }
 
   /** Whether a request with this {@code low} may wait. */
-  public static boolean isPatient(long low) {
-    return low <= PATIENT_LOW && low > StoredAnswers.RETRY_ONLY;
+  public static boolean isMay_wait(long low) {
+    return low <= MAY_WAIT_LOW && low > StoredAnswers.RETRY_ONLY;
   }
 
   /** Returns the names that an access rule can allow. */

@@ -150,7 +150,7 @@ final class SimulatedCluster {
     return lastStepDecided;
   }
 
-  /** Returns the node that has received a parcel or an acknowledgement since the last call. */
+  /** Returns the node that has received a delivery or an acknowledgement since the last call. */
   Optional<NodeValue> takeCourierTarget() {
     Optional<NodeValue> taken = courierTarget;
     courierTarget = Optional.empty();

@@ -145,7 +145,7 @@ final class SimulatedRouter {
     Fact request = attempt.waiters().getFirst();
     Fact own = topics.isRead(request.relation()) ? inOwnSession(request) : request;
     Fact sent =
-        attempt.isLast() ? own : with(own, 2, Value.of(RouterProtocol.PATIENT_LOW - ++lastNumber));
+        attempt.isLast() ? own : with(own, 2, Value.of(RouterProtocol.MAY_WAIT_LOW - ++lastNumber));
     attempts.put(id(sent), new Sent(attempt, sent));
     run.narration.note(() ->
         "the router tries "
@@ -222,7 +222,7 @@ final class SimulatedRouter {
   }
 
   private void received(Shard shard, Message reply) {
-    if (reply.relation().equals(RouterProtocol.BULLETIN)) {
+    if (reply.relation().equals(RouterProtocol.NOTIFICATION)) {
       waiters.received(shard.index(), reply.row());
     } else if (RouterProtocol.isReply(reply.relation())
         && !reply.relation().equals(RouterProtocol.NOT_YET)) {

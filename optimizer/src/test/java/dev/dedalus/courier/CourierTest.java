@@ -87,7 +87,7 @@ class CourierTest {
   }
 
   @Test
-  void anUnansweredParcelIsCollectedAgainAndNotAcknowledged() {
+  void anUnansweredDeliveryIsCollectedAgainAndNotAcknowledged() {
     mail(1, 7);
     pass(Courier.RECEIPT_MILLIS_MAX);
     assertEquals(List.of(), take(RouterProtocol.ACKNOWLEDGE));

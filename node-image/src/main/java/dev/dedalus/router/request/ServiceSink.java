@@ -196,7 +196,7 @@ public final class ServiceSink implements RequestSink {
       tracker.replies().withheld(from, shard, session, attempt.number(0), attempt.number(1));
     } else if (!session.equals(self)) {
       deadLetters.ifPresent(letters -> letters.received(session, row));
-    } else if (reply.equals(RouterProtocol.BULLETIN)) {
+    } else if (reply.equals(RouterProtocol.NOTIFICATION)) {
       waiting.received(shard, row);
     } else {
       activeCourier().received(shard, reply, row);

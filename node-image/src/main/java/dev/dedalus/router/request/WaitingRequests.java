@@ -113,7 +113,7 @@ public final class WaitingRequests {
             topics, tracker.counters().shards.size(), links, tracker::nowMillis, this::send);
     this.dispatch = waiters::dispatch;
     // Several routers can hold the same request.
-    this.lastLow = RouterProtocol.PATIENT_LOW - (numbers.draw().low() >>> 4);
+    this.lastLow = RouterProtocol.MAY_WAIT_LOW - (numbers.draw().low() >>> 4);
   }
 
   /**
@@ -248,8 +248,8 @@ public final class WaitingRequests {
     }
   }
 
-  void received(int shard, Row bulletin) {
-    waiters.received(shard, bulletin);
+  void received(int shard, Row notification) {
+    waiters.received(shard, notification);
     pass.add(dispatch);
   }
 

@@ -99,7 +99,7 @@ final class BackgroundRules {
         new Type.Tuple(List.of(INT, INT, BOOL)),
         flagged,
         flagged);
-    out.reply(RouterProtocol.NUDGE);
+    out.reply(RouterProtocol.TIMER_DUE);
     out.reply(
         RouterProtocol.MAIL,
         INT,

@@ -93,7 +93,7 @@ public final class Expansion {
         survives,
         out,
         written.hasBackground()
-            ? Trees.flatten(String.class, DURABLE, "high_water", "setback", "founded")
+            ? Trees.flatten(String.class, DURABLE, "high_water", "cancellation", "founded")
             : DURABLE);
   }
 

@@ -70,7 +70,7 @@ final class WaitingRules {
     out.declare(raft("read_alarm_at", 0, 0));
     out.reply(RouterProtocol.NOT_YET, INT, INT);
     out.reply(
-        RouterProtocol.BULLETIN,
+        RouterProtocol.NOTIFICATION,
         INT,
         INT,
         INT,

@@ -49,12 +49,12 @@ class BackgroundSearchTest {
         "raft::high_water(z, m), self::shards(y), z == w % 64 * y / 64",
         "raft::high_water(w, n) :+ raft::concludes()",
         "raft::high_water(w % 64 * y / 64, n) :+ self::shards(y), raft::concludes()"),
-    A_PARCEL_SKIPS_AHEAD(
+    A_DELIVERY_SKIPS_AHEAD(
         RELAY,
         WRONG,
         "raft::next_letter(c, g, n, _, i), i < v",
         "raft::next_letter(c, g, n, _, i), i != 1, i < v"),
-    A_PARCEL_IS_APPENDED_IN_PIECES(
+    A_DELIVERY_IS_APPENDED_IN_PIECES(
         RELAY,
         WRONG,
         "(nobody, n, raft::delivery_kind,",
@@ -64,7 +64,7 @@ class BackgroundSearchTest {
     ACKNOWLEDGED_ON_RECEIPT(
         RELAY,
         WRONG,
-        "raft::parcel_end(c, id, (n, w)), raft::known_letter(n, w).",
+        "raft::delivery_end(c, id, (n, w)), raft::known_letter(n, w).",
         "raft::signs_for(c, id, _, _)."),
     AN_ACKNOWLEDGEMENT_NAMES_A_SHARD(RELAY, WRONG, "h in g * n / k..(g + 1) * n / k - 1", "h = g"),
     MARKS_GO_TO_ONE_CHILD(
@@ -95,7 +95,7 @@ class BackgroundSearchTest {
         "a command (is executed with different stamps|has received different replies)",
         "raft::replies(k, c, id, _, h, a, v).",
         "raft::replies(k, c, id, _, h, a, v), !forgets(a).\n"
-            + "forgets(a) :- raft::patient(_, _, _, _, t), raft::waiting_reply(t, a, _).");
+            + "forgets(a) :- raft::may_wait(_, _, _, _, t), raft::waiting_reply(t, a, _).");
 
     private final String service;
     private final String reason;
