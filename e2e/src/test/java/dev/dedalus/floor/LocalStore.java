@@ -29,21 +29,29 @@ final class LocalStore implements AutoCloseable {
    * @param directory for the data; its name becomes the protocol's name
    */
   LocalStore(Path checkout, String sample, Path directory, String... options) throws IOException {
-    String text =
-        Files.readString(checkout.resolve("crds/samples/" + sample + ".yaml"))
-            .replace("{name: " + sample + "}", "{name: " + directory.getFileName() + "}");
-    Path manifest =
-        Files.writeString(Files.createDirectories(directory).resolve("store.yaml"), text);
+    this(checkout, manifest(checkout, sample, directory), directory, options);
+  }
+
+  /** Starts a program or a manifest. */
+  LocalStore(Path checkout, Path manifest, Path directory, String... options) throws IOException {
     List<String> words = new ArrayList<>(List.of("./dedalus", "run", "--output=json"));
     words.addAll(List.of(options));
     words.addAll(List.of("--data=" + directory.resolve("data"), manifest.toString()));
     command = processes.start(words, checkout);
-    String line = Objects.requireNonNull(command.inputReader().readLine(), sample + " has exited");
+    String line =
+        Objects.requireNonNull(command.inputReader().readLine(), manifest + " has exited");
     JsonNode description = new JsonMapper().readTree(line);
     router = URI.create(description.path("urls").path(0).asText());
     for (JsonNode member : description.path("processes")) {
       processIds.put(member.path("name").asText(), member.path("process").asLong());
     }
+  }
+
+  private static Path manifest(Path checkout, String sample, Path directory) throws IOException {
+    String text =
+        Files.readString(checkout.resolve("crds/samples/" + sample + ".yaml"))
+            .replace("{name: " + sample + "}", "{name: " + directory.getFileName() + "}");
+    return Files.writeString(Files.createDirectories(directory).resolve("store.yaml"), text);
   }
 
   /** Starts the sample {@code raft} of a checkout with 16 shards on three servers. */
