@@ -47,10 +47,7 @@ final class BackupPodsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     try (Cluster connected = cluster.connect()) {
-      String active = connected.protocol(name).getStatus().activePlan();
-      if (active == null) {
-        throw CommandException.input(name + " is not running: see kubectl dedalus status " + name);
-      }
+      String active = connected.activePlan(name, CommandException::input);
       Plan plan = connected.wholePlan(active);
       List<String> nodes = Backup.nodes(plan).stream().map(PhysicalNode::name).toList();
       if (nodes.isEmpty()) {

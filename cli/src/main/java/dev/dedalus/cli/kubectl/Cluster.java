@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -281,5 +282,15 @@ final class Cluster implements AutoCloseable {
   @Override
   public void close() {
     client.close();
+  }
+
+  /** Returns the name of the plan that a protocol runs, or throws the given kind of exception. */
+  String activePlan(String name, Function<String, CommandException> notRunning)
+      throws CommandException {
+    String active = protocol(name).getStatus().activePlan();
+    if (active == null) {
+      throw notRunning.apply(name + " is not running: see kubectl dedalus status " + name);
+    }
+    return active;
   }
 }

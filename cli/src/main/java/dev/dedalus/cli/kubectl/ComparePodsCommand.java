@@ -35,10 +35,7 @@ final class ComparePodsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     try (Cluster connected = cluster.connect()) {
-      String active = connected.protocol(name).getStatus().activePlan();
-      if (active == null) {
-        throw CommandException.failed(name + " is not running: see kubectl dedalus status " + name);
-      }
+      String active = connected.activePlan(name, CommandException::failed);
       Plan plan = connected.wholePlan(active);
       List<String> nodes = List.copyOf(Backup.hosts(plan.placement()).keySet());
       return report.run(name, plan, connected.transferPorts(active, nodes), terminal);

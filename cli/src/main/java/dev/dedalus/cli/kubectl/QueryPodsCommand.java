@@ -45,10 +45,7 @@ final class QueryPodsCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     try (Cluster connected = cluster.connect()) {
-      String active = connected.protocol(name).getStatus().activePlan();
-      if (active == null) {
-        throw CommandException.failed(name + " is not running: see kubectl dedalus status " + name);
-      }
+      String active = connected.activePlan(name, CommandException::failed);
       Plan plan = connected.wholePlan(active);
       Map<String, Endpoint> ports =
           connected.endpoints(
