@@ -1099,6 +1099,11 @@ spec:
                 workload:
                   description: The expected mix and size of client requests. The planner uses the workload to estimate costs. The workload does not restrict what clients may send.
                   properties:
+                    clients:
+                      description: "The number of binary sessions that share the load evenly. If it is set, the planner may partition by client, which is faster for clients that pipeline. Omit it for HTTP, whose requests share one session for each router."
+                      maximum: 1000000.0
+                      minimum: 1.0
+                      type: integer
                     requests:
                       description: "The request types that clients send, each listed once. If the list is empty, the planner assumes equal shares of all request types in the program."
                       items:

@@ -100,7 +100,7 @@ final class BenchCommand implements Callable<Integer> {
   private static final long REQUESTS_MAX = 1_000_000_000_000L;
 
   private static final int RATE_MAX = 1_000_000;
-  private static final int CONNECTIONS_MAX = 1_000;
+
   private static final int OUTSTANDING = 300;
 
   /**
@@ -145,7 +145,8 @@ final class BenchCommand implements Callable<Integer> {
       names = "--connections",
       paramLabel = "N",
       description =
-          "Number of client connections, each with its own session (default: "
+          "Number of client connections, each with its own session (default:"
+              + " workload.clients, or "
               + BenchOptions.CONNECTIONS
               + "). A plan that is partitioned by client needs several for each partition.")
   private Optional<Integer> connections = Optional.empty();
@@ -240,7 +241,7 @@ final class BenchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws CommandException {
     Ranges.check("--outstanding", outstanding, 1, LoadRun.OUTSTANDING_MAX);
-    Ranges.check("--connections", connections, 1, CONNECTIONS_MAX);
+    Ranges.check("--connections", connections, 1, BenchOptions.CONNECTIONS_MAX);
     if (connections.orElse(1) > outstanding()) {
       throw CommandException.usage(
           "every connection needs a request in flight; set --outstanding to at least "
@@ -405,7 +406,7 @@ final class BenchCommand implements Callable<Integer> {
     int most = Math.min(LoadRun.OUTSTANDING_MAX, Math.max(each, OUTSTANDING_OPEN * plan.routers()));
     int times = isFilled ? CpuQuotaSetup.partitionsMost(plan) : 1;
     int all = Math.min(most, each * times);
-    int sessions = connections.orElse(Math.min(BenchOptions.CONNECTIONS, all));
+    int sessions = connections.orElse(BenchOptions.connectionsFor(plan.workload(), all));
     BenchOptions timed =
         BenchOptions.of(name, plan.steps().isEmpty() ? "base" : "plan", all, sessions)
             .lasting(Duration.ofSeconds(warmup), Duration.ofSeconds(seconds))

@@ -272,8 +272,9 @@ final class RunCommand implements Callable<Integer> {
     Duration whole = time.orElse(FOR_EVER);
     Duration warmup = LoadRun.warmup(whole);
     String plan = prepared.plan().steps().isEmpty() ? "base" : "plan";
+    int connections = BenchOptions.connectionsFor(prepared.inputs().workload(), load.orElse(1));
     BenchOptions options =
-        BenchOptions.of(prepared.inputs().name(), plan, load.orElse(1))
+        BenchOptions.of(prepared.inputs().name(), plan, load.orElse(1), connections)
             .lasting(warmup, whole.minus(warmup));
     BenchReport report = LoadRun.drive(protocol, prepared.inputs(), options, terminal);
     switch (output) {

@@ -1,9 +1,12 @@
 package dev.dedalus.crds;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.generator.annotation.Default;
+import io.fabric8.generator.annotation.Max;
+import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
 import io.fabric8.generator.annotation.Size;
 import io.fabric8.generator.annotation.ValidationRule;
@@ -142,7 +145,15 @@ public record ProtocolSpec(
       @JsonPropertyDescription(
               "The request types that clients send, each listed once. If the list is empty, the"
                   + " planner assumes equal shares of all request types in the program.")
-          List<RequestShare> requests) {
+          List<RequestShare> requests,
+      @Min(1)
+          @Max(1_000_000)
+          @JsonInclude(JsonInclude.Include.NON_NULL)
+          @JsonPropertyDescription(
+              "The number of binary sessions that share the load evenly. If it is set, the planner"
+                  + " may partition by client, which is faster for clients that pipeline. Omit it for"
+                  + " HTTP, whose requests share one session for each router.")
+          @Nullable Integer clients) {
     public Workload {
       requests = List.copyOf(requests);
     }

@@ -12,6 +12,7 @@ import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** The names that a manifest has of things in its program, and its workload. */
 final class ManifestWorkload {
@@ -56,11 +57,13 @@ final class ManifestWorkload {
   /** What clients send; equal shares of all requests where the manifest says nothing. */
   static Workload of(Manifest manifest, CheckedProgram program) {
     List<RequestShare> shares = manifest.protocol().spec().workload().requests();
-    return shares.isEmpty()
-        ? Workload.equalShares(program)
-        : new Workload(
-            shares.stream()
+    Integer clients = manifest.protocol().spec().workload().clients();
+    return new Workload(
+        shares.isEmpty()
+            ? Workload.equalShares(program).requests()
+            : shares.stream()
                 .map(one -> new Workload.RequestLoad(one.name(), one.share(), one.payloadBytes()))
-                .toList());
+                .toList(),
+        clients == null ? OptionalInt.empty() : OptionalInt.of(clients));
   }
 }

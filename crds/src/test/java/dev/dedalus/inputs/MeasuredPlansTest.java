@@ -33,20 +33,14 @@ class MeasuredPlansTest {
 
   @Test
   void voting() throws IOException {
-    assertShape(
-        "voting",
-        26,
-        "pods 24, shards 1, routers 4, leader 7, leader_committed 3, leader_ask 4, participant 2");
+    assertShape("voting", 26, "pods 25, shards 1, routers 4, leader 12, participant 3");
   }
 
   @Test
   @Tag("slow-rewrites")
   void twoPhaseCommit() throws IOException {
     assertShape(
-        "benchmark-twopc",
-        46,
-        "pods 38, shards 1, routers 4, coordinator 7, coordinator_commit 5, coordinator_prepare 4,"
-            + " coordinator_committed 6, participant 2, participant_vote 2");
+        "benchmark-twopc", 46, "pods 44, shards 1, routers 4, coordinator 25, participant 5");
   }
 
   private static void assertShape(String sample, int maxPods, String shape) throws IOException {

@@ -85,6 +85,7 @@ final class GroupCommit {
       sender.flush();
       return;
     }
+
     sender.withhold();
     writing = true;
     open.moveTo(inFlight);

@@ -104,12 +104,14 @@ final class GoalsTree {
           .put("share", request.share())
           .put("payloadBytes", request.payloadBytes());
     }
+    workload.clients().ifPresent(clients -> json.put("clients", clients));
     return json;
   }
 
   static Workload readWorkload(JsonCursor place) throws PlanFormatException {
     List<Workload.RequestLoad> requests = new ArrayList<>();
-    for (JsonCursor element : place.object(List.of("requests")).field("requests").elements()) {
+    for (JsonCursor element :
+        place.object(List.of("requests", "clients")).field("requests").elements()) {
       element.object(List.of("name", "share", "payloadBytes"));
       requests.add(
           new Workload.RequestLoad(
@@ -117,6 +119,11 @@ final class GoalsTree {
               element.field("share").number(),
               element.field("payloadBytes").integer(0, PAYLOAD_MAX)));
     }
-    return new Workload(requests);
+    Optional<JsonCursor> clients = place.optional("clients");
+    return new Workload(
+        requests,
+        clients.isPresent()
+            ? OptionalInt.of(clients.get().integer(1, Workload.CLIENTS_MAX))
+            : OptionalInt.empty());
   }
 }

@@ -13,7 +13,9 @@ import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Value;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -30,6 +32,17 @@ public final class RecentFeatures {
 
   private RecentFeatures(DeclaredTypes types) {
     this.types = types;
+  }
+
+  /** Returns the features of a plan's program, followed by those of its workload. */
+  public static List<String> ofPlan(String text) throws PlanFormatException {
+    JsonCursor plan = JsonCursor.parse(text);
+    List<String> features = new ArrayList<>(of(PlanReader.program(plan)));
+    Optional<JsonCursor> workload = plan.optional("workload");
+    if (workload.isPresent() && workload.get().optional("clients").isPresent()) {
+      features.add("workload.clients");
+    }
+    return features;
   }
 
   /** Returns the names of the features in the text of a plan, in alphabetical order. */

@@ -1,5 +1,6 @@
 package dev.dedalus.cli.bench;
 
+import dev.dedalus.plan.Workload;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -36,6 +37,14 @@ public record BenchOptions(
     long seed) {
   /** The default number of connections. */
   public static final int CONNECTIONS = 6;
+
+  /** The greatest number of connections. */
+  public static final int CONNECTIONS_MAX = 1_000;
+
+  /** Returns the number of a workload's clients, as far as each can have a request in flight. */
+  public static int connectionsFor(Workload workload, int outstanding) {
+    return Math.min(workload.clients().orElse(CONNECTIONS), Math.min(outstanding, CONNECTIONS_MAX));
+  }
 
   /** The usual: 6 connections, 3 s warm-up, 10 s measured. */
   public static BenchOptions of(String protocol, String plan, int outstanding) {

@@ -2,7 +2,6 @@ package dev.dedalus.operator.fetch;
 
 import dev.dedalus.crds.resource.PackedPlan;
 import dev.dedalus.plan.PlanFormatException;
-import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.RecentFeatures;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -32,7 +31,7 @@ public final class PlanFeatures {
 
   private static List<String> features(ConfigMap map) {
     try {
-      return RecentFeatures.of(PlanJson.readProgram(new PackedPlan(map).text()));
+      return RecentFeatures.ofPlan(new PackedPlan(map).text());
     } catch (IOException | PlanFormatException _) {
       // The message that the hint belongs to already says that the plan is unreadable.
       return List.of();

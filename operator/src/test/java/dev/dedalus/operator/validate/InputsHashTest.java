@@ -31,6 +31,7 @@ class InputsHashTest {
   @Test
   void changesWithWhatThePlanIsMadeFrom() {
     assertNotEquals(hash(SPEC), hash(SPEC.replace("8", "9")));
+    assertNotEquals(hash(SPEC), hash(SPEC + ", workload: {clients: 120}"));
     assertNotEquals(hash(SPEC), hash(SPEC + ", parameters: {participants: 5}"));
     assertNotEquals(hash(SPEC), hash(SPEC + ", access: {routers: {min: 2}}"));
     assertNotEquals(hash(SPEC), hash(SPEC + ", plan: {rewrites: {disabled: [relay]}}"));

@@ -44,8 +44,7 @@ public record CostedPlacement(
     }
     placement.parts().forEach(part -> shares.put(part.name(), 1.0 / part.partitions()));
     Loads loads = task.loads(placement);
-    Prediction prediction =
-        ThroughputPredictor.of(placement, routers, loads, task.profile(), bounds);
+    Prediction prediction = ThroughputPredictor.of(placement, routers, loads, task);
     return new CostedPlacement(placement, routers, loads, prediction, shares);
   }
 

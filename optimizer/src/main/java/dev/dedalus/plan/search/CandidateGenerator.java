@@ -304,8 +304,9 @@ final class CandidateGenerator {
     PartSplits splits = splits(replay, whole::add);
     Loads loads = splits.measure();
     whole.forEach(refusals::add);
+    PartSplits.Choice chosen = splits.chosen(loads);
     return new SearchState(
-        replay, loads, splits.chosen(loads), whole, AddedHops.of(replay.placement()));
+        replay, loads, chosen.steps(), chosen.locality(), whole, AddedHops.of(replay.placement()));
   }
 
   private PartSplits splits(Replay replay) {

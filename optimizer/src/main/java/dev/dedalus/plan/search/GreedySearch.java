@@ -79,7 +79,8 @@ final class GreedySearch {
   }
 
   private NodeGroups nodes(SearchState structure, Predicate<String> splittable) {
-    return NodeGroups.of(structure.placement(), structure.loads(), task.profile())
+    return NodeGroups.of(
+            structure.placement(), structure.loads(), task.profile(), structure.locality())
         .within(task.goals(), structure.parts(), splittable);
   }
 

@@ -190,7 +190,7 @@ public final class LimitDiagnosis {
 
   private Optional<Resized> partitioned(SearchState state, Goals within) {
     NodeGroups nodes =
-        NodeGroups.of(state.placement(), state.loads(), profile)
+        NodeGroups.of(state.placement(), state.loads(), profile, state.locality())
             .within(within, state.parts(), part -> isSplittable(state, part));
     return Sizing.of(nodes, GoalBounds.of(within), state.loads().totalMicros())
         .map(size -> new Resized(size.allocation().pods(), size.routers(), 1, gain(size.micros())));

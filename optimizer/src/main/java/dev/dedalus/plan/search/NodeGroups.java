@@ -28,10 +28,16 @@ import java.util.function.Predicate;
  * <p>A plan that can take more requests has more under way, but they also wait at more nodes that
  * are as busy as each other: where the busiest node has an eighth of the work, a batch is twice as
  * large.
+ *
+ * <p>Partition keys can lower the number of peers and enlarge the batches ({@link
+ * PartitionLocality}).
  */
 final class NodeGroups {
-  /** Connections of clients, which routers share. */
-  private static final double CLIENTS = 6;
+  /** The connections of clients, which routers share, unless the workload states their number. */
+  private static final int CLIENTS = 6;
+
+  /** The reads and writes between routers and nodes that count in full. */
+  private static final double ROUTER_SOCKETS = 4;
 
   /** What a step costs whatever it holds, in reads and writes. */
   private static final double STEP = 4;
@@ -47,6 +53,11 @@ final class NodeGroups {
    */
   private final double[][] sockets;
 
+  /** Like {@link #sockets}, for aligned routes, which lead only to some partitions. */
+  private final double[][] alignedSockets;
+
+  private final PartitionLocality locality;
+
   /** What a request costs all parts of the busiest component together, or all routers. */
   private final double wholeMicros;
 
@@ -55,7 +66,7 @@ final class NodeGroups {
    *
    * @param least how many nodes it may have
    */
-  private record Member(PartLoad load, int least, int most) {}
+  private record Member(PartLoad load, RequestKey bursts, int least, int most) {}
 
   /**
    * All channels from one group to another: they share a connection.
@@ -65,7 +76,14 @@ final class NodeGroups {
   private record Link(int from, int to, boolean isWithin) {}
 
   private NodeGroups(
-      MachineProfile profile, List<Member> members, double[][] sockets, double wholeMicros) {
+      MachineProfile profile,
+      List<Member> members,
+      double[][] sockets,
+      double[][] alignedSockets,
+      PartitionLocality locality,
+      double wholeMicros) {
+    this.alignedSockets = alignedSockets;
+    this.locality = locality;
     this.wholeMicros = wholeMicros;
     this.profile = profile;
     this.members = members;
@@ -73,33 +91,49 @@ final class NodeGroups {
   }
 
   /** Those of a placement; each may have as many nodes as there can be. */
-  static NodeGroups of(Placement placement, Loads loads, MachineProfile profile) {
+  static NodeGroups of(
+      Placement placement, Loads loads, MachineProfile profile, PartitionLocality locality) {
     List<Member> members = new ArrayList<>();
-    members.add(new Member(loads.router(), 1, WaterFilling.MOST));
+    members.add(new Member(loads.router(), RequestKey.REQUEST, 1, WaterFilling.MOST));
     Map<String, Double> components = new HashMap<>();
     components.put(Route.CLIENT, loads.router().instanceMicros());
     for (Part part : placement.parts()) {
       PartLoad load = loads.part(part.name());
-      members.add(new Member(load, 1, WaterFilling.MOST));
+      members.add(
+          new Member(load, locality.burstsOf(part.name()), 1, locality.partitionsMax(part.name())));
       components.merge(part.component(), load.instanceMicros(), Double::sum);
     }
+    List<Route> routes = Routes.of(placement);
+    List<Route> unaligned = routes.stream().filter(route -> !locality.isAligned(route)).toList();
+    double[][] sockets = socketsBetween(members, links(placement, unaligned, loads));
+    double[][] aligned = socketsBetween(members, links(placement, routes, loads));
+    for (int group = 0; group < members.size(); group++) {
+      for (int other = 0; other < members.size(); other++) {
+        aligned[group][other] -= sockets[group][other];
+      }
+    }
+    return new NodeGroups(
+        profile, members, sockets, aligned, locality, Collections.max(components.values()));
+  }
+
+  private static double[][] socketsBetween(List<Member> members, SequencedMap<Link, Double> links) {
     double[][] sockets = new double[members.size()][members.size()];
-    links(placement, loads)
-        .forEach((link, messages) -> {
-          PartLoad from = members.get(link.from()).load();
-          PartLoad to = members.get(link.to()).load();
-          sockets[link.from()][link.to()] += sockets(link, messages, from, to);
-          sockets[link.to()][link.from()] += sockets(link, messages, to, from);
-        });
-    return new NodeGroups(profile, members, sockets, Collections.max(components.values()));
+    links.forEach((link, messages) -> {
+      PartLoad from = members.get(link.from()).load();
+      PartLoad to = members.get(link.to()).load();
+      sockets[link.from()][link.to()] += sockets(link, messages, from, to);
+      sockets[link.to()][link.from()] += sockets(link, messages, to, from);
+    });
+    return sockets;
   }
 
   /** How many messages a request causes on each link. */
-  private static SequencedMap<Link, Double> links(Placement placement, Loads loads) {
+  private static SequencedMap<Link, Double> links(
+      Placement placement, List<Route> routes, Loads loads) {
     List<String> names = new ArrayList<>(List.of(Route.CLIENT));
     placement.parts().forEach(part -> names.add(part.name()));
     SequencedMap<Link, Double> links = new LinkedHashMap<>();
-    for (Route route : Routes.of(placement)) {
+    for (Route route : routes) {
       int from = Math.max(0, names.indexOf(route.from()));
       int to = Math.max(0, names.indexOf(route.to()));
       boolean isWithin =
@@ -131,10 +165,10 @@ final class NodeGroups {
       int most =
           limited.isEmpty()
               ? goals.routersMax()
-              : splittable.test(parts.get(limited.size() - 1).name()) ? WaterFilling.MOST : 1;
-      limited.add(new Member(member.load(), least, most));
+              : splittable.test(parts.get(limited.size() - 1).name()) ? member.most() : 1;
+      limited.add(new Member(member.load(), member.bursts(), least, most));
     }
-    return new NodeGroups(profile, limited, sockets, wholeMicros);
+    return new NodeGroups(profile, limited, sockets, alignedSockets, locality, wholeMicros);
   }
 
   /** The fewest nodes that each group may have. */
@@ -145,10 +179,13 @@ final class NodeGroups {
   /** Each group with what sockets cost a node if there are so many nodes; routers first. */
   List<Group> at(List<Integer> counts) {
     List<Group> groups = new ArrayList<>();
-    double batchRequests = profile.outstanding() * Math.cbrt(spread(counts));
+    double spread = spread(counts);
+    double batchRequests = profile.outstanding() * Math.cbrt(spread);
+    double burstGain = burstGain(counts, spread);
     for (int group = 0; group < members.size(); group++) {
       Member member = members.get(group);
-      double each = sockets(group, counts) * profile.batchMicros() / batchRequests;
+      double gain = group == 0 || counts.get(group) > 1 ? burstGain : 1;
+      double each = sockets(group, counts) * profile.batchMicros() / batchRequests / gain;
       groups.add(
           new Group(
               member.load().instanceMicros() + each,
@@ -159,6 +196,31 @@ final class NodeGroups {
               member.most()));
     }
     return groups;
+  }
+
+  /** Returns how much larger batches are because no partitioned part scatters a client's burst. */
+  private double burstGain(List<Integer> counts, double spread) {
+    RequestKey weakest = RequestKey.CLIENT;
+    int partitions = 1;
+    for (int group = 1; group < members.size(); group++) {
+      RequestKey bursts = members.get(group).bursts();
+      if (counts.get(group) > 1 && bursts.compareTo(weakest) < 0) {
+        weakest = bursts;
+      }
+      partitions = Math.max(partitions, counts.get(group));
+    }
+    double burstRequests = profile.outstanding() * spread / clients();
+    // Partitions beyond the spread are idle, and gain nothing.
+    return weakest.batchGain(Math.clamp(Math.min(burstRequests, spread), 1, partitions));
+  }
+
+  private double clients() {
+    return locality.clients().orElse(CLIENTS);
+  }
+
+  /** Returns whether two groups have fewer peers if the size of one divides that of the other. */
+  boolean areAligned(int group, int other) {
+    return group != other && alignedSockets[group][other] > 0;
   }
 
   /** How many times as much the busiest component does as the busiest node, sockets aside. */
@@ -172,7 +234,27 @@ final class NodeGroups {
 
   /** Reads and writes of a node for a batch, with its step. */
   private double sockets(int group, List<Integer> counts) {
-    return operations(group, counts.getFirst(), counts::get);
+    double toRouters = 0;
+    double amongNodes = 0;
+    for (int other = 0; other < members.size(); other++) {
+      double unaligned = sockets[group][other] * counts.get(other);
+      if (group == 0 || other == 0) {
+        toRouters += unaligned;
+      } else {
+        amongNodes +=
+            unaligned
+                + alignedSockets[group][other]
+                    * PartitionLocality.peers(counts.get(group), counts.get(other));
+      }
+    }
+    return operations(group, counts.getFirst(), _ -> 0)
+        + amongNodes
+        + used(toRouters, ROUTER_SOCKETS);
+  }
+
+  /** Returns how many of some sockets a batch uses. Beyond a few, most are idle in each batch. */
+  private static double used(double sockets, double few) {
+    return Math.min(sockets, few * Math.cbrt(sockets / few));
   }
 
   /**
@@ -185,7 +267,8 @@ final class NodeGroups {
     if (members.get(group).load().totalMicros() == 0) {
       return 0;
     }
-    double others = STEP + (group == 0 ? 2 * CLIENTS / routers : 0);
+
+    double others = STEP + (group == 0 ? 2 * used(clients(), CLIENTS) / routers : 0);
     for (int other = 0; other < members.size(); other++) {
       others += sockets[group][other] * peers.applyAsInt(other);
     }

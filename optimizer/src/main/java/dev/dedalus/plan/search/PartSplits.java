@@ -1,10 +1,12 @@
 package dev.dedalus.plan.search;
 
 import dev.dedalus.analysis.FunctionalDependencies;
+import dev.dedalus.analysis.KeyFlow;
 import dev.dedalus.analysis.KeyInference;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Gate;
+import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Replay;
@@ -12,9 +14,11 @@ import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.rewrite.RewriteResult;
 import dev.dedalus.rewrite.Step;
+import dev.dedalus.semantics.Relation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
@@ -35,6 +39,22 @@ final class PartSplits {
   private final BiPredicate<String, String> allowed;
   private final Consumer<Refusal> refused;
   private final SortedMap<String, Way> ways = new TreeMap<>();
+
+  private KeySpread spread = new KeySpread(Set.of());
+
+  /**
+   * A partitioning step for each part that can have one.
+   *
+   * @param sizing the result of the best partition counts; empty if the pods do not suffice
+   */
+  record Choice(
+      SortedMap<String, Step> steps, PartitionLocality locality, Optional<Sizing> sizing) {
+    private boolean isBetterThan(Choice other, GoalBounds bounds) {
+      return sizing.isPresent()
+          && other.sizing.isPresent()
+          && sizing.get().isBetterThan(other.sizing.get(), bounds);
+    }
+  }
 
   /** An admissible step and what it makes of its part. */
   private record Way(Step step, Distribution distribution) {}
@@ -71,7 +91,7 @@ final class PartSplits {
     for (Part part : placement.parts()) {
       first(part, refused).ifPresent(way -> ways.put(part.name(), way));
     }
-    KeySpread spread = new KeySpread(ways.keySet());
+    spread = new KeySpread(ways.keySet());
     Loads loads = task.loads(placement, spread);
     for (Map.Entry<String, Way> way : List.copyOf(ways.entrySet())) {
       String part = way.getKey();
@@ -90,8 +110,11 @@ final class PartSplits {
     return loads;
   }
 
-  /** The steps, by part; of the two sides of a gate one stays on one node. */
-  SortedMap<String, Step> chosen(Loads loads) {
+  /**
+   * Chooses between the keys that each part prefers alone, and keys that the parts share. Of the
+   * two sides of a gate, one stays on one node.
+   */
+  Choice chosen(Loads loads) {
     for (Gate gate : replay.placement().gates()) {
       if (ways.containsKey(gate.from()) && ways.containsKey(gate.to())) {
         boolean before =
@@ -99,9 +122,57 @@ final class PartSplits {
         ways.remove(before ? gate.to() : gate.from());
       }
     }
+    KeyFlow flow = new KeyFlow(replay.placement());
+    Choice best = choice(ways, flow, loads);
+    for (RequestKey kind : RequestKey.values()) {
+      if (!ways.isEmpty() && (kind != RequestKey.CLIENT || task.workload().clients().isPresent())) {
+        SortedMap<String, Key> keys = flow.follow(kind.of(task.program()));
+        SortedMap<String, Way> shared = new TreeMap<>(ways);
+        shared.replaceAll((part, way) -> withKeys(part, way, keys).orElse(way));
+        Choice next = shared.equals(ways) ? best : choice(shared, flow, loads);
+        best = next.isBetterThan(best, GoalBounds.of(task.goals())) ? next : best;
+      }
+    }
+    return best;
+  }
+
+  /**
+   * Returns a way with other keys, if they cover the same arrivals and the rewrite accepts them.
+   */
+  private Optional<Way> withKeys(String name, Way way, Map<String, Key> keys) {
+    if (!(way.distribution() instanceof Distribution.ByKey own)) {
+      return Optional.empty();
+    }
+    Part part = replay.placement().part(name);
+    SortedMap<String, List<String>> fixed = new TreeMap<>();
+    for (String keyed : own.keys().keySet()) {
+      Relation relation = replay.placement().relation(part.component(), keyed).orElseThrow();
+      Key key = keys.get(keyed);
+      if (key != null) {
+        fixed.put(keyed, key.names(relation));
+      } else if (relation.isArrival()) {
+        return Optional.empty();
+      }
+    }
+    return way(part, way.step().rewrite(), fixed, refusal -> {})
+        .filter(other -> spread.isShared(name, other.distribution()));
+  }
+
+  private Choice choice(SortedMap<String, Way> chosen, KeyFlow flow, Loads loads) {
+    Placement placement = replay.placement();
     SortedMap<String, Step> steps = new TreeMap<>();
-    ways.forEach((part, way) -> steps.put(part, way.step()));
-    return steps;
+    SortedMap<String, Distribution> distributions = new TreeMap<>();
+    chosen.forEach((part, way) -> {
+      steps.put(part, way.step());
+      distributions.put(part, way.distribution());
+    });
+    PartitionLocality locality =
+        PartitionLocality.of(placement, flow, distributions, task.workload());
+    NodeGroups nodes =
+        NodeGroups.of(placement, loads, task.profile(), locality)
+            .within(task.goals(), placement.parts(), steps::containsKey);
+    return new Choice(
+        steps, locality, Sizing.of(nodes, GoalBounds.of(task.goals()), loads.totalMicros()));
   }
 
   private static Refusal dull(String part) {

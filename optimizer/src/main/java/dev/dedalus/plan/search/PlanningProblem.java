@@ -46,7 +46,7 @@ public record PlanningProblem(
   Prediction predict(Placement placement, int routers) {
     GoalBounds bounds = GoalBounds.of(goals);
     return placement.shards() == 1
-        ? ThroughputPredictor.of(placement, routers, loads(placement), profile, bounds)
+        ? ThroughputPredictor.of(placement, routers, loads(placement), this)
         : ShardCostModel.measure(this).predict(placement, routers, bounds);
   }
 
@@ -93,7 +93,7 @@ public record PlanningProblem(
         replay,
         refusals,
         routers,
-        ThroughputPredictor.of(replay.placement(), routers, loads, profile, GoalBounds.of(goals)));
+        ThroughputPredictor.of(replay.placement(), routers, loads, this));
   }
 
   Plan plan(Replay replay, List<Refusal> refusals, int routers, Prediction predicted) {

@@ -12,8 +12,11 @@ import java.util.Comparator;
  */
 record Score(boolean meets, boolean byPods, double micros, long pods, int stuck, SearchState of)
     implements Comparable<Score> {
-  /** What a change has to bring: predictions are not exact enough for less. */
+  /** The gain that a change, and each part that it adds, needs. Predictions are no more exact. */
   private static final double BETTER = 0.9;
+
+  /** The share of the pods that an added part may leave, if it gains too little throughput. */
+  private static final double FEWER_PODS = 0.8;
 
   /** What a gate has to bring: what passes one waits for messages there and back. */
   private static final double BETTER_BY_GATE = 0.8;
@@ -64,9 +67,13 @@ record Score(boolean meets, boolean byPods, double micros, long pods, int stuck,
     if (byPods) {
       return pods < other.pods();
     }
-    if (micros < worth(other.of().placement(), of.placement()) * other.micros()) {
+    int addedParts = of.parts().size() - other.of().parts().size();
+    double share =
+        Math.min(worth(other.of().placement(), of.placement()), StrictMath.pow(BETTER, addedParts));
+    if (micros < share * other.micros()) {
       return true;
     }
-    return micros <= other.micros() && pods < other.pods();
+    return micros <= other.micros()
+        && pods < StrictMath.pow(FEWER_PODS, Math.max(0, addedParts)) * other.pods();
   }
 }

@@ -20,11 +20,17 @@ import java.util.stream.Collectors;
  * @param loads the loads of the parts
  * @param splits the admissible partitioning step of each part; a part without one stays on one
  *     physical node per logical node
+ * @param locality the effect of the keys of these steps
  * @param whole the reasons why parts cannot be partitioned
  * @param hops the number of hops added to a request's path
  */
 record SearchState(
-    Replay replay, Loads loads, SortedMap<String, Step> splits, List<Refusal> whole, int hops) {
+    Replay replay,
+    Loads loads,
+    SortedMap<String, Step> splits,
+    PartitionLocality locality,
+    List<Refusal> whole,
+    int hops) {
   SearchState {
     whole = List.copyOf(whole);
     splits = Collections.unmodifiableSortedMap(new TreeMap<>(splits));

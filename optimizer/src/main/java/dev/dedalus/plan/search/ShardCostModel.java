@@ -13,6 +13,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.placement.ShardRange;
 import dev.dedalus.plan.Prediction;
+import dev.dedalus.plan.Workload;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,11 +35,16 @@ public final class ShardCostModel {
   private final NodeGroups links;
   private final double unshardedMicros;
 
-  private ShardCostModel(ShardLoads loads, MachineProfile profile) {
+  private ShardCostModel(ShardLoads loads, MachineProfile profile, Workload workload) {
     this.loads = loads;
     this.profile = profile;
     this.parts = loads.unsharded().parts();
-    this.links = NodeGroups.of(loads.unsharded(), loads.averaged(), profile);
+    this.links =
+        NodeGroups.of(
+            loads.unsharded(),
+            loads.averaged(),
+            profile,
+            PartitionLocality.of(loads.unsharded(), workload));
     this.unshardedMicros =
         IntStream.rangeClosed(0, parts.size())
             .mapToDouble(group -> work(group, 1, 1))
@@ -52,7 +58,7 @@ public final class ShardCostModel {
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
    */
   public static ShardCostModel measure(PlanningProblem task) {
-    return new ShardCostModel(ShardLoads.measure(task), task.profile());
+    return new ShardCostModel(ShardLoads.measure(task), task.profile(), task.workload());
   }
 
   /** Returns the loads of one shard that receives all requests. */

@@ -25,6 +25,7 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
   static final double AS_BUSY = 0.99;
 
   private static final int ROUNDS_MAX = 6;
+  private static final int CONGESTION_NORM = 4;
 
   /** A group of more nodes than this grows by more than one at a time. */
   private static final int GROWTH = 32;
@@ -32,8 +33,21 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
   /** How much more the busiest node may have to do where that takes fewer pods. */
   private static final double HARDLY_MORE = 1.02;
 
+  /** The gain that justifies other keys, or other counts for their sake. */
+  private static final double NOTICEABLY_MORE = 1.05;
+
   int routers() {
     return allocation.counts().getFirst();
+  }
+
+  /** Returns whether this serves the goals noticeably better than another sizing. */
+  boolean isBetterThan(Sizing other, GoalBounds bounds) {
+    if (meets != other.meets) {
+      return meets;
+    }
+    return meets && bounds.hasThroughput() && allocation.pods() != other.allocation.pods()
+        ? allocation.pods() < other.allocation.pods()
+        : micros * NOTICEABLY_MORE < other.micros;
   }
 
   /** Partitions of the part at this position. */
@@ -87,8 +101,65 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
     }
     return best.map(filled -> {
       Sizing grown = grown(nodes, bounds, totalMicros);
-      return grown.micros() * HARDLY_MORE < filled.micros() ? grown : filled;
+      return aligned(
+          grown.micros() * HARDLY_MORE < filled.micros() ? grown : filled,
+          nodes,
+          bounds,
+          totalMicros);
     });
+  }
+
+  /** Tries nearby counts at which the partitions of aligned parts have common boundaries. */
+  private static Sizing aligned(
+      Sizing from, NodeGroups nodes, GoalBounds bounds, double totalMicros) {
+    List<List<Integer>> nearby = new ArrayList<>();
+    for (int large = 1; large < from.groups.size(); large++) {
+      for (int small = 1; small < from.groups.size(); small++) {
+        if (nodes.areAligned(large, small)) {
+          nearby.addAll(from.multiples(large, small));
+        }
+      }
+    }
+    return nearby.stream()
+        .map(counts -> sizing(nodes, counts, bounds, totalMicros))
+        .filter(next ->
+            next.allocation.pods() <= bounds.pods() && next.micros <= HARDLY_MORE * from.micros)
+        .filter(next -> next.congestion() * NOTICEABLY_MORE < from.congestion())
+        .min(Comparator.comparingDouble(Sizing::congestion))
+        .map(next -> aligned(next, nodes, bounds, totalMicros))
+        .orElse(from);
+  }
+
+  /**
+   * Returns a soft maximum of the loads, because groups that are almost as busy as the busiest
+   * stall it at times.
+   */
+  private double congestion() {
+    double sum = 0;
+    for (int group = 0; group < groups.size(); group++) {
+      sum +=
+          StrictMath.pow(groups.get(group).load(allocation.counts().get(group)), CONGESTION_NORM);
+    }
+    return StrictMath.pow(sum, 1.0 / CONGESTION_NORM);
+  }
+
+  /** Returns the nearest counts at which the size of one group is a multiple of another's. */
+  private List<List<Integer>> multiples(int large, int small) {
+    List<Integer> counts = allocation.counts();
+    List<List<Integer>> found = new ArrayList<>();
+    int divisorMax = Math.min(groups.get(small).most(), counts.get(small) + 1);
+    for (int divisor = Math.max(1, counts.get(small) - 1); divisor <= divisorMax; divisor++) {
+      int below = counts.get(large) / divisor * divisor;
+      for (int multiple : List.of(below, below + divisor)) {
+        if (multiple > 0 && multiple <= groups.get(large).most()) {
+          List<Integer> next = new ArrayList<>(counts);
+          next.set(small, divisor);
+          next.set(large, multiple);
+          found.add(next);
+        }
+      }
+    }
+    return found;
   }
 
   /** The best on the way of growth. */

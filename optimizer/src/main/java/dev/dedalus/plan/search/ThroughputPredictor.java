@@ -1,7 +1,6 @@
 package dev.dedalus.plan.search;
 
 import dev.dedalus.cost.Loads;
-import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.WaterFilling.Group;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Prediction;
@@ -24,11 +23,12 @@ public final class ThroughputPredictor {
   private ThroughputPredictor() {}
 
   /** Predicts the throughput of a placement, capped by the bound on cores if there is one. */
-  public static Prediction of(
-      Placement placement, int routers, Loads loads, MachineProfile profile, GoalBounds bounds) {
+  public static Prediction of(Placement placement, int routers, Loads loads, PlanningProblem task) {
+    GoalBounds bounds = GoalBounds.of(task.goals());
+    PartitionLocality locality = PartitionLocality.of(placement, task.workload());
     List<Integer> counts = new ArrayList<>(List.of(routers));
     placement.parts().forEach(part -> counts.add(part.partitions()));
-    List<Group> groups = NodeGroups.of(placement, loads, profile).at(counts);
+    List<Group> groups = NodeGroups.of(placement, loads, task.profile(), locality).at(counts);
     List<Double> nodeMicros = new ArrayList<>();
     double total = loads.totalMicros();
     int pods = 0;

@@ -25,7 +25,8 @@ class NodeGroupsTest {
           CancellationToken.NONE);
   private final Placement placement = Placement.asWritten(task.program());
   private final Loads loads = task.loads(placement);
-  private final NodeGroups nodes = NodeGroups.of(placement, loads, MachineProfile.SHIPPED);
+  private final PartitionLocality unkeyed = PartitionLocality.of(placement, task.workload());
+  private final NodeGroups nodes = NodeGroups.of(placement, loads, MachineProfile.SHIPPED, unkeyed);
 
   private double load(int group, Integer... counts) {
     return nodes.at(List.of(counts)).get(group).load(counts[group]);
@@ -61,7 +62,10 @@ class NodeGroupsTest {
 
     assertEquals(
         nodes.at(one).get(LEADER).eachMicros(),
-        NodeGroups.of(phases, more, MachineProfile.SHIPPED).at(one).get(LEADER).eachMicros(),
+        NodeGroups.of(phases, more, MachineProfile.SHIPPED, unkeyed)
+            .at(one)
+            .get(LEADER)
+            .eachMicros(),
         1e-9);
   }
 
@@ -72,7 +76,10 @@ class NodeGroupsTest {
     double participant = priced.part("participant").instanceMicros();
     assertEquals(
         participant / 3,
-        NodeGroups.of(placement, priced, free).at(List.of(4, 2, 3)).get(PARTICIPANT).load(3),
+        NodeGroups.of(placement, priced, free, unkeyed)
+            .at(List.of(4, 2, 3))
+            .get(PARTICIPANT)
+            .load(3),
         1e-9);
   }
 }

@@ -256,7 +256,7 @@ class PlannerTest {
             1,
             2,
             some.disabled());
-    assertEquals("allow 4 routers", unreachable(voting, goals).help());
+    assertEquals("allow 3 routers", unreachable(voting, goals).help());
   }
 
   @Test

@@ -1,0 +1,99 @@
+package dev.dedalus.analysis;
+
+import dev.dedalus.placement.Computation;
+import dev.dedalus.placement.Key;
+import dev.dedalus.placement.Part;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.Relation;
+import dev.dedalus.syntax.BodyItem;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Follows partition keys from the bodies of rules to their heads, and so across channels. Its
+ * results only guide the planner. Safety rests on {@link KeyAgreement}.
+ */
+public final class KeyFlow {
+  private final Placement placement;
+  private final Map<String, RuleValues> valuesByRule = new HashMap<>();
+
+  public KeyFlow(Placement placement) {
+    this.placement = placement;
+  }
+
+  /**
+   * Extends the keys of some arrivals to the relations that rules derive from them.
+   *
+   * @return the keys of all arrivals that they reach, including the given ones
+   */
+  public SortedMap<String, Key> follow(Map<String, Key> seeds) {
+    SortedMap<String, Key> arrivals = new TreeMap<>(seeds);
+    Map<String, Map<String, Key>> locals = new HashMap<>();
+    for (boolean grown = true; grown; ) {
+      grown = false;
+      for (Part part : placement.parts()) {
+        Map<String, Key> known = locals.computeIfAbsent(part.name(), _ -> new HashMap<>());
+        known.putAll(arrivals);
+        for (CheckedRule rule : part.rules()) {
+          String head = rule.rule().head().relation();
+          Optional<Key> key =
+              known.containsKey(head) ? Optional.empty() : headKey(part, rule, known);
+          if (key.isPresent()) {
+            grown = true;
+            known.put(head, key.get());
+            if (placement
+                .relation(part.component(), head)
+                .filter(Relation::isArrival)
+                .isPresent()) {
+              arrivals.put(head, key.get());
+            }
+          }
+        }
+      }
+    }
+    return arrivals;
+  }
+
+  /**
+   * Returns whether every message that a part sends on a channel has the same key value at its
+   * receiver as the facts from which it was derived.
+   */
+  public boolean preserves(Part sender, Map<String, Key> keys, String channel, Key received) {
+    List<CheckedRule> sending =
+        sender.rules().stream()
+            .filter(rule -> rule.rule().head().relation().equals(channel))
+            .toList();
+    return !sending.isEmpty()
+        && sending.stream()
+            .allMatch(rule -> headKey(sender, rule, keys).equals(Optional.of(received)));
+  }
+
+  private Optional<Key> headKey(Part part, CheckedRule rule, Map<String, Key> keys) {
+    for (BodyItem.Literal literal : rule.literals()) {
+      Key key = keys.get(literal.relation());
+      if (key == null || key.terms().isEmpty()) {
+        continue;
+      }
+      RuleValues values =
+          valuesByRule.computeIfAbsent(
+              rule.id(),
+              _ -> FunctionalDependencies.NONE.values(placement, part.component(), rule));
+      List<Computation> terms = new ArrayList<>();
+      for (Computation term : key.terms()) {
+        values
+            .express(values.value(term, values.columns(literal)), values.head())
+            .ifPresent(terms::add);
+      }
+      if (terms.size() == key.terms().size()) {
+        return Optional.of(new Key(terms));
+      }
+    }
+    return Optional.empty();
+  }
+}
