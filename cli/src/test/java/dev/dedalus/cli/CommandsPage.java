@@ -3,6 +3,7 @@ package dev.dedalus.cli;
 import static java.util.stream.Collectors.joining;
 
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -37,10 +38,29 @@ final class CommandsPage {
 
   private static final Pattern PAGE = Pattern.compile("docs/([a-z/-]+\\.md)");
 
+  /** An option that so many commands have is described only once. */
+  private static final int COMMON_USES_MIN = 5;
+
+  private static final String TABLE_HEAD = "\n| Argument | Description |\n| --- | --- |\n";
+
   private CommandsPage() {}
 
   static String of(CommandLine... programs) {
     StringBuilder page = new StringBuilder(INTRODUCTION);
+    List<String> all =
+        Stream.of(programs)
+            .flatMap(program -> program.getSubcommands().values().stream())
+            .flatMap(command -> rows(command.getCommandSpec()))
+            .toList();
+    List<String> common =
+        all.stream()
+            .filter(
+                row -> row.startsWith("| `-") && Collections.frequency(all, row) >= COMMON_USES_MIN)
+            .distinct()
+            .toList();
+    page.append("\n## Common options\n\nA command's synopsis shows which of these it accepts.\n")
+        .append(TABLE_HEAD)
+        .append(String.join("", common));
     for (CommandLine program : programs) {
       List<CommandSpec> commands =
           program.getSubcommands().values().stream().map(CommandLine::getCommandSpec).toList();
@@ -48,7 +68,7 @@ final class CommandsPage {
       page.append("\n| Command | Purpose |\n| --- | --- |\n");
       commands.forEach(command -> page.append(summary(command)));
       page.append(blocks(program.getCommandSpec().usageMessage().footer()));
-      commands.forEach(command -> page.append(section(command)));
+      commands.forEach(command -> page.append(section(command, common)));
     }
     return page.toString();
   }
@@ -66,24 +86,25 @@ final class CommandsPage {
             markdown(command.usageMessage().description()[0]));
   }
 
-  private static String section(CommandSpec command) {
+  private static String section(CommandSpec command, List<String> common) {
     command.usageMessage().width(100);
     Help help = new Help(command, Help.defaultColorScheme(Help.Ansi.OFF));
     String synopsis = "\n```text\n" + help.synopsis(0).stripTrailing() + "\n```\n";
+    String arguments = rows(command).filter(row -> !common.contains(row)).collect(joining());
+    return heading("###", command)
+        + synopsis
+        + (arguments.isEmpty() ? "" : TABLE_HEAD + arguments)
+        + blocks(command.usageMessage().footer());
+  }
+
+  private static Stream<String> rows(CommandSpec command) {
     Stream<OptionSpec> options =
         command.options().stream()
             .filter(option -> !option.usageHelp() && !option.versionHelp())
             .sorted(Help.createShortOptionNameComparator());
-    String arguments =
-        Stream.<ArgSpec>concat(command.positionalParameters().stream(), options)
-            .filter(argument -> !argument.hidden())
-            .map(CommandsPage::row)
-            .collect(joining());
-    return heading("###", command)
-        + synopsis
-        + "\n| Argument | Description |\n| --- | --- |\n"
-        + arguments
-        + blocks(command.usageMessage().footer());
+    return Stream.<ArgSpec>concat(command.positionalParameters().stream(), options)
+        .filter(argument -> !argument.hidden())
+        .map(CommandsPage::row);
   }
 
   private static String row(ArgSpec argument) {

@@ -87,6 +87,8 @@ final class ReferencePage {
       String anchor = canonical(field, objects).path().replace(".", "").toLowerCase(Locale.ROOT);
       type = "[" + type + "](#" + anchor + ")";
     }
+    // The whole description of such a field is above its table.
+    boolean hasOwnTable = !field.children().isEmpty() && field.equals(canonical(field, objects));
     JsonNode fallback = field.schema().path("default");
     List<String> cells =
         List.of(
@@ -94,7 +96,7 @@ final class ReferencePage {
             type,
             fallback.isValueNode() ? code(fallback.asText()) : "",
             constraints(field),
-            field.description());
+            hasOwnTable ? field.description().split("(?<=\\.) ", 2)[0] : field.description());
     return cells.stream()
         .map(cell -> cell.replace("|", "\\|"))
         .collect(joining(" | ", "| ", " |\n"));
