@@ -169,7 +169,7 @@ class SamplesE2E {
   /**
    * Returns the text of a sample, but with a smaller budget for {@code kv-sharded}. Starting its 24
    * JVMs and compiling their code occupies both cores of a small test machine for over four
-   * minutes. {@link ScaleE2E} starts 24 pods of a simpler program.
+   * minutes. {@link ScaleE2E} starts 25 pods of a simpler program.
    */
   private static String manifest(Sample sample) throws IOException {
     String text =

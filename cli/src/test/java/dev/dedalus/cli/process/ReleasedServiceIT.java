@@ -72,6 +72,25 @@ class ReleasedServiceIT {
     requireEverySeat("--data", work + "/data", "--restore", backup, "--base", MANIFEST);
   }
 
+  @Test
+  @Tag("slow-storage")
+  void theRunningShardsChangeToTheFormService() throws Exception {
+    Path data = unpack();
+    Path plan = Files.copy(data.resolve("plan.json"), work.resolve("plan.json"));
+    Path service =
+        Files.writeString(
+            work.resolve("seats.yaml"),
+            Files.readString(Path.of(MANIFEST))
+                .replace("component office replicated", "service office"));
+    try (Running running = Running.start(temporary, "--data", data.toString(), plan.toString())) {
+      Outcome applied = InProcess.run(temporary, "apply", service.toString());
+
+      assertTrue(applied.out().contains("runs the new plan"), applied.toString());
+      assertTrue(Files.readString(data.resolve("plan.json")).contains("raft::aborts"));
+      requireEverySeat(running);
+    }
+  }
+
   private Path unpack() throws IOException {
     Path data = work.resolve("data");
     ReleasedDataIT.unpack("4/seats", data);
@@ -80,12 +99,16 @@ class ReleasedServiceIT {
 
   private void requireEverySeat(String... arguments) throws Exception {
     try (Running running = Running.start(temporary, arguments)) {
-      requireReply(running, "sold", "{\"show\":\"opera\"}", "\"seats\":2}");
-      requireHeld(running, "opera", 1, "ada");
-      requireHeld(running, "opera", 2, "bob");
-      for (String show : List.of("ballet", "circus", "jazz")) {
-        requireHeld(running, show, 7, "cy");
-      }
+      requireEverySeat(running);
+    }
+  }
+
+  private static void requireEverySeat(Running running) throws Exception {
+    requireReply(running, "sold", "{\"show\":\"opera\"}", "\"seats\":2}");
+    requireHeld(running, "opera", 1, "ada");
+    requireHeld(running, "opera", 2, "bob");
+    for (String show : List.of("ballet", "circus", "jazz")) {
+      requireHeld(running, show, 7, "cy");
     }
   }
 

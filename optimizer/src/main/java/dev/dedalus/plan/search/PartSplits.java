@@ -160,7 +160,7 @@ final class PartSplits {
 
   private Choice choice(SortedMap<String, Way> chosen, KeyFlow flow, Loads loads) {
     Placement placement = replay.placement();
-    SortedMap<String, Step> steps = new TreeMap<>();
+    TreeMap<String, Step> steps = new TreeMap<>();
     SortedMap<String, Distribution> distributions = new TreeMap<>();
     chosen.forEach((part, way) -> {
       steps.put(part, way.step());

@@ -45,7 +45,7 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
     if (meets != other.meets) {
       return meets;
     }
-    return meets && bounds.hasThroughput() && allocation.pods() != other.allocation.pods()
+    return (meets && bounds.hasThroughput() && allocation.pods() != other.allocation.pods())
         ? allocation.pods() < other.allocation.pods()
         : micros * NOTICEABLY_MORE < other.micros;
   }
