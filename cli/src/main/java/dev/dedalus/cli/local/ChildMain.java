@@ -1,5 +1,6 @@
 package dev.dedalus.cli.local;
 
+import dev.dedalus.admin.health.HeapGrowthLimit;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -19,6 +20,9 @@ public final class ChildMain {
 
   private static final String PLAN = "--plan";
 
+  /** A local heap may grow to gigabytes, which garbage alone must not fill. */
+  private static final long GARBAGE_BYTES_TOLERATED = 96L << 20;
+
   private ChildMain() {}
 
   /** Runs the main class named by the first argument. */
@@ -26,7 +30,7 @@ public final class ChildMain {
     Thread watch = new Thread(() -> endWithParent(arguments), "parent-watch");
     watch.setDaemon(true);
     watch.start();
-    GarbageLimit.start();
+    new HeapGrowthLimit(GARBAGE_BYTES_TOLERATED).enforce();
     Class<?> main = Class.forName(arguments[0]);
     String[] rest = Arrays.copyOfRange(arguments, 1, arguments.length);
     MethodHandles.publicLookup()

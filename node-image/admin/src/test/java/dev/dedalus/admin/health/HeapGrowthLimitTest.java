@@ -1,4 +1,4 @@
-package dev.dedalus.operator;
+package dev.dedalus.admin.health;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -15,6 +15,7 @@ class HeapGrowthLimitTest {
     "120, 181, true"
   })
   void aLargeHeapMayGrowMoreThanASmallOne(long liveMebibytes, long usedMebibytes, boolean isDue) {
-    assertEquals(isDue, HeapGrowthLimit.isExceeded(liveMebibytes << 20, usedMebibytes << 20));
+    assertEquals(
+        isDue, new HeapGrowthLimit(24 << 20).isExceeded(liveMebibytes << 20, usedMebibytes << 20));
   }
 }

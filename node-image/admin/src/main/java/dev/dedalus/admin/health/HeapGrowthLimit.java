@@ -1,26 +1,21 @@
-package dev.dedalus.operator;
+package dev.dedalus.admin.health;
 
-import io.quarkus.runtime.StartupEvent;
-import jakarta.enterprise.event.Observes;
-import jakarta.inject.Singleton;
 import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import javax.management.NotificationEmitter;
 
 /**
- * Requests a full garbage collection once the old generation has grown by half, and by at least 24
- * MiB, since the previous one.
+ * Requests a full garbage collection once the old generation has grown by half, and by a minimum,
+ * since the previous one.
  *
  * <p>The serial collector of Java 25 collects the old generation only at the heap's maximum size,
  * and has no option to do so earlier. Promoted garbage would thus make the whole heap resident,
  * however little of it is live. A smaller maximum would rule out large programs.
  */
-@Singleton
-final class HeapGrowthLimit {
-  private static final long GROWTH_BYTES_MIN = 24L << 20;
-
-  void start(@Observes StartupEvent startup) {
+public record HeapGrowthLimit(long growthBytesMin) {
+  /** Applies the limit to this process. */
+  public void enforce() {
     for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
       // Other collectors name their pools differently, and need no help.
       if (pool.getName().equals("Tenured Gen")) {
@@ -32,14 +27,14 @@ final class HeapGrowthLimit {
     }
   }
 
-  private static void collectIfDue(MemoryPoolMXBean old) {
+  private void collectIfDue(MemoryPoolMXBean old) {
     if (isExceeded(old.getCollectionUsage().getUsed(), old.getUsage().getUsed())) {
       System.gc();
     }
   }
 
   /** Takes the bytes in the old generation after the last full collection, and now. */
-  static boolean isExceeded(long liveBytes, long usedBytes) {
-    return usedBytes - liveBytes > Math.max(GROWTH_BYTES_MIN, liveBytes / 2);
+  boolean isExceeded(long liveBytes, long usedBytes) {
+    return usedBytes - liveBytes > Math.max(growthBytesMin, liveBytes / 2);
   }
 }
