@@ -81,7 +81,7 @@ public final class RouterProtocol {
   }
 
   /** Whether a request with this {@code low} may wait. */
-  public static boolean isMay_wait(long low) {
+  public static boolean mayWait(long low) {
     return low <= MAY_WAIT_LOW && low > StoredAnswers.RETRY_ONLY;
   }
 

@@ -148,7 +148,7 @@ final class InFlightRequest extends PacedRequest {
     row.clear();
     // Only the router may make a request retry-only.
     low =
-        entry.answerSize() == AnswerSize.NONE || RouterProtocol.isPatient(submission.low())
+        entry.answerSize() == AnswerSize.NONE || RouterProtocol.mayWait(submission.low())
             ? submission.low()
             : Math.max(0, submission.low());
     lowOffset = entry.rows().write(row, session.client(), id, low, submission.fields());
@@ -175,7 +175,7 @@ final class InFlightRequest extends PacedRequest {
 
   /** Whether a retry can share the outcome. "Not yet" holds only for the attempt that has asked. */
   boolean canAnswer(Submission retry) {
-    return !entry.details().canWait() || !RouterProtocol.isPatient(low) || retry.low() == low;
+    return !entry.details().canWait() || !RouterProtocol.mayWait(low) || retry.low() == low;
   }
 
   boolean hasIdempotencyKey() {
