@@ -138,6 +138,14 @@ class ClientServerIT {
   }
 
   @Test
+  void anInternalErrorGetsAResponse() throws IOException {
+    String failed = exchange(post("/v1/requests/command", "text/plain", "defect"));
+
+    assertTrue(failed.startsWith("HTTP/1.1 500") && failed.contains("a planted defect"), failed);
+    assertEquals(0, router.counters.malformed.get());
+  }
+
+  @Test
   void largePayloadsAreRefused() throws IOException {
     // The head alone: the answer does not wait for the body, and closes what would carry it.
     String whole = post("/v1/requests/command", "text/plain", "x".repeat(1 << 21));

@@ -36,7 +36,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * A router without nodes: {@code command} is answered at once, twice, by {@code committed} with its
  * payload, unless the payload is {@code silence}; nothing else is answered. The payload {@code
- * largest} is answered by the largest reply that a node can send.
+ * largest} is answered by the largest reply that a node can send, and {@code defect} throws.
  */
 final class EchoRouter implements AutoCloseable {
   private static final CorsPolicy ORIGINS = CorsPolicy.parse("https://app.example.com");
@@ -63,6 +63,9 @@ final class EchoRouter implements AutoCloseable {
     FakeNodeLinks echo =
         new FakeNodeLinks(
             (node, relation, row) -> {
+              if (row.values().contains(Value.bytes("defect"))) {
+                throw new IllegalStateException("a planted defect");
+              }
               if (relation.equals("command") && !row.get(2).equals(Value.bytes("silence"))) {
                 ClientValue client = (ClientValue) row.get(0);
                 sessions.add(client);

@@ -66,6 +66,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
 
   private boolean silent;
 
+  /** The exchange that is being handled. If that throws, nothing else would complete it. */
+  private @Nullable HttpExchange handled;
+
   /** Whether the client has ended its output with a TLS close_notify alert. */
   private boolean closeNotified;
 
@@ -130,7 +133,9 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
     }
     HttpExchange exchange = begin(KeepAlive.of(request));
     if (cors.permits(request.headers(), ctx.channel().localAddress())) {
+      handled = exchange;
       requests.handle(request, authentication, exchange);
+      handled = null;
     } else {
       exchange.refuse(Problem.origin(request.headers().get(HttpHeaderNames.ORIGIN)));
     }
@@ -221,7 +226,11 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
 
   @Override
   public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-    if (cause instanceof java.io.IOException) {
+    HttpExchange interrupted = handled;
+    handled = null;
+    if (interrupted != null) {
+      interrupted.refuse(Problem.internal(Causes.describe(cause)));
+    } else if (cause instanceof java.io.IOException) {
       var _ = ctx.close();
     } else if (!closing) {
       malformed(Causes.describe(cause));

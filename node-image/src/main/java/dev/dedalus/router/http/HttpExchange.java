@@ -109,8 +109,10 @@ final class HttpExchange implements Waiter {
   }
 
   private void complete(FullHttpResponse whole) {
-    response = Optional.of(whole);
-    completed.accept(whole);
+    if (response.isEmpty()) {
+      response = Optional.of(whole);
+      completed.accept(whole);
+    }
   }
 
   private static FullHttpResponse document(

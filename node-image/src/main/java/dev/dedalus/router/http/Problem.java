@@ -39,6 +39,14 @@ record Problem(
     return of(400, "body", "Invalid request body", detail);
   }
 
+  static Problem internal(String cause) {
+    return of(
+        500,
+        "failed",
+        "Request failed",
+        "an internal error occurred in the router; the request may have taken effect: " + cause);
+  }
+
   /** The HTTP request itself does not parse. */
   static Problem malformed(String detail) {
     return of(400, "malformed", "Malformed request", detail);
