@@ -33,7 +33,7 @@ class ScalePageTest {
   void examplesArePlannedAsThePageSays() {
     List<Integer> nodes =
         MarkdownPage.read(PAGE).blocks("ded").stream().map(block -> nodes(block.text())).toList();
-    assertEquals(List.of(1, 8, 1, 7, 6), nodes);
+    assertEquals(List.of(1, 9, 1, 8, 6), nodes);
   }
 
   @Test

@@ -46,7 +46,6 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
   public TransientRelation(
       Table table, Index[] indexes, StageWorklist worklist, int number, boolean distinct) {
     this.distinct = distinct;
-
     this.table = table;
     this.indexes = indexes;
     this.worklist = worklist;
@@ -117,7 +116,6 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
       table.deduplicate();
     }
     int row = hashed ? table.add(cells, from) : table.append(cells, from);
-
     if (hashed && row >= 0) {
       checkLimits(table, sizeBefore);
     }

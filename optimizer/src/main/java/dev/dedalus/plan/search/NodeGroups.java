@@ -214,6 +214,14 @@ final class NodeGroups {
     return weakest.batchGain(Math.clamp(Math.min(burstRequests, spread), 1, partitions));
   }
 
+  /** Returns the load of a router if each of its batches reaches all its nodes. */
+  double routerMicrosMax(List<Integer> counts) {
+    Group routers = at(counts).getFirst();
+    double unused =
+        operations(0, counts.getFirst(), counts::get) / Math.max(1, sockets(0, counts)) - 1;
+    return routers.load(counts.getFirst()) + unused * routers.eachMicros();
+  }
+
   private double clients() {
     return locality.clients().orElse(CLIENTS);
   }
@@ -267,7 +275,6 @@ final class NodeGroups {
     if (members.get(group).load().totalMicros() == 0) {
       return 0;
     }
-
     double others = STEP + (group == 0 ? 2 * used(clients(), CLIENTS) / routers : 0);
     for (int other = 0; other < members.size(); other++) {
       others += sockets[group][other] * peers.applyAsInt(other);

@@ -53,7 +53,11 @@ final class PlanSearch {
   private PlanResult search(SearchState first, int fixedSteps) {
     SearchState best = search.from(first, fixedSteps).orElse(first);
     Sizing sizing = search.size(best).orElseThrow();
-    Plan plan = plan(best, sizing);
+    Plan plan =
+        plan(
+            best,
+            sizing.withSpareRouters(
+                search.nodes(best), GoalBounds.of(task.goals()), best.loads().totalMicros()));
     return sizing.meets() ? new PlanResult.Planned(plan) : shortfall.throughput(best, plan);
   }
 

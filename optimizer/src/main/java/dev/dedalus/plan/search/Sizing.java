@@ -109,6 +109,25 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
     });
   }
 
+  /**
+   * Gives the unused pods of a budget to the routers while these could be the bottleneck. Their
+   * load depends on the clients, so it is the least certain.
+   */
+  Sizing withSpareRouters(NodeGroups nodes, GoalBounds bounds, double totalMicros) {
+    if (bounds.hasThroughput()
+        || allocation.pods() >= bounds.pods()
+        || routers() == groups.getFirst().most()
+        || nodes.routerMicrosMax(allocation.counts()) <= NOTICEABLY_MORE * micros) {
+      return this;
+    }
+    List<Integer> counts = new ArrayList<>(allocation.counts());
+    counts.set(0, routers() + 1);
+    Sizing next = sizing(nodes, counts, bounds, totalMicros);
+    return next.micros <= HARDLY_MORE * micros
+        ? next.withSpareRouters(nodes, bounds, totalMicros)
+        : this;
+  }
+
   /** Tries nearby counts at which the partitions of aligned parts have common boundaries. */
   private static Sizing aligned(
       Sizing from, NodeGroups nodes, GoalBounds bounds, double totalMicros) {
