@@ -1,12 +1,12 @@
 package dev.dedalus.engine;
 
 import dev.dedalus.engine.operators.CogroupOperator;
-import dev.dedalus.engine.operators.CompiledRuleSet;
 import dev.dedalus.engine.operators.CountedRelation;
 import dev.dedalus.engine.operators.FixpointOperator;
 import dev.dedalus.engine.operators.HeadSink;
 import dev.dedalus.engine.operators.NodeStores;
 import dev.dedalus.engine.operators.RegisterRelation;
+import dev.dedalus.engine.operators.RuleStage;
 import dev.dedalus.engine.operators.StageWorklist;
 import dev.dedalus.engine.operators.TransientRelation;
 import dev.dedalus.engine.storage.IntList;
@@ -101,7 +101,7 @@ final class TickLoop {
   private static void run(Runnable stage) {
     if (stage instanceof CountedRelation rows) {
       rows.run();
-    } else if (stage instanceof CompiledRuleSet.Stage rule) {
+    } else if (stage instanceof RuleStage rule) {
       rule.run();
     } else {
       stage.run();

@@ -1,6 +1,7 @@
 package dev.dedalus.engine.codegen;
 
 import dev.dedalus.engine.operators.CompiledRuleSet;
+import dev.dedalus.evaluate.StepBatch.Entry;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -30,8 +31,8 @@ final class ChunkedRuleSet extends CompiledRuleSet {
   }
 
   @Override
-  public Stage stage(int rule) {
-    return classes[rule / RuleChunk.JOINS_MAX].stage(rule % RuleChunk.JOINS_MAX);
+  public Entry entry(int rule) {
+    return classes[rule / RuleChunk.JOINS_MAX].entry(rule % RuleChunk.JOINS_MAX);
   }
 
   @Override
@@ -41,7 +42,7 @@ final class ChunkedRuleSet extends CompiledRuleSet {
 
   @Override
   public void runTransient(int rule) {
-    stage(rule).run();
+    classes[rule / RuleChunk.JOINS_MAX].runTransient(rule % RuleChunk.JOINS_MAX);
   }
 
   @Override

@@ -5,17 +5,11 @@ package dev.dedalus.engine.operators;
  * these methods by name.
  */
 public abstract class CompiledRuleSet {
-  /** The stage of a transient rule. */
-  public record Stage(CompiledRuleSet code, int rule) implements Runnable {
-    @Override
-    public void run() {
-      code.runTransient(rule);
-    }
-  }
+  /** The generated class of a transient rule, and the rule's number in it. */
+  public record Entry(CompiledRuleSet code, int rule) {}
 
-  /** Returns the stage that runs a transient rule. */
-  public Stage stage(int rule) {
-    return new Stage(this, rule);
+  public Entry entry(int rule) {
+    return new Entry(this, rule);
   }
 
   /** Returns the smallest rule set that has all incremental rules that read a store. */

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * retained from the previous tick. Changes are buffered and propagated one at a time in the
  * relation's stage, so a join sees the state just before or after a single change.
  */
-public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, MemoryOwner {
+public final class CountedRelation extends RuleStage.Guard
+    implements HeadSinks.NextTickSink, Runnable, MemoryOwner {
   public final Table table;
 
   public final RetentionTracker retention = new RetentionTracker();
@@ -88,6 +89,11 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   /** Returns the number of present rows. */
   public int size() {
     return present;
+  }
+
+  @Override
+  boolean isEmpty() {
+    return present == 0;
   }
 
   @Override
@@ -320,6 +326,7 @@ public final class CountedRelation implements HeadSinks.NextTickSink, Runnable, 
   private void change(int row, boolean comes) {
     if (comes) {
       present++;
+      resumeRules();
       states.set(row, PRESENT);
       for (Index index : indexes) {
         index.add(row);

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,6 +36,7 @@ public final class StageSchedule {
   private final Map<Integer, List<Integer>> readers = new HashMap<>();
   private final Map<Integer, List<DeltaListener>> marks = new HashMap<>();
   private final Map<Integer, List<Runnable>> folds = new HashMap<>();
+  private final Map<Integer, List<Integer>> transientsByHead;
   private final StageWorklist worklist;
   private @Nullable ContainedStages contained;
 
@@ -51,6 +54,10 @@ public final class StageSchedule {
     this.stores = stores;
     this.codec = codec;
     this.worklist = worklist;
+    this.transientsByHead =
+        IntStream.range(0, joins.transients().size())
+            .boxed()
+            .collect(Collectors.groupingBy(rule -> joins.transients().get(rule).head()));
     Set<Integer> begun = new HashSet<>();
     for (int store : plan.order()) {
       CogroupOperator cogroups = stores.cogroupsOf(store);
@@ -156,12 +163,23 @@ public final class StageSchedule {
   }
 
   private void addTransient(int store, JoinPlans joins, CompiledRuleSet code) {
-    for (int i = 0; i < joins.transients().size(); i++) {
-      if (joins.transients().get(i).head() == store) {
-        reads(joins.transients().get(i).store());
-        stages.add(code.stage(i));
+    for (int rule : transientsByHead.getOrDefault(store, List.of())) {
+      JoinPlans.Start start = joins.transients().get(rule);
+      TransientRelation first = (TransientRelation) stores.headOf(start.store());
+      reads(start.store());
+      stages.add(new RuleStage(code.entry(rule), stages.size(), first, guards(start)));
+    }
+  }
+
+  private List<RuleStage.Guard> guards(JoinPlans.Start start) {
+    List<RuleStage.Guard> guards = new ArrayList<>();
+    IndexList joined = start.occurrence().joined();
+    for (int i = 0; i < joined.size(); i++) {
+      if (stores.owner(joined.at(i)) instanceof RuleStage.Guard guard) {
+        guards.add(guard);
       }
     }
+    return guards;
   }
 
   private void refill(StepRules.Register declared) {

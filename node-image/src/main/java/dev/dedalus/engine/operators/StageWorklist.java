@@ -37,6 +37,15 @@ public final class StageWorklist {
       this.words = words;
     }
 
+    /** Adds a stage that was removed. */
+    void add(int stage) {
+      words[stage / Long.SIZE - firstWord] |= 1L << stage;
+    }
+
+    void remove(int stage) {
+      words[stage / Long.SIZE - firstWord] &= ~(1L << stage);
+    }
+
     static Stages of(int... stages) {
       BitSet set = new BitSet();
       Arrays.stream(stages).forEach(set::set);

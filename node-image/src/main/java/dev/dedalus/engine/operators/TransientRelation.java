@@ -7,7 +7,8 @@ import dev.dedalus.engine.storage.Table;
  * A relation whose rows last for one tick, such as arrivals and what is derived from them. The end
  * of the tick clears it and then adds the rows that were derived for the next tick.
  */
-public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOwner {
+public final class TransientRelation extends RuleStage.Guard
+    implements HeadSinks.NextTickSink, MemoryOwner {
   /**
    * The number of rows from which duplicates are always dropped. Hashing fewer rows rarely pays
    * off, but duplicates multiply in a chain of joins.
@@ -51,11 +52,30 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
     this.worklist = worklist;
     this.number = number;
     this.later = new Table(table.width);
+    resetIndexes();
   }
 
   /** Sets the stages to schedule when the relation gets its first row. */
   void readBy(int[] stages) {
     readers = StageWorklist.Stages.of(stages);
+  }
+
+  /** Stops scheduling one of the readers. */
+  void removeReader(int stage) {
+    readers.remove(stage);
+  }
+
+  /** Schedules a removed reader again, starting with this tick. */
+  void addReader(int stage) {
+    readers.add(stage);
+    if (!isEmpty()) {
+      worklist.schedule(stage);
+    }
+  }
+
+  @Override
+  boolean isEmpty() {
+    return table.top == 0;
   }
 
   @Override
@@ -121,13 +141,10 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
     }
   }
 
-  /** Readers are in later stages, so the table is complete before any index is used. */
   private void begin() {
     end();
     worklist.schedule(readers);
-    for (Index index : indexes) {
-      index.defer();
-    }
+    resumeRules();
   }
 
   private void checkLimits(Table rows, int before) {
@@ -171,10 +188,18 @@ public final class TransientRelation implements HeadSinks.NextTickSink, MemoryOw
 
   private void clear() {
     hashed = false;
-    for (Index index : indexes) {
-      index.clear();
+    if (table.top > 1) {
+      resetIndexes();
     }
     table.clear();
+  }
+
+  /** Readers are in later stages, so the table is complete before any index is used. */
+  private void resetIndexes() {
+    for (Index index : indexes) {
+      index.clear();
+      index.defer();
+    }
   }
 
   /** Removes the rows of this tick before their readers have run, and releases their space. */

@@ -71,15 +71,15 @@ public final class Index {
     if (clear && !deferred) {
       return Table.NONE;
     }
-    if (hasOneDeferredRow()) {
-      return isKey(0) ? 0 : Table.NONE;
+    if (staysDeferred()) {
+      return table.top == 1 && isKey(0) ? 0 : Table.NONE;
     }
     return firstLinked();
   }
 
   /** A tick usually handles one request, and comparing its row costs less than indexing it. */
-  private boolean hasOneDeferredRow() {
-    return deferred && table.top == 1;
+  private boolean staysDeferred() {
+    return deferred && table.top <= 1;
   }
 
   private int firstLinked() {
@@ -97,8 +97,8 @@ public final class Index {
 
   /** Like {@link #first}, for an index with an empty key. */
   public int firstOfAll() {
-    if (hasOneDeferredRow()) {
-      return 0;
+    if (staysDeferred()) {
+      return table.top == 1 ? 0 : Table.NONE;
     }
     noteLookup();
     return firstOfAll;
@@ -156,7 +156,7 @@ public final class Index {
   }
 
   /**
-   * Makes the next lookup index all rows that the table has by then, which replaces the calls of
+   * Makes the first lookup in a table of several rows index them all, which replaces the calls of
    * {@link #add}. The index must be empty, and the table must not have removed a row.
    */
   public void defer() {
