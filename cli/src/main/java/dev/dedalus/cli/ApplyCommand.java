@@ -16,9 +16,12 @@ import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.PlanFormatException;
+import dev.dedalus.plan.PlanJson;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.replication.RuleChange;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -125,6 +128,9 @@ final class ApplyCommand implements Callable<Integer> {
       return ExitStatus.DONE;
     } catch (IOException ended) {
       throw RunningProtocols.failure(name, ended);
+    } catch (PlanFormatException damaged) {
+      throw CommandException.failed(
+          "cannot read the plan of " + name + ": " + damaged.getMessage());
     }
   }
 
@@ -153,7 +159,7 @@ final class ApplyCommand implements Callable<Integer> {
 
   /** Waits until the protocol runs the plan, and returns the timeline of the migration. */
   private LastMigration await(String name, Path before, Plan next)
-      throws CommandException, IOException {
+      throws CommandException, IOException, PlanFormatException {
     while (true) {
       boolean isTaken = !NextPlan.isAsked(before);
       Optional<RunningProtocol> found = running.find(name);
@@ -163,7 +169,7 @@ final class ApplyCommand implements Callable<Integer> {
       }
       RunningProtocol.Reach reach = found.get().reach();
       if (isTaken && reach.next().isEmpty() && reach.plan().isPresent()) {
-        if (PlanFile.read(reach.plan().get()).hash().equals(next.hash())) {
+        if (PlanJson.readHash(Files.readString(reach.plan().get())).equals(next.hash())) {
           return reach.last();
         }
         throw CommandException.failed(

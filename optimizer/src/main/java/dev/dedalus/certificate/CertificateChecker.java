@@ -5,8 +5,9 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.check.Checker;
-import dev.dedalus.syntax.ParseResult;
 import dev.dedalus.syntax.Parser;
+import dev.dedalus.value.Value;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -30,7 +31,20 @@ public final class CertificateChecker {
    * @param plan the plan as JSON (docs/internals/planner.md#plan-format)
    */
   public static Certificate check(String plan) {
-    return check(plan, Set.of());
+    return check(plan, Set.of(), CertificateChecker::compile);
+  }
+
+  /** The parser and the type checker, which the certificate checker trusts. */
+  public interface FrontEnd {
+    /** Returns the same as {@link CertificateChecker#compile}, possibly from an earlier call. */
+    Optional<CheckedProgram> compile(String text, Map<String, Value> parameters);
+  }
+
+  /** Parses and checks a program, and returns empty if it has errors. */
+  public static Optional<CheckedProgram> compile(String text, Map<String, Value> parameters) {
+    return Parser.parse("program", text)
+        .program()
+        .flatMap(program -> Checker.checkForErrors(program, parameters).program());
   }
 
   /**
@@ -38,11 +52,12 @@ public final class CertificateChecker {
    *
    * @param repeating the channels that count as declared {@code may repeat}
    */
-  public static Certificate check(String plan, Set<String> repeating) {
+  public static Certificate check(String plan, Set<String> repeating, FrontEnd frontEnd) {
     int number = 0;
     try {
       StatedPlan stated = StatedPlan.read(plan);
-      Placement placement = Placement.asWritten(program(stated).assumingRepeats(repeating));
+      Placement placement =
+          Placement.asWritten(program(stated, frontEnd).assumingRepeats(repeating));
       for (StatedStep step : stated.steps()) {
         number = step.number();
         placement = next(placement, step);
@@ -56,11 +71,10 @@ public final class CertificateChecker {
     }
   }
 
-  private static CheckedProgram program(StatedPlan stated) throws UnprovenException {
-    ParseResult parsed = Parser.parse("program", stated.program());
-    return parsed
-        .program()
-        .flatMap(program -> Checker.checkForErrors(program, stated.parameters()).program())
+  private static CheckedProgram program(StatedPlan stated, FrontEnd frontEnd)
+      throws UnprovenException {
+    return frontEnd
+        .compile(stated.program(), stated.parameters())
         .filter(program -> program.parameters().equals(stated.parameters()))
         .map(program -> stated.isLogged() ? program.logged() : program.ephemeral())
         .orElseThrow(

@@ -136,7 +136,7 @@ public final class StepRules {
             .filter(rule -> rule.reads(name) || rule.reads(best))
             .anyMatch(rule -> !own.contains(rule));
     if (own.size() == 3 && !read) {
-      plain.removeAll(own);
+      plain.removeIf(rule -> rule.implied() && own.contains(rule));
       registers.add(new Register(rules.store(name), rules.store(top), register));
     }
   }
@@ -152,7 +152,7 @@ public final class StepRules {
     if (own.size() == 2
         && plain.stream().noneMatch(rule -> rule.reads(seen) && !own.contains(rule))) {
       String rows = own.getFirst().literals().getFirst().relation();
-      plain.removeAll(own);
+      plain.removeIf(rule -> rule.implied() && own.contains(rule));
       firstRows.add(new FirstRows(rules.store(rows), rules.store(fresh), seen));
     }
   }

@@ -55,6 +55,11 @@ public final class PlanJson {
     return PlanReader.program(JsonCursor.parse(text));
   }
 
+  /** Returns the hash that a plan states, without checking the plan. */
+  public static String readHash(String text) throws PlanFormatException {
+    return JsonCursor.parse(text).field("hash").text();
+  }
+
   private static ObjectNode tree(Plan plan) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("format", PlanTree.FORMAT);

@@ -11,6 +11,7 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.value.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -60,7 +61,9 @@ public final class PlanReader {
           "this plan has format " + format + "; this version reads format " + PlanTree.FORMAT);
     }
     json.object(FIELDS);
-    CheckedProgram program = program(json).assumingRepeats(broadcastChannels(json));
+    Compilation compiled = Compilation.of(json);
+    CheckedProgram program =
+        PlanTree.durability(json, compiled.program()).assumingRepeats(broadcastChannels(json));
     Replay replay = replay(program, json.field("steps"));
     Placement placement = replay.placement();
     compareSharding(json, placement);
@@ -76,7 +79,7 @@ public final class PlanReader {
     if (!hash.equals(json.field("hash").text())) {
       throw json.field("hash").wrong("the hash of this plan is " + hash + "; it was changed");
     }
-    requireCertificate(json, text, program);
+    requireHolds(json, CertificateChecker.check(text, program.repeating(), compiled));
     return new Plan(
         hash,
         programText,
@@ -90,8 +93,24 @@ public final class PlanReader {
   }
 
   static CheckedProgram program(JsonCursor json) throws PlanFormatException {
-    return PlanTree.durability(
-        json, ProgramText.read(json.field("program"), parameters(json.field("parameters"))));
+    return PlanTree.durability(json, Compilation.of(json).program());
+  }
+
+  /** The program of a plan, which the certificate checker need not compile a second time. */
+  private record Compilation(String text, Map<String, Value> values, CheckedProgram program)
+      implements CertificateChecker.FrontEnd {
+    static Compilation of(JsonCursor json) throws PlanFormatException {
+      JsonCursor text = json.field("program");
+      Map<String, Value> values = parameters(json.field("parameters"));
+      return new Compilation(text.text(), values, ProgramText.read(text, values));
+    }
+
+    @Override
+    public Optional<CheckedProgram> compile(String stated, Map<String, Value> parameters) {
+      return stated.equals(text) && parameters.equals(values)
+          ? Optional.of(program)
+          : CertificateChecker.compile(stated, parameters);
+    }
   }
 
   /**
@@ -106,9 +125,9 @@ public final class PlanReader {
     return channels;
   }
 
-  private static void requireCertificate(JsonCursor json, String text, CheckedProgram program)
+  private static void requireHolds(JsonCursor json, Certificate certificate)
       throws PlanFormatException {
-    if (CertificateChecker.check(text, program.repeating()) instanceof Certificate.Fails fails) {
+    if (certificate instanceof Certificate.Fails fails) {
       List<JsonCursor> steps = json.field("steps").elements();
       JsonCursor place = fails.step() > 0 ? steps.get(fails.step() - 1) : json;
       throw place.wrong("not certified: " + fails.sentence());

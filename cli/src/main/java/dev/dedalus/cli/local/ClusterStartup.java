@@ -101,7 +101,7 @@ final class ClusterStartup {
       routers.requireAll();
       routers.require(ControlProtocol.LISTEN);
     }
-    deadlineNanos = System.nanoTime() + options.startMax().toNanos();
+    renewDeadline();
   }
 
   /**
@@ -149,10 +149,14 @@ final class ClusterStartup {
         children.put(spec.name(), command.first(spec, options.takeover().isPresent()));
       }
     }
+    renewDeadline();
+  }
+
+  private void renewDeadline() {
     deadlineNanos = System.nanoTime() + options.startMax().toNanos();
   }
 
-  /** Each group of processes has its own deadline, so the duration of the copy does not count. */
+  /** The processes without state start during the copy, which does not count for their deadline. */
   private void startBeside(MigrationSource migration) throws LocalClusterException, IOException {
     Set<String> waiting = migration.nodes();
 
@@ -160,8 +164,9 @@ final class ClusterStartup {
     awaitAll("open its state transfer port", child -> child.waiting().isDone());
     SortedMap<String, Integer> ports = new TreeMap<>();
     children.forEach((name, child) -> ports.put(name, child.waiting().join()));
-    prepare(migration, ports);
     start(name -> !waiting.contains(name));
+    prepare(migration, ports);
+    renewDeadline();
   }
 
   /** If a node exits during the bulk copy, only its output has the cause, such as a full heap. */

@@ -3,7 +3,6 @@ package dev.dedalus.cli.running;
 import dev.dedalus.admin.health.MetricsText;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /** Finds out from the metrics of its routers whether clients use a local protocol. */
@@ -18,7 +17,11 @@ final class RouterTraffic {
   /** Watches the routers for a second. */
   static boolean isPresent(LocalProtocol protocol) {
     List<MetricsText> before = scrape(protocol);
-    LockSupport.parkNanos(WINDOW.toNanos());
+    try {
+      Thread.sleep(WINDOW);
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+    }
     List<MetricsText> after = scrape(protocol);
     return IntStream.range(0, before.size())
         .anyMatch(router -> isBusy(before.get(router), after.get(router)));

@@ -1,5 +1,7 @@
 package dev.dedalus.engine.plan;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.dedalus.evaluate.StepRules;
 import dev.dedalus.evaluate.ir.Catalog;
 import dev.dedalus.evaluate.ir.Catalog.Role;
@@ -11,6 +13,7 @@ import dev.dedalus.evaluate.ir.RuleSet.NumberingRule;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -35,6 +38,7 @@ public final class RulePlan {
   private final Set<Integer> transientStores = new HashSet<>();
   private final Set<Integer> carried = new HashSet<>();
   private final Map<Integer, Integer> shadows = new HashMap<>();
+  private final BitSet read = new BitSet();
   private final RecursiveComponents cycles;
   private final ContainedStores contained;
   private final EvaluationOrder order;
@@ -84,6 +88,11 @@ public final class RulePlan {
     order.contain(contained);
     cogroups = CogroupFinder.of(given, this);
     antiJoins = AntiJoin.findAll(given, this);
+    rules.stream()
+        .flatMap(rule -> rule.body().stream())
+        .mapToInt(JoinPlans::storeOf)
+        .filter(store -> store >= 0)
+        .forEach(read::set);
   }
 
   /**
@@ -147,10 +156,24 @@ public final class RulePlan {
     return Optional.ofNullable(antiJoins.get(store));
   }
 
+  /** Returns the bodies of the aggregates and numberings, by head. */
+  private Map<Integer, List<Integer>> groupedBodies() {
+    Map<Integer, List<Integer>> bodies = new HashMap<>();
+    for (AggregateRule rule : cycles.aggregates()) {
+      bodies.computeIfAbsent(rule.head(), _ -> new ArrayList<>()).add(rule.body());
+    }
+    for (NumberingRule rule : cycles.numberings()) {
+      bodies.computeIfAbsent(rule.head(), _ -> new ArrayList<>()).add(rule.body());
+    }
+    return bodies;
+  }
+
   /** Marks a store as transient if everything that derives it is transient. */
   private void classify() {
     transientStores.clear();
     given.firstRows().forEach(first -> transientStores.add(first.fresh()));
+    Map<Integer, List<Integer>> groupedBodies = groupedBodies();
+    Map<Integer, List<PlainRule>> byHead = rules.stream().collect(groupingBy(PlainRule::head));
     for (int store : order.stores()) {
       if (contained.all().contains(store) && !contained.isBudget(store)) {
         transientStores.add(store);
@@ -164,13 +187,8 @@ public final class RulePlan {
               && shape.role() != Role.STANDING
               && !given.gates().handedOver().contains(shape.relation());
       if (may
-          && rules.stream().filter(rule -> rule.head() == store).allMatch(this::isTransient)
-          && cycles.aggregates().stream()
-              .filter(rule -> rule.head() == store)
-              .allMatch(rule -> transientStores.contains(rule.body()))
-          && cycles.numberings().stream()
-              .filter(rule -> rule.head() == store)
-              .allMatch(rule -> transientStores.contains(rule.body()))) {
+          && byHead.getOrDefault(store, List.of()).stream().allMatch(this::isTransient)
+          && transientStores.containsAll(groupedBodies.getOrDefault(store, List.of()))) {
         transientStores.add(store);
       }
     }
@@ -273,13 +291,9 @@ public final class RulePlan {
     return nextTick.has(store);
   }
 
-  /** Whether a rule's body reads a store. */
+  /** Whether the body of a rule of the finished plan reads a store. */
   public boolean isRead(int store) {
-    return rules.stream()
-        .flatMap(rule -> rule.body().stream())
-        .anyMatch(item ->
-            (item instanceof PlainItem.Match(int read, _) && read == store)
-                || (item instanceof PlainItem.Absent(int absent, _) && absent == store));
+    return read.get(store);
   }
 
   /** Whether a store retains every row until it is forgotten. */
