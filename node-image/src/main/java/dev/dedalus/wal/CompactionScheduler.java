@@ -20,6 +20,18 @@ final class CompactionScheduler {
   /** The older snapshot's segments may be as large as the newer snapshot plus this many. */
   private static final int OLDER_SEGMENTS_MAX = 4;
 
+  /**
+   * Each compaction rewrites the snapshot, with rows that are about to be deleted, such as log
+   * entries. So a disk with ample space collects up to this many segments for one compaction.
+   */
+  private static final int BATCH_SEGMENTS_MAX = 3;
+
+  /** A batch of this many times the snapshot's size is enough to make that cost negligible. */
+  private static final int BATCH_SNAPSHOTS = 16;
+
+  /** A disk has ample space if this many more segments fit. */
+  private static final int AMPLE_SEGMENTS = 32;
+
   private static final String CHANGES = WalFileNames.NEW + "changes";
   private static final String NO_COPY = "no copy is in progress";
   private static final long NONE = Long.MAX_VALUE;
@@ -108,8 +120,8 @@ final class CompactionScheduler {
   }
 
   /**
-   * Writes a snapshot if the segments since the last snapshot have reached half its size, and
-   * deletes the files that become redundant. A failure is logged.
+   * Writes a snapshot if the segments since the last snapshot are large enough, and deletes the
+   * files that become redundant. A failure is logged.
    */
   void compactIfDue() {
     long free = 0;
@@ -122,13 +134,23 @@ final class CompactionScheduler {
         return;
       }
       long bytes = segmentBytes(newest().orElse(1L), active);
-      if (bytes > 0 && (shortOfSpace || bytes >= snapshotBytes() / 2)) {
+      if (bytes > 0 && (shortOfSpace || bytes >= dueBytes())) {
         compact();
       }
     } catch (IOException failed) {
       retryAboveFreeBytes = free + settings.fileBytes();
       settings.say().accept("cannot compact the WAL: " + Causes.describe(failed));
     }
+  }
+
+  private long dueBytes() throws IOException {
+    long snapshot = snapshotBytes();
+    long batch = Math.min(BATCH_SNAPSHOTS * snapshot, BATCH_SEGMENTS_MAX * settings.fileBytes());
+    return Math.max(snapshot / 2, hasAmpleSpace() ? batch : 0);
+  }
+
+  private boolean hasAmpleSpace() throws IOException {
+    return disk.space().freeBytes() >= AMPLE_SEGMENTS * settings.fileBytes();
   }
 
   /** Handles a writer that has no space for its next segment. */
@@ -211,6 +233,7 @@ final class CompactionScheduler {
 
   /** Deletes everything that precedes the newest snapshot, provided that this one is intact. */
   private void deleteOlderSnapshot() throws IOException {
+    preallocated.releaseReserve();
     Optional<Long> newest = newest();
     if (newest.isEmpty() || WalFileNames.numbers(disk, WalFileNames.LOG).first() >= newest.get()) {
       return;
@@ -348,7 +371,7 @@ final class CompactionScheduler {
     long needed = Math.min(number, retainedFrom);
     for (long old : WalFileNames.numbers(disk, WalFileNames.LOG).headSet(needed)) {
       if (recycle) {
-        preallocated.recycle(WalFileNames.log(old));
+        preallocated.recycle(WalFileNames.log(old), hasAmpleSpace() ? BATCH_SEGMENTS_MAX : 1);
       } else {
         disk.delete(WalFileNames.log(old));
       }

@@ -20,6 +20,9 @@ final class PreallocatedSegment {
   private final long bytesMax;
   private long bytesNext;
 
+  /** The number of obsolete segments that wait to become the preallocated file. */
+  private int reserved;
+
   /**
    * Creates the allocator for a directory. The first segment is small, so that a node starts
    * quickly, and each later segment is twice as large up to the maximum.
@@ -34,7 +37,12 @@ final class PreallocatedSegment {
 
   /** Ensures that a preallocated file exists. */
   synchronized void prepare() throws IOException {
-    if (!disk.names().contains(WalFileNames.SPARE)) {
+    if (disk.names().contains(WalFileNames.SPARE)) {
+      return;
+    }
+    if (reserved > 0) {
+      disk.rename(WalFileNames.reserve(--reserved), WalFileNames.SPARE);
+    } else {
       fill(bytesNext);
       bytesNext = Math.min(bytesMax, 2 * bytesNext);
     }
@@ -56,14 +64,26 @@ final class PreallocatedSegment {
   }
 
   /**
-   * Reuses an obsolete segment as the preallocated file, or deletes it if that file exists or the
-   * segment does not have the usual size.
+   * Reuses an obsolete segment of the usual size as a preallocated file, or deletes it.
+   *
+   * @param filesMax the limit on the preallocated files
    */
-  synchronized void recycle(String name) throws IOException {
-    if (disk.names().contains(WalFileNames.SPARE) || disk.size(name) != bytesMax) {
+  synchronized void recycle(String name, int filesMax) throws IOException {
+    boolean hasSpare = disk.names().contains(WalFileNames.SPARE);
+    if (disk.size(name) != bytesMax || (hasSpare && 1 + reserved >= filesMax)) {
       disk.delete(name);
+    } else if (hasSpare) {
+      disk.rename(name, WalFileNames.reserve(reserved));
+      reserved++;
     } else {
       disk.rename(name, WalFileNames.SPARE);
+    }
+  }
+
+  /** Deletes all preallocated files except the next one. */
+  synchronized void releaseReserve() throws IOException {
+    while (reserved > 0) {
+      disk.delete(WalFileNames.reserve(--reserved));
     }
   }
 

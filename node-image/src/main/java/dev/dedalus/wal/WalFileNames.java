@@ -47,6 +47,11 @@ public final class WalFileNames {
     return NEW + "overflow-" + number;
   }
 
+  /** Returns the name of a further preallocated file, which a restart deletes. */
+  static String reserve(int number) {
+    return NEW + SPARE + "-" + number;
+  }
+
   private static String name(String kind, long number) {
     return String.format(Locale.ROOT, "%s%012d", kind, number);
   }

@@ -27,8 +27,9 @@
  * fails, the state of the disk is unknown and the node must stop.
  *
  * <p>When a segment is full, the WAL continues in a preallocated file. Once the segments since the
- * last snapshot reach half its size, a background task merges them into a new snapshot. The WAL
- * retains the two newest snapshots and the segments since the older one.
+ * last snapshot reach half its size, a background task merges them into a new snapshot. On a disk
+ * with ample space, it may wait for up to three segments. The WAL retains the two newest snapshots
+ * and the segments since the older one.
  *
  * <h2>Recovery</h2>
  *

@@ -11,12 +11,14 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A WAL on a small disk: a copy cannot fill the disk, and a full disk is freed again. */
@@ -74,8 +76,9 @@ class WalSpaceTest {
     assertEquals(expected, recovered);
   }
 
+  /** Allows for two snapshots, two batches of segments, the active one and its successor. */
   private void assertFreed() {
-    assertTrue(disk.space().usedBytes() <= 10 * SEGMENT, disk.names()::toString);
+    assertTrue(disk.space().usedBytes() <= 14 * SEGMENT, disk.names()::toString);
   }
 
   @ParameterizedTest
@@ -262,5 +265,35 @@ class WalSpaceTest {
       }
     }
     return found;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"64, 3", "32, 1"})
+  void segmentsAreCompactedInBatchesOnlyWithAmpleSpace(int diskSegments, int batch)
+      throws Exception {
+    disk.limit(diskSegments * SEGMENT);
+    WriteAheadLog log = open(Runnable::run);
+    churn(log, 100);
+    for (int round = 0; round < 50; round++) {
+      churn(log, 3);
+      NavigableSet<Long> snapshots = WalFileNames.numbers(disk, WalFileNames.SNAPSHOT);
+      assertEquals(batch, snapshots.last() - snapshots.first());
+      assertTrue(disk.space().usedBytes() <= (7 + 2 * batch) * SEGMENT, disk.names()::toString);
+    }
+    assertRecovers(open(Runnable::run));
+  }
+
+  @Test
+  void aCopyGetsTheSpaceOfTheReservedSegments() throws Exception {
+    WriteAheadLog log = open(Runnable::run);
+    for (int i = 0; !disk.names().contains(WalFileNames.reserve(1)); i++) {
+      assertTrue(i < 200, "no segment is reserved");
+      churn(log, 1);
+    }
+    disk.limit(disk.space().usedBytes());
+    log.copy().join();
+    assertFalse(disk.names().contains(WalFileNames.reserve(0)));
+    assertEquals(0, stalls);
+    assertRecovers(open(Runnable::run));
   }
 }
