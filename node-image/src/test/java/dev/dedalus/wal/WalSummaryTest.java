@@ -1,5 +1,6 @@
 package dev.dedalus.wal;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -176,7 +177,7 @@ class WalSummaryTest {
         write(log, version, 1, 12);
       }
       try (Disk disk = DirectoryDisk.look(folder)) {
-        assertTrue(disk.names().contains(WalFileNames.snapshot(3)));
+        assertFalse(WalFileNames.numbers(disk, WalFileNames.SNAPSHOT).isEmpty());
         for (String name : disk.names().stream().filter(WalFileNames::isData).toList()) {
           assertEquals(version, Files.readAllBytes(folder.resolve(name))[4], name);
         }

@@ -117,15 +117,16 @@ class LibraryRevisionsTest {
   }
 
   /** A change of the library needs a new {@link LibraryRevision}. */
-  @Test
-  void theFourthRevisionIsAsReleased() throws IOException {
-    LibraryRevision fourth = new LibraryRevision(4);
+  @ParameterizedTest
+  @ValueSource(ints = {4, 5})
+  void aLaterRevisionIsAsReleased(int number) throws IOException {
+    LibraryRevision revision = new LibraryRevision(number);
     List<String> pinned =
-        Files.readAllLines(Path.of("src/test/resources/dev/dedalus/library/revision-4.txt"));
+        Files.readAllLines(Path.of("src/test/resources/dev/dedalus/library/revision-" + number + ".txt"));
     List<String> names = pinned.stream().map(line -> line.substring(0, line.indexOf(' '))).toList();
 
-    assertTrue(names.containsAll(ProgramLibrary.names(fourth)), names::toString);
-    assertEquals(pinned, names.stream().map(name -> name + " " + hash(name, fourth)).toList());
+    assertTrue(names.containsAll(ProgramLibrary.names(revision)), names::toString);
+    assertEquals(pinned, names.stream().map(name -> name + " " + hash(name, revision)).toList());
   }
 
   /** Returns the hash of an includable file, or of the text that a plan has for a program. */
