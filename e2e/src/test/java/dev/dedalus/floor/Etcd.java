@@ -1,9 +1,8 @@
 package dev.dedalus.floor;
 
+import dev.dedalus.testcluster.FreePorts;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,7 +36,7 @@ final class Etcd {
       boolean forced, StoreLoad.Workload workload, Duration warmup, Duration measured)
       throws IOException {
     Path data = Files.createTempDirectory("etcd");
-    List<Integer> ports = freePorts();
+    List<Integer> ports = FreePorts.any(2 * MEMBERS);
     String clients =
         ports.subList(0, MEMBERS).stream().map(Etcd::address).collect(Collectors.joining(","));
     try (Processes members = new Processes();
@@ -87,18 +86,6 @@ final class Etcd {
 
   private static String address(int port) {
     return "http://127.0.0.1:" + port;
-  }
-
-  private static List<Integer> freePorts() throws IOException {
-    List<ServerSocket> sockets = new ArrayList<>();
-    for (int i = 0; i < 2 * MEMBERS; i++) {
-      sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-    }
-    List<Integer> ports = sockets.stream().map(ServerSocket::getLocalPort).toList();
-    for (ServerSocket socket : sockets) {
-      socket.close();
-    }
-    return ports;
   }
 
   private static String line(BufferedReader output) throws IOException {

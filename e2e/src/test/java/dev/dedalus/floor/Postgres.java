@@ -1,8 +1,7 @@
 package dev.dedalus.floor;
 
+import dev.dedalus.testcluster.FreePorts;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -17,9 +16,9 @@ final class Postgres implements AutoCloseable {
   private final Path programs;
   private final Path directory;
   private final List<String> started = new ArrayList<>();
-  private final int port = freePort();
+  private final int port = FreePorts.any(1).getFirst();
 
-  Postgres(Path programs, Path directory) throws IOException {
+  Postgres(Path programs, Path directory) {
     this.programs = programs;
     this.directory = directory;
   }
@@ -44,7 +43,7 @@ listen_addresses = '127.0.0.1'
 unix_socket_directories = ''
 synchronous_standby_names = 'ANY 1 (*)'
 """
-              .formatted(server == 0 ? port : freePort()),
+              .formatted(server == 0 ? port : FreePorts.any(1).getFirst()),
           StandardOpenOption.APPEND);
       run("pg_ctl start -D " + data + " -l " + data + ".log");
       started.add(data);
@@ -80,12 +79,6 @@ synchronous_standby_names = 'ANY 1 (*)'
       words.addAll(0, List.of("runuser", "-u", "nobody", "--"));
     }
     return Processes.launch(words, directory);
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket probe = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return probe.getLocalPort();
-    }
   }
 
   @Override

@@ -7,11 +7,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Finds ports on loopback that nothing listens on. */
-final class FreePorts {
+public final class FreePorts {
   private FreePorts() {}
 
   /** Returns distinct ports that the system assigns. */
-  static List<Integer> any(int count) {
+  public static List<Integer> any(int count) {
     List<ServerSocket> sockets = new ArrayList<>();
     try {
       try {

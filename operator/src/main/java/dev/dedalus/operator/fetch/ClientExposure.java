@@ -1,6 +1,5 @@
 package dev.dedalus.operator.fetch;
 
-import dev.dedalus.admin.access.AccessFile;
 import dev.dedalus.operator.build.ClientIngress;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.build.ObjectNames;
@@ -54,16 +53,11 @@ public enum ClientExposure {
                 "router"
                     .equals(set.getSpec().getSelector().getMatchLabels().get(ObjectLabels.ROLE)))
             .toList();
-    if (routers.isEmpty() || !routers.stream().allMatch(ClientExposure::hasRules)) {
+    if (routers.isEmpty() || !routers.stream().map(ClientChecks::of).allMatch(ClientChecks::credentials)) {
       return Optional.empty();
     }
     boolean isCurrent = routers.stream().allMatch(set -> StatefulSetState.of(set).current());
     return Optional.of(isCurrent ? AUTHENTICATED : AUTHENTICATED_AFTER_UPDATE);
-  }
-
-  private static boolean hasRules(StatefulSet routers) {
-    return routers.getSpec().getTemplate().getSpec().getContainers().getFirst().getEnv().stream()
-        .anyMatch(variable -> variable.getName().equals(AccessFile.VARIABLE));
   }
 
   /** Returns whether every pod of the cluster can send requests. */

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
  * variables, which an image that predates them ignores.
  */
 final class TlsMounts {
-  static final String CLIENT_VARIABLE = ClientChecks.TLS_VARIABLE;
   static final String ACCESS_FILE = "access.json";
   static final String AUTHORITIES = "ca.crt";
 
@@ -40,7 +39,7 @@ final class TlsMounts {
   }
 
   static boolean hasClientTls(PodSpec pod) {
-    return has(pod, CLIENT_VARIABLE);
+    return has(pod, ClientChecks.TLS_VARIABLE);
   }
 
   static boolean hasAccess(PodSpec pod) {
@@ -100,7 +99,7 @@ final class TlsMounts {
       if (clientCa != null) {
         files.add(configMap(clientCa.configMapName(), clientCa.key(), AUTHORITIES));
       }
-      variable(pod, CLIENT_VARIABLE, mount(pod, CLIENT, files));
+      variable(pod, ClientChecks.TLS_VARIABLE, mount(pod, CLIENT, files));
     }
     if (settings.rules() != null) {
       List<VolumeProjection> file = List.of(configMap(names.access(), ACCESS_FILE, ACCESS_FILE));

@@ -267,7 +267,7 @@ public final class StartGuard {
   }
 
   private Optional<PlanResource> active() {
-    return Optional.ofNullable(activeName()).flatMap(fetched::plan);
+    return fetched.activePlan();
   }
 
   private @Nullable String backup() {
