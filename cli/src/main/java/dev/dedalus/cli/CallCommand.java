@@ -125,18 +125,7 @@ final class CallCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
-    if (json.isPresent() && !words.isEmpty()) {
-      throw CommandException.usage("give the fields either as arguments or with --json");
-    }
-    if (timeout.compareTo(TIMEOUT_MAX) > 0) {
-      throw CommandException.usage("--timeout is at most " + TIMEOUT_MAX.toMinutes() + "m");
-    }
-    if (wait.compareTo(TIMEOUT_MAX) > 0) {
-      throw CommandException.usage("--wait is at most " + TIMEOUT_MAX.toMinutes() + "m");
-    }
-    if (bulk != null && (json.isPresent() || !words.isEmpty() || !wait.isZero())) {
-      throw CommandException.usage("--from cannot be combined with fields, --json or --wait");
-    }
+    checkOptions();
     Destination destination = destination();
     try {
       if (bulk != null) {
@@ -162,6 +151,21 @@ final class CallCommand implements Callable<Integer> {
     } catch (RequestException e) {
       throw CommandException.failed(
           name + ": " + e.reason().message(String.valueOf(e.getMessage())));
+    }
+  }
+
+  private void checkOptions() throws CommandException {
+    if (json.isPresent() && !words.isEmpty()) {
+      throw CommandException.usage("give the fields either as arguments or with --json");
+    }
+    if (timeout.compareTo(TIMEOUT_MAX) > 0) {
+      throw CommandException.usage("--timeout is at most " + TIMEOUT_MAX.toMinutes() + "m");
+    }
+    if (wait.compareTo(TIMEOUT_MAX) > 0) {
+      throw CommandException.usage("--wait is at most " + TIMEOUT_MAX.toMinutes() + "m");
+    }
+    if (bulk != null && (json.isPresent() || !words.isEmpty() || !wait.isZero())) {
+      throw CommandException.usage("--from cannot be combined with fields, --json or --wait");
     }
   }
 

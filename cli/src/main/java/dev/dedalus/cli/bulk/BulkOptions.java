@@ -102,17 +102,7 @@ public final class BulkOptions {
     }
     FieldDetails details = link.details().getOrDefault(form.name(), FieldDetails.NONE);
     InputFile input = new InputFile(file, encoding, ignored);
-    InputFile.Summary summary;
-    try {
-      summary = input.scan(form, details);
-    } catch (IOException invalid) {
-      throw CommandException.input(
-          "cannot read "
-              + file
-              + ": "
-              + Terminal.printable(Causes.describe(invalid))
-              + ". No row was sent.");
-    }
+    InputFile.Summary summary = scan(input, form, details);
     OptionalInt key = key(form, details);
     if (key.isEmpty() && summary.rows() > RowWindow.ROWS_MAX) {
       call.terminal()
@@ -151,6 +141,20 @@ public final class BulkOptions {
         throw CommandException.failed(Terminal.printable(stop.get()));
       }
       return report.rejected() == 0 ? ExitStatus.DONE : ExitStatus.WRONG_INPUT;
+    }
+  }
+
+  private InputFile.Summary scan(InputFile input, RequestForm form, FieldDetails details)
+      throws CommandException {
+    try {
+      return input.scan(form, details);
+    } catch (IOException invalid) {
+      throw CommandException.input(
+          "cannot read "
+              + file
+              + ": "
+              + Terminal.printable(Causes.describe(invalid))
+              + ". No row was sent.");
     }
   }
 
