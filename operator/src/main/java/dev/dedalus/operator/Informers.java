@@ -42,8 +42,8 @@ final class Informers {
   }
 
   /**
-   * EndpointSlices inherit the labels of their Service. Only a change of zones or addresses is an
-   * event.
+   * EndpointSlices inherit the labels of their Service. Only a change of zones or a new address is
+   * an event.
    */
   private static InformerEventSource<EndpointSlice, ProtocolResource> slices(
       EventSourceContext<ProtocolResource> context) {

@@ -8,7 +8,7 @@ import java.net.InetSocketAddress;
  * The protocol to which a command sends requests.
  *
  * @param name its local name or its URL
- * @param caller equal for all credentials that a router takes for the same caller
+ * @param caller a hash of the client's certificate and of its token's subject
  */
 public record Destination(String name, Lookup router, ClientSecurity security, String caller) {
   /** Finds the current address of a router. */

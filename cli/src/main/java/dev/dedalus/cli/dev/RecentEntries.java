@@ -26,7 +26,7 @@ final class RecentEntries {
   /** The number of all row changes, by which the page knows when to read the tables again. */
   long allChanges;
 
-  /** What one of them has caused. */
+  /** The effects of one request, message, timer or expiry. */
   static final class Entry {
     private final long number;
     private final String title;

@@ -109,7 +109,7 @@ final class RequestTrace {
   }
 
   /** Ends the steps that belong to the latest request. */
-  void quiet() {
+  void endRequest() {
     current = Optional.empty();
   }
 

@@ -18,8 +18,8 @@ public interface MigrationSource {
   boolean hasTraffic();
 
   /**
-   * Copies the bulk of the state to the waiting nodes, before any other process of the new cluster
-   * runs. Afterwards the nodes lack only the changes made since the copy began.
+   * Copies the bulk of the state to the waiting nodes, while the other processes of the new cluster
+   * start. Afterwards the nodes lack only the changes made since the copy began.
    *
    * @param waiting the state transfer port of each node, by name
    * @throws IOException if the copy failed; the new cluster then stops

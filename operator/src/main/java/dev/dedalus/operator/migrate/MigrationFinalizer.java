@@ -142,11 +142,11 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
           .map(awaited -> Applied.held(Reason.Moving, awaited))
           .orElse(Applied.NOTHING);
     }
-    Optional<String> failure = complete(client, writer, store, tasks, blueprint);
+    Optional<String> pending = complete(client, writer, store, tasks, blueprint);
     if (hasBudgetOfPreviousPlan()) {
       DesiredObjects.budgets(blueprint).reversed().forEach(writer::write);
     }
-    return Applied.held(Reason.Moving, failure.orElse("waiting for the nodes to become ready"));
+    return Applied.held(Reason.Moving, pending.orElse("waiting for the nodes to become ready"));
   }
 
   private void restoreRouters(ObjectWriter writer, Blueprint blueprint) {

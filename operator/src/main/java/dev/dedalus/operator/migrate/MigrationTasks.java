@@ -46,16 +46,16 @@ public final class MigrationTasks {
   static final Duration FRESH = Duration.ofSeconds(10);
 
   private static final class Work {
-    private final String move;
+    private final String group;
     private final Duration pause;
     private boolean isOver;
     private Instant ended = Instant.MAX;
     private String failure = "";
     private Instant retried = Instant.MAX;
 
-    Work(String move, Duration pause) {
+    Work(String group, Duration pause) {
       this.pause = pause;
-      this.move = move;
+      this.group = group;
     }
   }
 
@@ -98,11 +98,11 @@ public final class MigrationTasks {
   /**
    * Starts a task unless it is running, has succeeded, or failed less than {@link #PAUSE} ago.
    *
-   * @param move the migration that the task belongs to
+   * @param group names the tasks that {@link #isBusy} and {@link #failure} consider together
    * @param key everything that the task depends on; a result under another key does not count
    */
-  synchronized void startOnce(ResourceID asker, String move, String key, Task task) {
-    start(threads, asker, key, new Work(move, PAUSE), task);
+  synchronized void startOnce(ResourceID asker, String group, String key, Task task) {
+    start(threads, asker, key, new Work(group, PAUSE), task);
   }
 
   /**
@@ -114,10 +114,10 @@ public final class MigrationTasks {
   }
 
   /** Records a failure outside any task, which delays the migration like a failed task. */
-  public synchronized void fail(String move, String failure) {
-    Work work = new Work(move, PAUSE);
+  public synchronized void fail(String group, String failure) {
+    Work work = new Work(group, PAUSE);
     finish(work, failure);
-    remember(move + "/failed", work);
+    remember(group + "/failed", work);
   }
 
   /** The time by which tasks and stages are measured. */
@@ -147,30 +147,30 @@ public final class MigrationTasks {
   }
 
   /** Like {@link #startOnce}, but also repeats a task that has succeeded. */
-  synchronized void startAgain(ResourceID asker, String move, String key, Task task) {
+  synchronized void startAgain(ResourceID asker, String group, String key, Task task) {
     if (hasSucceeded(key)) {
       works.remove(key);
     }
-    startOnce(asker, move, key, task);
+    startOnce(asker, group, key, task);
   }
 
   /** Like {@link #startOnce}, but repeats a task that succeeded more than {@link #FRESH} ago. */
-  public synchronized void startUnlessRecent(ResourceID asker, String move, String key, Task task) {
+  public synchronized void startUnlessRecent(ResourceID asker, String group, String key, Task task) {
     if (hasSucceeded(key) && !hasSucceededRecently(key)) {
       works.remove(key);
     }
-    startOnce(asker, move, key, task);
+    startOnce(asker, group, key, task);
   }
 
-  /** Whether a task of this migration is running. */
-  public synchronized boolean isBusy(String move) {
-    return works.values().stream().anyMatch(work -> work.move.equals(move) && !work.isOver);
+  /** Whether a task of this group is running. */
+  public synchronized boolean isBusy(String group) {
+    return works.values().stream().anyMatch(work -> work.group.equals(group) && !work.isOver);
   }
 
-  /** The message of a task of this migration that failed less than {@link #PAUSE} ago. */
-  public synchronized Optional<String> failure(String move) {
+  /** The message of a task of this group that failed less than {@link #PAUSE} ago. */
+  public synchronized Optional<String> failure(String group) {
     return works.values().stream()
-        .filter(work -> work.move.equals(move) && !work.failure.isEmpty())
+        .filter(work -> work.group.equals(group) && !work.failure.isEmpty())
         .filter(work -> work.retried.isAfter(clock.instant()))
         .map(work -> work.failure)
         .findFirst();

@@ -81,7 +81,7 @@ public record RouterStopCutover(
 
   @Override
   public MigrationProgress next(String processes) {
-    Optional<String> stop = stop();
+    Optional<String> stop = stopId();
     if (stop.isEmpty()
         || oldRouters().findAny().isPresent()
         || RouterSelector.isNarrowed(state.fetched())) {
@@ -110,7 +110,7 @@ public record RouterStopCutover(
   }
 
   /** Identifies the current stop of the old routers; empty if their StatefulSet may create pods. */
-  private Optional<String> stop() {
+  private Optional<String> stopId() {
     return stoppedSets.stream()
         .filter(set -> set.getMetadata().getName().equals(state.from().routerSet()))
         .findFirst()
