@@ -71,9 +71,11 @@ final class CsvColumns {
   }
 
   private boolean has(String path) {
-    return positions.keySet().stream()
-        .anyMatch(one -> one.equals(path) || one.startsWith(path + "."));
-  }
+return columnsOf(path).findAny().isPresent(); }
+
+private Stream<Integer> columnsOf(String path) {
+ return positions.entrySet().stream().filter(one -> one.getKey().equals(path) || one.getKey().startsWith(path + ".")).map(Map.Entry::getValue);
+}
 
   private void require(String path, DeclaredType type) {
     if (!has(path) && type.kind() != DeclaredType.Kind.OPTIONAL) {
@@ -108,10 +110,10 @@ final class CsvColumns {
     }
     List<Value> values = new ArrayList<>();
     for (Field field : form.fields()) {
-      Integer at = positions.get(field.name());
+      
       Value fallback = details.defaults().get(field.name());
       values.add(
-          fallback != null && (at == null ? !has(field.name()) : cells.get(at).isEmpty())
+          fallback != null && columnsOf(field.name()).map(cells::get).allMatch(String::isEmpty)
               ? fallback
               : value(field.name(), details.type(field), cells));
     }

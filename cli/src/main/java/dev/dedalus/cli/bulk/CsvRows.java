@@ -1,5 +1,6 @@
 package dev.dedalus.cli.bulk;
 
+import org.apache.commons.csv.QuoteMode;
 import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
@@ -39,7 +40,8 @@ final class CsvRows implements RowReader {
     for (int line = 1; line <= header.line(); line++) {
       var _ = rest.readLine();
     }
-    this.parser = header.format().parse(rest);
+    // In this mode, an empty cell without quotes is null.
+this.parser = header.format().builder().setQuoteMode(QuoteMode.ALL_NON_NULL).get().parse(rest);
     this.records = parser.iterator();
   }
 
@@ -100,8 +102,9 @@ final class CsvRows implements RowReader {
             ? new IOException("the row at line " + line + " has a misplaced or missing quote")
             : Objects.requireNonNull(failed.getCause());
       }
-      List<String> cells = records.next().toList();
-      if (!cells.stream().allMatch(String::isBlank)) {
+      CSVRecord record = records.next();
+List<String> cells = record.stream().map(cell -> Objects.toString(cell, "")).toList();
+if (record.stream().anyMatch(Objects::nonNull) && !isPadding(cells)) {
         return Optional.of(
             new InputRow(
                 line,
@@ -111,8 +114,13 @@ final class CsvRows implements RowReader {
     }
   }
 
-  @Override
-  public void close() throws IOException {
+  /** Blank text can be a row of an export, unless the request needs other values. */
+private boolean isPadding(List<String> cells) {
+ if (!cells.stream().allMatch(String::isBlank)) { return false; }
+ try { var _ = header.columns().read(cells); return false; } catch (IllegalArgumentException noRequest) { return true; }
+}
+
+@Override public void close() throws IOException {
     parser.close();
   }
 }

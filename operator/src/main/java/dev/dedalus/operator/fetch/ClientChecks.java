@@ -8,20 +8,21 @@ import java.util.List;
 /**
  * What the pods of a StatefulSet require of clients.
  *
+ * @param certificates the Secret of their certificate, and the ConfigMap of the clients' CA
  * @param credentials whether they enforce access rules
  */
-public record ClientChecks(boolean tls, boolean credentials) {
-  /** The environment variable that turns on TLS for clients. */
-  public static final String TLS_VARIABLE = "DEDALUS_CLIENT_TLS_DIR";
+public record ClientChecks(List<VolumeProjection> certificates, boolean credentials) {
+  /** The name of the volume with the certificates. */
+ public static final String TLS_VOLUME = "client-tls";
 
   /** Reads the pod template. */
   public static ClientChecks of(StatefulSet set) {
-    List<String> variables =
-        set.getSpec().getTemplate().getSpec().getContainers().stream()
+    PodSpec pod = set.getSpec().getTemplate().getSpec();
+List<String> variables = pod.getContainers().stream()
             .flatMap(container -> container.getEnv().stream())
             .map(EnvVar::getName)
             .toList();
-    return new ClientChecks(
-        variables.contains(TLS_VARIABLE), variables.contains(AccessFile.VARIABLE));
+    List<VolumeProjection> certificates = pod.getVolumes().stream().filter(volume -> volume.getName().equals(TLS_VOLUME) && volume.getProjected() != null).flatMap(volume -> volume.getProjected().getSources().stream()).toList();
+return new ClientChecks(certificates, variables.contains(AccessFile.VARIABLE));
   }
 }

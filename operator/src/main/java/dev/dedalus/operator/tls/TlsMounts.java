@@ -29,7 +29,7 @@ final class TlsMounts {
 
   private static final String CONTAINER = "node";
   private static final String PEER = "peer-tls";
-  private static final String CLIENT = "client-tls";
+  private static final String CLIENT_VARIABLE = "DEDALUS_CLIENT_TLS_DIR";
   private static final String ACCESS = "access";
 
   private TlsMounts() {}
@@ -39,7 +39,7 @@ final class TlsMounts {
   }
 
   static boolean hasClientTls(PodSpec pod) {
-    return has(pod, ClientChecks.TLS_VARIABLE);
+    return has(pod, CLIENT_VARIABLE);
   }
 
   static boolean hasAccess(PodSpec pod) {
@@ -99,7 +99,7 @@ final class TlsMounts {
       if (clientCa != null) {
         files.add(configMap(clientCa.configMapName(), clientCa.key(), AUTHORITIES));
       }
-      variable(pod, ClientChecks.TLS_VARIABLE, mount(pod, CLIENT, files));
+      variable(pod, CLIENT_VARIABLE, mount(pod, ClientChecks.TLS_VOLUME, files));
     }
     if (settings.rules() != null) {
       List<VolumeProjection> file = List.of(configMap(names.access(), ACCESS_FILE, ACCESS_FILE));
