@@ -89,8 +89,8 @@ final class HealthPort implements AutoCloseable {
   }
 
   /**
-   * Runs a watchdog and a further check on the port's thread until the result is cancelled, and
-   * logs its finding.
+   * Runs a watchdog and {@code checkStep} on the port's thread until the result is cancelled, and
+   * logs a warning if the watched thread is stuck.
    */
   Future<?> watch(ThreadWatchdog watchdog, Thread watched, Runnable checkStep, Log log) {
     return group.scheduleWithFixedDelay(

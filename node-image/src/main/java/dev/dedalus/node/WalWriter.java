@@ -50,7 +50,7 @@ final class WalWriter implements Executor {
   /**
    * Runs a write on either thread, after all earlier tasks.
    *
-   * @param hasSpace whether the write cannot wait for disk space; asked only while no task runs
+   * @param hasSpace whether the write needs no new disk space; asked only while no task runs
    */
   void write(int bytes, BooleanSupplier hasSpace, Runnable write) {
     if (bytes <= DIRECT_BYTES_MAX && unfinished.get() == 0 && lock.tryLock()) {

@@ -52,7 +52,7 @@ final class RowHolders implements Closeable {
    * Like {@link #set}, for a row before its many-to-one conversion.
    *
    * @param sourceRelation the relation's index in the source's header
-   * @return whether this is news, which {@link #countOrigin} must then count
+   * @return whether this is a change, which {@link #countOrigin} must then count
    */
   boolean setOrigin(int source, int sourceRelation, int relation, WireInput origin, boolean isHeld)
       throws IOException {

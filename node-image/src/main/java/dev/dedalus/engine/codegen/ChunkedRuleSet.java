@@ -1,7 +1,6 @@
 package dev.dedalus.engine.codegen;
 
 import dev.dedalus.engine.operators.CompiledRuleSet;
-import dev.dedalus.evaluate.StepBatch.Entry;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;

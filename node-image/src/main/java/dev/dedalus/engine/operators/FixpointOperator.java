@@ -71,7 +71,7 @@ public final class FixpointOperator implements Runnable, RuleScope {
   DeltaListener maintain(MaintainedRecursion relation) {
     maintained.add(relation);
     return (row, sign) -> {
-      relation.come(row);
+      relation.inputChanged(row);
       change(sign);
     };
   }
@@ -97,12 +97,12 @@ public final class FixpointOperator implements Runnable, RuleScope {
     startRules.clear();
     startRows.clear();
     stale = false;
-    close();
+    saturate();
     maintained.forEach(MaintainedRecursion::publish);
   }
 
   /** Runs the rules until the working tables no longer grow. */
-  void close() {
+  void saturate() {
     while (grow(Objects.requireNonNull(code))) {}
   }
 

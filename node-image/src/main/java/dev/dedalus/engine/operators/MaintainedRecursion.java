@@ -7,7 +7,7 @@ final class MaintainedRecursion implements MemoryOwner {
   private final RecursiveRelation working;
   private final CountedRelation input;
   private final CountedRelation published;
-  private final IntList coming = new IntList();
+  private final IntList changedInput = new IntList();
   private IntList held = new IntList();
   private IntList heldBefore = new IntList();
 
@@ -25,22 +25,22 @@ final class MaintainedRecursion implements MemoryOwner {
   }
 
   /** Records a changed row of the input. */
-  void come(int row) {
-    coming.add(row);
+  void inputChanged(int row) {
+    changedInput.add(row);
   }
 
   /** Adds the input rows that were recorded since the last run. */
   void extend() {
-    for (int i = 0; i < coming.size; i++) {
-      take(coming.items[i]);
+    for (int i = 0; i < changedInput.size; i++) {
+      take(changedInput.items[i]);
     }
-    coming.clear();
+    changedInput.clear();
   }
 
   /** Clears the table and adds all rows of the input. */
   void restart() {
     working.clear();
-    coming.clear();
+    changedInput.clear();
     IntList before = heldBefore;
     heldBefore = held;
     held = before;
@@ -76,7 +76,7 @@ final class MaintainedRecursion implements MemoryOwner {
   @Override
   public void trim() {
 
-    coming.trim();
+    changedInput.trim();
     held.trim();
     heldBefore.trim();
   }

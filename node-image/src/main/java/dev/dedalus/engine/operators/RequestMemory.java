@@ -70,7 +70,7 @@ final class RequestMemory {
   }
 
   /**
-   * Checks that the request may go on, and allocate some more bytes. Any request gets a step's
+   * Checks that the request may continue and allocate some more bytes. Any request gets a step's
    * share of the heap. With a whole budget, it also gets the heap that is free.
    */
   void check(long moreBytes) {

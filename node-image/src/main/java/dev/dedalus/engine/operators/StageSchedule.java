@@ -72,9 +72,9 @@ public final class StageSchedule {
       for (RecursiveComponents.Cycle cycle : plan.cycles().all()) {
         if (cycle.stores().contains(store) && begun.addAll(cycle.stores())) {
           if (plan.isTransient(store)) {
-            closeTransient(cycle, joins, code);
+            addTransientFixpoint(cycle, joins, code);
           } else {
-            close(cycle, joins, code);
+            addFixpoint(cycle, joins, code);
           }
         }
       }
@@ -94,7 +94,7 @@ public final class StageSchedule {
     });
   }
 
-  private void close(RecursiveComponents.Cycle cycle, JoinPlans joins, CompiledRuleSet code) {
+  private void addFixpoint(RecursiveComponents.Cycle cycle, JoinPlans joins, CompiledRuleSet code) {
     FixpointOperator fixpoint = stores.recursionOf(cycle.stores().getFirst());
     fixpoint.run(code, stages.size());
     for (int store : cycle.stores()) {
@@ -130,7 +130,7 @@ public final class StageSchedule {
     stages.add(fixpoint);
   }
 
-  private void closeTransient(
+  private void addTransientFixpoint(
       RecursiveComponents.Cycle cycle, JoinPlans joins, CompiledRuleSet code) {
     FixpointOperator fixpoint = stores.recursionOf(cycle.stores().getFirst());
     fixpoint.run(code, stages.size());

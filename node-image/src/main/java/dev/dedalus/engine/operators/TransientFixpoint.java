@@ -27,7 +27,7 @@ final class TransientFixpoint implements Runnable {
   public void run() {
     try {
       members.forEach(member -> copy(member.input(), member.working()));
-      fixpoint.close();
+      fixpoint.saturate();
       members.forEach(member -> copy(member.working().table, member.result()));
     } finally {
       members.forEach(member -> member.working().clear());

@@ -209,7 +209,7 @@ public final class WaitingRequests {
       if (isDraining) {
         attempt.waiters().forEach(this::dismiss);
       }
-    } else if (answer instanceof Answer.Refused refused && isRepeated(attempt, refused.reason())) {
+    } else if (answer instanceof Answer.Refused refused && shouldRetry(attempt, refused.reason())) {
       attempt.failed();
       sent.isUncertain |=
           refused.reason().mayHaveTakenEffect() && !topics.isRead(sent.entry.form().name());
@@ -231,7 +231,7 @@ public final class WaitingRequests {
     }
   }
 
-  private static boolean isRepeated(Waiters<Request>.Attempt attempt, RefusalReason reason) {
+  private static boolean shouldRetry(Waiters<Request>.Attempt attempt, RefusalReason reason) {
     return reason == RefusalReason.TIME_OUT
         || reason == RefusalReason.UNREACHABLE
         || (reason == RefusalReason.BUSY && !attempt.isFirst());
