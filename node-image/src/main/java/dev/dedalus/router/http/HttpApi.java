@@ -139,17 +139,8 @@ public final class HttpApi {
       throw new ProblemException(Problem.encoding(encoding));
     }
     long timeoutMillis = timeoutMillis(uri, request);
-    String mediaType = header(request, HttpHeaderNames.CONTENT_TYPE.toString());
     RequestType entry = entries.get(number);
-    Row given = fields.read(entry, mediaType, ByteBufUtil.getBytes(request.content()));
-    WireInput values = entry.rows().fields().bytes(given);
-    if (values.left() > ENCODED_BYTES_MAX) {
-      throw new ProblemException(Problem.encodedTooLarge(values.left(), ENCODED_BYTES_MAX));
-    }
-    Optional<RangeViolation> violation = RangeViolation.find(entry, values);
-    if (violation.isPresent()) {
-      throw new ProblemException(Problem.of(violation.get()));
-    }
+    WireInput values = encodedFields(entry, request);
     String key = header(request, IDEMPOTENCY_KEY);
     if (key.length() > HttpExchange.KEY_LENGTH_MAX) {
       throw new ProblemException(
@@ -179,6 +170,22 @@ public final class HttpApi {
     if (!entry.form().answered()) {
       exchange.accepted();
     }
+  }
+
+  /** Validates the body of a request, and returns its fields in the wire encoding. */
+  private WireInput encodedFields(RequestType entry, FullHttpRequest request)
+      throws ProblemException {
+    String mediaType = header(request, HttpHeaderNames.CONTENT_TYPE.toString());
+    Row given = fields.read(entry, mediaType, ByteBufUtil.getBytes(request.content()));
+    WireInput values = entry.rows().fields().bytes(given);
+    if (values.left() > ENCODED_BYTES_MAX) {
+      throw new ProblemException(Problem.encodedTooLarge(values.left(), ENCODED_BYTES_MAX));
+    }
+    Optional<RangeViolation> violation = RangeViolation.find(entry, values);
+    if (violation.isPresent()) {
+      throw new ProblemException(Problem.of(violation.get()));
+    }
+    return values;
   }
 
   /** A request that cannot wait ignores the parameter, like any unknown one. */

@@ -87,17 +87,7 @@ final class OpenApi {
     ObjectNode operation = NODES.objectNode().put("operationId", form.name());
     operation.set("parameters", parameters());
     if (request.details().canWait()) {
-      operation
-          .withArrayProperty("parameters")
-          .addObject()
-          .put("name", "wait")
-          .put("in", "query")
-          .put(
-              "description",
-              "How long the service may withhold a reply that means \"not yet\", such as 30s")
-          .putObject("schema")
-          .put("type", "string")
-          .put("pattern", RequestTimeout.pattern(Wait.MILLIS_MAX));
+      addWaitParameter(operation);
     }
     ObjectNode body =
         operation
@@ -108,7 +98,11 @@ final class OpenApi {
     if (HttpFields.isPlain(form)) {
       content.putObject("text/plain").putObject("schema").put("type", "string");
     }
-    ObjectNode responses = operation.putObject("responses");
+    addResponses(operation.putObject("responses"), form);
+    return operation;
+  }
+
+  private void addResponses(ObjectNode responses, RequestForm form) {
     if (form.answered()) {
       for (String name : form.replies()) {
         int status =
@@ -138,7 +132,20 @@ final class OpenApi {
       responses.putObject("202").put("description", "The request was sent; it declares no reply");
     }
     problem(responses, "default", "An error, as a problem document (RFC 9457)");
-    return operation;
+  }
+
+  private static void addWaitParameter(ObjectNode operation) {
+    operation
+        .withArrayProperty("parameters")
+        .addObject()
+        .put("name", "wait")
+        .put("in", "query")
+        .put(
+            "description",
+            "How long the service may withhold a reply that means \"not yet\", such as 30s")
+        .putObject("schema")
+        .put("type", "string")
+        .put("pattern", RequestTimeout.pattern(Wait.MILLIS_MAX));
   }
 
   private static ObjectNode bodySchema(RequestType request) {

@@ -36,18 +36,11 @@ public record ReplyType(
     List<ReplyType> replies = new ArrayList<>();
     for (ReplyForm form : catalogue.replies()) {
       int number = replies.size();
-      List<DeclaredType> types =
-          form.columns().stream()
-              .map(details.getOrDefault(form.name(), FieldDetails.NONE)::type)
-              .toList();
+      FieldDetails declared = details.getOrDefault(form.name(), FieldDetails.NONE);
+      List<DeclaredType> types = form.columns().stream().map(declared::type).toList();
       replies.add(
           new ReplyType(
-              number,
-              form,
-              form.idColumn(),
-              types,
-              details.getOrDefault(form.name(), FieldDetails.NONE).status(),
-              codecs.reply(number)));
+              number, form, form.idColumn(), types, declared.status(), codecs.reply(number)));
     }
     return replies;
   }
