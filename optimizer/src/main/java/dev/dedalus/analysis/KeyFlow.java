@@ -1,13 +1,11 @@
 package dev.dedalus.analysis;
 
-import dev.dedalus.placement.Computation;
 import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,14 +82,9 @@ public final class KeyFlow {
           valuesByRule.computeIfAbsent(
               rule.id(),
               _ -> FunctionalDependencies.NONE.values(placement, part.component(), rule));
-      List<Computation> terms = new ArrayList<>();
-      for (Computation term : key.terms()) {
-        values
-            .express(values.value(term, values.columns(literal)), values.head())
-            .ifPresent(terms::add);
-      }
-      if (terms.size() == key.terms().size()) {
-        return Optional.of(new Key(terms));
+      Optional<Key> ofHead = values.translate(key, values.columns(literal), values.head());
+      if (ofHead.isPresent()) {
+        return ofHead;
       }
     }
     return Optional.empty();

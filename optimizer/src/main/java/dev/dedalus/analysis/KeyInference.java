@@ -142,14 +142,8 @@ public final class KeyInference {
   private Optional<Key> keyOfRows(CheckedRule rule, BodyItem.Literal literal) {
     Rule.Head head = rule.rule().head();
     RuleValues values = FunctionalDependencies.NONE.values(placement, part.component(), rule);
-    List<Computation> terms = new ArrayList<>();
     Key key = Objects.requireNonNull(keys.get(head.relation()));
-    for (Computation term : key.terms()) {
-      values
-          .express(values.value(term, values.head()), values.columns(literal))
-          .ifPresent(terms::add);
-    }
-    return terms.size() == key.terms().size() ? Optional.of(new Key(terms)) : Optional.empty();
+    return values.translate(key, values.head(), values.columns(literal));
   }
 
   /** Assigns keys to a relation and to all relations that rules join with it. */

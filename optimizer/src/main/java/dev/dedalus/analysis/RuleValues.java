@@ -2,6 +2,7 @@ package dev.dedalus.analysis;
 
 import dev.dedalus.placement.Computation;
 import dev.dedalus.placement.ComputationText;
+import dev.dedalus.placement.Key;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Function;
 import dev.dedalus.semantics.TermTree;
@@ -160,6 +161,15 @@ final class RuleValues {
       equal = areEqual(one.get(i), other.get(i));
     }
     return equal;
+  }
+
+  /** Expresses a key over some columns as a key over others, if they determine all its terms. */
+  Optional<Key> translate(Key key, List<Integer> from, List<Integer> to) {
+    List<Computation> terms = new ArrayList<>();
+    for (Computation term : key.terms()) {
+      express(value(term, from), to).ifPresent(terms::add);
+    }
+    return terms.size() == key.terms().size() ? Optional.of(new Key(terms)) : Optional.empty();
   }
 
   /** Expresses a value as one of the inputs, or as a computation over them. */
