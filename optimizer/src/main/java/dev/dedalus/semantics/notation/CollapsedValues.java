@@ -104,11 +104,16 @@ final class CollapsedValues {
                             BodyFlow.names(List.of(read.arguments().get(i))))));
   }
 
-  private void checkMessage(Rule.Head head) {
+  /** Finds the first {@code in} whose elements the variables of the head do not tell apart. */
+  private Optional<BodyItem> collapsedElement(Rule.Head head) {
     learn(List.copyOf(TermTree.variables(head.arguments()).values()));
-    body.stream()
+    return body.stream()
         .filter(item -> item instanceof BodyItem.Element && !areKnown(key(item).values()))
-        .findFirst()
+        .findFirst();
+  }
+
+  private void checkMessage(Rule.Head head) {
+    collapsedElement(head)
         .ifPresent(item ->
             scope.report(
                 DiagnosticCode.COLLAPSED_VALUES,
@@ -118,10 +123,7 @@ final class CollapsedValues {
   }
 
   private void checkIncrement(Rule.Head head) {
-    learn(List.copyOf(TermTree.variables(head.arguments()).values()));
-    body.stream()
-        .filter(item -> item instanceof BodyItem.Element && !areKnown(key(item).values()))
-        .findFirst()
+    collapsedElement(head)
         .ifPresent(item ->
             scope.report(
                 DiagnosticCode.COLLAPSED_VALUES,

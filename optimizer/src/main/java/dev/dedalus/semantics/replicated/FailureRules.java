@@ -11,7 +11,6 @@ import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.Limits;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Rule;
-import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
@@ -251,14 +250,13 @@ public final class FailureRules {
               rule.body()));
     }
     Term distance =
-        new Term.Arithmetic(Term.Operator.SUBTRACT, upper, upperHalf(wrapped), Span.NONE);
+        Trees.compute(upper, Term.Operator.SUBTRACT, upperHalf(wrapped));
     return new FailureCases.Case(
         List.of(
             Trees.atom(name + "::upper", joined, upper),
             total,
             isNotZero(
-                new Term.Arithmetic(
-                    Term.Operator.DIVIDE, distance, Trees.tuple(HIGH_UNIT / 2), Span.NONE))),
+                Trees.compute(distance, Term.Operator.DIVIDE, Trees.tuple(HIGH_UNIT / 2)))),
         detail(sum, rule));
   }
 
@@ -276,7 +274,7 @@ public final class FailureRules {
   }
 
   private static Term upperHalf(Term number) {
-    return new Term.Arithmetic(Term.Operator.DIVIDE, number, Trees.tuple(HIGH_UNIT), Span.NONE);
+    return Trees.compute(number, Term.Operator.DIVIDE, Trees.tuple(HIGH_UNIT));
   }
 
   private Term detail(Term operation, Rule rule) {

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public final class LoweredService {
 
   /** A body has the client and the id before the fields of a request. */
-  private static final int FIRST_FIELD = 2;
+  static final int FIRST_FIELD = 2;
 
   private final ReplicatedService written;
   private final DeclaredTypes types;

@@ -7,7 +7,6 @@ import static dev.dedalus.semantics.replicated.Trees.tuple;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Term;
-import dev.dedalus.value.Value;
 
 /**
  * The possible outcomes of a transaction, among which {@code lib/raft/service.ded} and {@code
@@ -43,6 +42,6 @@ final class Outcomes {
 
   /** Returns the message of an aborted transaction. */
   static Term detail(String cause) {
-    return Trees.constant(Value.of(cause + "; the request had no effect"));
+    return Trees.text(cause + "; the request had no effect");
   }
 }

@@ -6,7 +6,6 @@ import static dev.dedalus.semantics.replicated.Trees.CLIENT;
 import static dev.dedalus.semantics.replicated.Trees.ID;
 import static dev.dedalus.semantics.replicated.Trees.READ;
 import static dev.dedalus.semantics.replicated.Trees.atom;
-import static dev.dedalus.semantics.replicated.Trees.constant;
 import static dev.dedalus.semantics.replicated.Trees.raft;
 import static dev.dedalus.semantics.replicated.Trees.tuple;
 import static dev.dedalus.semantics.replicated.Trees.variable;
@@ -17,7 +16,6 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Term;
-import dev.dedalus.value.Value;
 import java.util.List;
 
 /**
@@ -69,8 +67,8 @@ final class RequestRules {
         raft("waiting", tuple(CLIENT, ID, LOW, tuple(tag, 0, packing.pack(fields)))),
         arrives,
         packing.fits(fields, ReplicatedService.REQUEST_BYTES_MAX));
-    Term detail = constant(Value.of("the fields of a request must not exceed 1 MiB together"));
-    BodyItem.Literal invalid = atom(RejectReply.NAME, ID, constant(Value.of("invalid")), detail);
+    Term detail = Trees.text("the fields of a request must not exceed 1 MiB together");
+    BodyItem.Literal invalid = atom(RejectReply.NAME, ID, Trees.text("invalid"), detail);
     packing
         .exceeds(fields, ReplicatedService.REQUEST_BYTES_MAX)
         .ifPresent(tooLarge -> out.send(CLIENT, invalid, arrives, tooLarge));

@@ -7,7 +7,6 @@ import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
-import dev.dedalus.value.Value;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -74,6 +73,6 @@ final class RuleOrigins {
   }
 
   private static BodyItem.Literal origin(String rule, String position) {
-    return Trees.raft("origin", Trees.constant(Value.of(rule)), Trees.constant(Value.of(position)));
+    return Trees.raft("origin", Trees.text(rule), Trees.text(position));
   }
 }

@@ -14,7 +14,6 @@ import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
-import dev.dedalus.value.Value;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -24,7 +23,7 @@ import java.util.function.Predicate;
  */
 record TransactionRules(LoweredService service, GeneratedRules out) {
   private static final Term DETAIL = variable("d");
-  private static final Term NO_DETAIL = Trees.constant(Value.of(""));
+  private static final Term NO_DETAIL = Trees.text("");
 
   void generate() {
     service.handlers().forEach(this::describe);

@@ -36,8 +36,6 @@ import java.util.stream.Stream;
  * the numbers from 0, and a request as a whole has a negative one.
  */
 final class WaitingRules {
-  private static final int FIRST_FIELD = 2;
-
   private record Pattern(ReplicatedService.Table table, List<Integer> columns) {}
 
   private final LoweredService service;
@@ -106,7 +104,7 @@ final class WaitingRules {
             .toList();
     List<EventKeys> fields =
         IntStream.range(0, request.fields().size())
-            .mapToObj(field -> new EventKeys(request.name(), FIRST_FIELD + field, events))
+            .mapToObj(field -> new EventKeys(request.name(), LoweredService.FIRST_FIELD + field, events))
             .toList();
     List<Rule> rules =
         handler.rules().stream().filter(FailureRules::isWritten).map(ServiceRule::rule).toList();
