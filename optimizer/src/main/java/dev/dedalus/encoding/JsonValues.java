@@ -205,17 +205,17 @@ public final class JsonValues {
       throw expected(what);
     }
     String text = json.textValue();
-    if (hasHalf(text)) {
+    if (hasLoneSurrogate(text)) {
       throw expected(what + ", without half a surrogate pair (\\ud800 to \\udfff alone)");
     }
     return text;
   }
 
-  private static boolean hasHalf(String text) {
+  private static boolean hasLoneSurrogate(String text) {
     int at = 0;
     while (at < text.length()) {
       int codePoint = text.codePointAt(at);
-      if (isHalf(codePoint)) {
+      if (isSurrogate(codePoint)) {
         return true;
       }
       at += Character.charCount(codePoint);
@@ -223,8 +223,8 @@ public final class JsonValues {
     return false;
   }
 
-  /** Such a character alone is none: in UTF-8 it would become a question mark. */
-  private static boolean isHalf(int codePoint) {
+  /** A lone surrogate is not a character, and would become a question mark in UTF-8. */
+  private static boolean isSurrogate(int codePoint) {
     return codePoint >= Character.MIN_SURROGATE && codePoint <= Character.MAX_SURROGATE;
   }
 

@@ -174,7 +174,7 @@ public final class Checker {
     ReplicatedService plain = analysis.orElseThrow().service();
     ReplicatedService service =
         CollectedReplies.rewrite(source)
-            .flatMap(collected -> with(plain, collected, report))
+            .flatMap(collected -> reanalyzed(plain, collected, report))
             .orElse(plain);
     report.addAll(ShardingProof.check(service));
     report.addAll(MergeProof.check(plain, lowered.unsplit()));
@@ -207,7 +207,7 @@ public final class Checker {
       ReplicatedService service, int survives, IncludedTexts files, DiagnosticCollector report) {
     IncludedTexts library = files.equals(IncludedTexts.NONE) ? new LibraryFiles() : files;
     Span place = ServiceRestrictions.replicated(service.source()).orElseThrow().nameSpan();
-    if (!has(library, service, service.isStrict() ? Expansion.SERVICE : Expansion.SERVER)) {
+    if (!hasFile(library, service, service.isStrict() ? Expansion.SERVICE : Expansion.SERVER)) {
       report.add(
           DiagnosticCode.UNKNOWN_FILE,
           place,
@@ -220,7 +220,7 @@ public final class Checker {
     DiagnosticCollector limits = new DiagnosticCollector();
     // The files select the generator, so the two always belong to the same revision.
     Optional<ParsedProgram> generated =
-        has(library, service, Expansion.SERVICE)
+        hasFile(library, service, Expansion.SERVICE)
             ? Expansion.of(service, survives)
             : Revision4Expansion.of(service, survives);
     Optional<ParsedProgram> whole =
@@ -243,7 +243,7 @@ public final class Checker {
     return checked.program();
   }
 
-  private static boolean has(IncludedTexts library, ReplicatedService service, String file) {
+  private static boolean hasFile(IncludedTexts library, ReplicatedService service, String file) {
     return library.find(service.source().file(), file) instanceof IncludedTexts.Present;
   }
 
@@ -268,13 +268,13 @@ public final class Checker {
     FailureRules.Result added = FailureRules.addTo(service);
     report.addAll(added.errors());
     Optional<ReplicatedService> guarded =
-        report.hasErrors() ? Optional.empty() : with(service, added.program(), report);
+        report.hasErrors() ? Optional.empty() : reanalyzed(service, added.program(), report);
     guarded.map(ShardingProof::check).ifPresent(report::addAll);
     return guarded.filter(_ -> !report.hasErrors());
   }
 
   /** Analyzes a service again, after a pass has rewritten its rules. */
-  private static Optional<ReplicatedService> with(
+  private static Optional<ReplicatedService> reanalyzed(
       ReplicatedService service, ParsedProgram source, DiagnosticCollector report) {
     CheckResult oneNode = checkLowered(OneNodeForm.of(source), service.typed().parameters());
     report.addAll(oneNode.diagnostics().stream().filter(Diagnostic::isError).toList());

@@ -23,7 +23,7 @@ import java.util.Set;
  * event(x)           raft::command::event(x)         raft::read::event(q, x)
  * table(x) :+        raft::write::table(x) :-
  * delete table(x)    raft::delete::table(x) :-
- * channel(x) :~        raft::send::channel(x) :-
+ * channel(x) :~      raft::send::channel(x) :-
  * reply@c(id, x) :~  raft::reply::reply(c, id, x)    raft::answer::reply(q, c, id, x)
  * now(t)             raft::now(t)                    raft::time(t)
  * </pre>

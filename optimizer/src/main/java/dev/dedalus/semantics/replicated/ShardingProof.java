@@ -177,11 +177,11 @@ public final class ShardingProof {
                 .formatted(field, keyColumn(relation))
             + (verb.equals("read")
                 ? "if a request needs several keys, shard by a value that they have in common, or remove `sharded by`"
-                : message(relation)));
+                : channelAdvice(relation)));
   }
 
   /** Shows how a change of another key's row becomes a message. */
-  private String message(String name) {
+  private String channelAdvice(String name) {
     Table table = service.table(name).orElseThrow();
     Relation.Column key = table.columns().get(Objects.requireNonNull(tables.get(name)));
     return ("to change another key in a `service`, declare `channel change(%1$s: %2$s, ..) sharded by %1$s;`, send"

@@ -106,10 +106,10 @@ record TransactionRules(LoweredService service, GeneratedRules out) {
     String name = table.name();
     List<Term> row = Trees.variables(table.columns());
     BodyItem.Literal written = atom(Names.of("write", name), row);
-    if (hasDefault(new Handler.Write(name))) {
+    if (mayBeForbidden(new Handler.Write(name))) {
       rules.derive(raft("conflicts", DETAIL), raft("forbids_changes", DETAIL), written);
     }
-    if (hasDefault(new Handler.Delete(name))) {
+    if (mayBeForbidden(new Handler.Delete(name))) {
       rules.derive(
           raft("conflicts", DETAIL),
           raft("forbids_changes", DETAIL),
@@ -119,23 +119,7 @@ record TransactionRules(LoweredService service, GeneratedRules out) {
       return;
     }
     if (table.canConflict()) {
-      BodyItem.Literal conflict = atom(Names.of("conflict", name));
-      rules.derive(conflict, written, not(atom(Names.of("winner", name), row)));
-      rules.derive(
-          raft("conflicts", DETAIL),
-          conflict,
-          raft("executes", ANY, ANY, ANY, Trees.tuple(variable("tag"), ANY, ANY)),
-          atom(Names.of("writers", name), variable("tag"), DETAIL));
-      service.handlers().stream()
-          .filter(handler -> handler.effects().contains(new Handler.Write(name)))
-          .forEach(handler ->
-              rules.fact(
-                  atom(
-                      Names.of("writers", name),
-                      handler.trigger().message().tag(),
-                      Outcomes.detail(
-                          "the request writes different rows for one key"
-                              + position(handler, name::equals)))));
+      conflictingWrites(name, written, rules);
     }
     List<Rule> checks = service.written().rowRules().checksOf(name);
     for (int i = 0; i < checks.size(); i++) {
@@ -143,7 +127,28 @@ record TransactionRules(LoweredService service, GeneratedRules out) {
     }
   }
 
-  private boolean hasDefault(Handler.Effect effect) {
+  private void conflictingWrites(String name, BodyItem.Literal written, GeneratedRules rules) {
+    BodyItem.Literal conflict = atom(Names.of("conflict", name));
+    rules.derive(conflict, written, not(atom(Names.of("winner", name), written.arguments())));
+    rules.derive(
+        raft("conflicts", DETAIL),
+        conflict,
+        raft("executes", ANY, ANY, ANY, Trees.tuple(variable("tag"), ANY, ANY)),
+        atom(Names.of("writers", name), variable("tag"), DETAIL));
+    service.handlers().stream()
+        .filter(handler -> handler.effects().contains(new Handler.Write(name)))
+        .forEach(handler ->
+            rules.fact(
+                atom(
+                    Names.of("writers", name),
+                    handler.trigger().message().tag(),
+                    Outcomes.detail(
+                        "the request writes different rows for one key"
+                            + position(handler, name::equals)))));
+  }
+
+  /** Whether a request with this effect has a default or waiting reply, which allows no change. */
+  private boolean mayBeForbidden(Handler.Effect effect) {
     return service.handlers().stream()
         .anyMatch(handler ->
             handler.effects().contains(effect)
