@@ -290,7 +290,7 @@ public enum Metric implements Registrable {
       GAUGE,
       "dedalus.router.memory.used.bytes",
       "pool",
-      "Memory in use in the pool `small`, `large`, `bodies`, `fragments` or `unread`"),
+      "Memory in use in the pool `small`, `large`, `bodies`, `fragments`, `waiting` or `unread`"),
   ROUTER_MEMORY_LIMIT(
       ROUTER, GAUGE, "dedalus.router.memory.limit.bytes", "pool", "The size of a memory pool"),
   ROUTER_EVICTIONS(

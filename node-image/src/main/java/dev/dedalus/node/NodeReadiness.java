@@ -225,8 +225,13 @@ final class NodeReadiness {
       return executor.waiting();
     }
 
-    @Override
-    public RowTimers timers() {
+    @Override public long waitingBytes() { return executor.waitingBytes(); }
+
+@Override public int waitingWithin(long bytes) { return executor.waitingWithin(bytes); }
+
+@Override public void reclaim() { executor.reclaim(); }
+
+@Override public RowTimers timers() {
       return executor.timers();
     }
 

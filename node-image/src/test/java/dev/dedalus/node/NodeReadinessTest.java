@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import java.lang.reflect.Method;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.engine.operators.RowTimers;
@@ -135,7 +136,15 @@ class NodeReadinessTest {
     assertEquals("", waits(readiness));
   }
 
-  private final class Told implements RuleExecutor {
+  /** A default method would silently turn off what the executor does, such as a limit in bytes. */
+@Test
+void theWrapperOverridesEveryMethod() {
+ Class<?> wrapper = readiness(0).startLife(List.of(executor)).getFirst().getClass();
+
+ assertEquals(List.of(), Stream.of(wrapper.getMethods()).filter(Method::isDefault).toList());
+}
+
+private final class Told implements RuleExecutor {
     @Override
     public Stepped step(List<Fact> arrivals, StepBatch batch, int most) {
       return new Stepped(List.of(), 0, List.of(), new StepCounts(1, 0, new LinkedHashMap<>()));
