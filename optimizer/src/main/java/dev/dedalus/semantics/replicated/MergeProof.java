@@ -176,9 +176,7 @@ public final class MergeProof {
               + reply.name()
               + "` marks with `sum`");
       alwaysReplies |=
-          spread instanceof Everywhere
-              && rule.literals().size() == rule.body().size()
-              && rule.literals().stream().allMatch(this::isArrival);
+          spread instanceof Everywhere && matchesEveryRequest(rule);
     }
     require(
         alwaysReplies,
@@ -187,9 +185,12 @@ public final class MergeProof {
             .formatted(reply.name(), request.name()));
   }
 
-  private boolean isArrival(BodyItem.Literal read) {
-    return read.relation().equals(request.name())
-        && read.arguments().stream().noneMatch(Term.Constant.class::isInstance);
+  /** A constant or a repeated variable in the request's literal is a condition. */
+  private boolean matchesEveryRequest(Rule rule) {
+    Set<String> variables = new HashSet<>();
+    return rule.body().stream().allMatch(item -> item instanceof BodyItem.Literal read && !read.negated() && read.relation().equals(request.name()))
+        && TermTree.all(TermTree.of(rule.body())).stream().allMatch(term ->
+            term instanceof Term.Variable(String name, _) ? !isConstant(name) && variables.add(name) : term instanceof Term.Wildcard || term instanceof Term.Tuple);
   }
 
   /** Each shard must send exactly one reply, with 0 for a total of which it has no part. */
