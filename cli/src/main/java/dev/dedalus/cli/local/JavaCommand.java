@@ -22,7 +22,7 @@ final class JavaCommand {
   private static final int STARTING_MIB_MAX = 24;
 
   /** Peers may start slowly or wait for their state. The parent enforces its own deadline. */
-  private static final int ADDRESSES_SECONDS_MAX = 60 * 60;
+  private static final int ADDRESSES_SECONDS_MAX = 24 * 60 * 60;
 
   /**
    * A process starts with at most this fraction of its heap. The young generation is a third of the

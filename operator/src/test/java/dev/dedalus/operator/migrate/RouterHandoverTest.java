@@ -33,7 +33,10 @@ spec:
     Fetched both =
         new Fetched(
             one.protocol(), one.program(), List.of(old, next), List.of(), List.of(), List.of());
-    assertTrue(new RouterHandover(both, old).isWanted());
+    trust(old, "first-ca"); trust(next, "second-ca");
+assertFalse(new RouterHandover(both, old).isWanted());
+trust(next, "first-ca");
+assertTrue(new RouterHandover(both, old).isWanted());
 
     next.getSpec()
         .getTemplate()
@@ -44,4 +47,9 @@ spec:
         .add(new EnvVar(AccessFile.VARIABLE, "access.json", null));
     assertFalse(new RouterHandover(both, old).isWanted());
   }
+
+private static void trust(StatefulSet routers, String configMap) {
+ Volume volume = new VolumeBuilder().withName(ClientChecks.TLS_VOLUME).withNewProjected().addNewSource().withNewConfigMap().withName(configMap).endConfigMap().endSource().endProjected().build();
+ routers.getSpec().getTemplate().getSpec().setVolumes(List.of(volume));
+}
 }
