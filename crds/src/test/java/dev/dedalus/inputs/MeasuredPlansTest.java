@@ -40,7 +40,7 @@ class MeasuredPlansTest {
   @Tag("slow-rewrites")
   void twoPhaseCommit() throws IOException {
     assertShape(
-        "benchmark-twopc", 46, "pods 44, shards 1, routers 4, coordinator 25, participant 5");
+        "benchmark-twopc", 46, "pods 46, shards 1, routers 4, coordinator 24, participant 6");
   }
 
   private static void assertShape(String sample, int maxPods, String shape) throws IOException {

@@ -225,13 +225,23 @@ final class NodeReadiness {
       return executor.waiting();
     }
 
-    @Override public long waitingBytes() { return executor.waitingBytes(); }
+    @Override
+    public long waitingBytes() {
+      return executor.waitingBytes();
+    }
 
-@Override public int waitingWithin(long bytes) { return executor.waitingWithin(bytes); }
+    @Override
+    public int waitingWithin(long bytes) {
+      return executor.waitingWithin(bytes);
+    }
 
-@Override public void reclaim() { executor.reclaim(); }
+    @Override
+    public void reclaim() {
+      executor.reclaim();
+    }
 
-@Override public RowTimers timers() {
+    @Override
+    public RowTimers timers() {
       return executor.timers();
     }
 

@@ -287,8 +287,10 @@ final class DifferentialNetwork {
       Supplier<String> at = () -> node + " step " + steps + " of " + arrivals;
       CompiledNode.Result found;
       try {
-        if (arrivals.size() % 2 == 1) { compiled.reclaim(); }
-found = compiled.step(arrivals, batch);
+        if (arrivals.size() % 2 == 1) {
+          compiled.reclaim();
+        }
+        found = compiled.step(arrivals, batch);
       } catch (StepException stricter) {
         throw new AssertionError(
             "only the compiled engine exceeds a limit at " + at.get(), stricter);

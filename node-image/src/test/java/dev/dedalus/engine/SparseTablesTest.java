@@ -58,7 +58,7 @@ class SparseTablesTest {
     long full = node.peakStateBytes();
 
     ask(node, "thin", 1, last, every);
-node.reclaim();
+    node.reclaim();
     assertSum(node, LongStream.rangeClosed(1, ROWS).filter(k -> k > last || k % every == 0));
     assertTrue(node.peakStateBytes() < full / 3, node.peakStateBytes() + " of " + full);
 

@@ -1,6 +1,5 @@
 package dev.dedalus.node;
 
-import java.lang.reflect.Method;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.engine.operators.RowTimers;
@@ -15,11 +14,13 @@ import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
 import dev.dedalus.timer.KeyedTimers;
 import dev.dedalus.value.Fact;
+import java.lang.reflect.Method;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class NodeReadinessTest {
@@ -137,14 +138,14 @@ class NodeReadinessTest {
   }
 
   /** A default method would silently turn off what the executor does, such as a limit in bytes. */
-@Test
-void theWrapperOverridesEveryMethod() {
- Class<?> wrapper = readiness(0).startLife(List.of(executor)).getFirst().getClass();
+  @Test
+  void theWrapperOverridesEveryMethod() {
+    Class<?> wrapper = readiness(0).startLife(List.of(executor)).getFirst().getClass();
 
- assertEquals(List.of(), Stream.of(wrapper.getMethods()).filter(Method::isDefault).toList());
-}
+    assertEquals(List.of(), Stream.of(wrapper.getMethods()).filter(Method::isDefault).toList());
+  }
 
-private final class Told implements RuleExecutor {
+  private final class Told implements RuleExecutor {
     @Override
     public Stepped step(List<Fact> arrivals, StepBatch batch, int most) {
       return new Stepped(List.of(), 0, List.of(), new StepCounts(1, 0, new LinkedHashMap<>()));

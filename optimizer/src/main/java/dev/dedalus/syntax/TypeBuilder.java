@@ -57,8 +57,14 @@ final class TypeBuilder {
   }
 
   private Declaration.Column member(DedalusParser.ColumnContext member, int level) {
-    if (member.SUM() != null) { errors.add(DiagnosticCode.SYNTAX, spans.of(member), "a member of a record cannot be a `sum`", "remove `sum`"); }
-if (!member.term().isEmpty()) {
+    if (member.SUM() != null) {
+      errors.add(
+          DiagnosticCode.SYNTAX,
+          spans.of(member),
+          "a member of a record cannot be a `sum`",
+          "remove `sum`");
+    }
+    if (!member.term().isEmpty()) {
       errors.add(
           DiagnosticCode.SYNTAX,
           spans.of(member),

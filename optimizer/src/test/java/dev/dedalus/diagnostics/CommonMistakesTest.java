@@ -135,23 +135,28 @@ class CommonMistakesTest {
   }
 
   @Test
-void anIncrementThroughBindingsCanCollapseToo() {
- String text = """
-     program counters;
-     request add(changes: list<(int, int)>) -> done;
-     reply done();
-     service server {
-       table totals(k: int, n: int) key (k) init (1, 0);
-       totals{k, n: m} :+ add{changes}, (_, (k, x)) in changes, totals{k, n}, s = n + x, m = s.
-       done{} :~ add{}.
-     }
-     """;
+  void anIncrementThroughBindingsCanCollapseToo() {
+    String text =
+        """
+        program counters;
+        request add(changes: list<(int, int)>) -> done;
+        reply done();
+        service server {
+          table totals(k: int, n: int) key (k) init (1, 0);
+          totals{k, n: m} :+ add{changes}, (_, (k, x)) in changes, totals{k, n}, s = n + x, m = s.
+          done{} :~ add{}.
+        }
+        """;
 
- assertTrue(said(text).contains("change the row of `totals` only once"), said(text));
- assertEquals("", said(text.replace("list<", "set<").replace("(_, (k, x))", "(k, x)")).replaceAll("DED-0904.*", ""));
-}
+    assertTrue(said(text).contains("change the row of `totals` only once"), said(text));
+    assertEquals(
+        "",
+        said(text.replace("list<", "set<").replace("(_, (k, x))", "(k, x)"))
+            .replaceAll("DED-0904.*", ""));
+  }
 
-@Test void aRuleThatANegationAlwaysBlocksHasNotFired() {
+  @Test
+  void aRuleThatANegationAlwaysBlocksHasNotFired() {
     assertEquals(
         List.of("line 9: used"),
         generated(text("coverage-false-fired")).search().orElseThrow().unfiredRules());

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Released revisions never change, and their durable state fits the latest revision. */
 class LibraryRevisionsTest {
@@ -122,7 +123,8 @@ class LibraryRevisionsTest {
   void aLaterRevisionIsAsReleased(int number) throws IOException {
     LibraryRevision revision = new LibraryRevision(number);
     List<String> pinned =
-        Files.readAllLines(Path.of("src/test/resources/dev/dedalus/library/revision-" + number + ".txt"));
+        Files.readAllLines(
+            Path.of("src/test/resources/dev/dedalus/library/revision-" + number + ".txt"));
     List<String> names = pinned.stream().map(line -> line.substring(0, line.indexOf(' '))).toList();
 
     assertTrue(names.containsAll(ProgramLibrary.names(revision)), names::toString);

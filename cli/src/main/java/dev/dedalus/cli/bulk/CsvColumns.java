@@ -71,11 +71,14 @@ final class CsvColumns {
   }
 
   private boolean has(String path) {
-return columnsOf(path).findAny().isPresent(); }
+    return columnsOf(path).findAny().isPresent();
+  }
 
-private Stream<Integer> columnsOf(String path) {
- return positions.entrySet().stream().filter(one -> one.getKey().equals(path) || one.getKey().startsWith(path + ".")).map(Map.Entry::getValue);
-}
+  private Stream<Integer> columnsOf(String path) {
+    return positions.entrySet().stream()
+        .filter(one -> one.getKey().equals(path) || one.getKey().startsWith(path + "."))
+        .map(Map.Entry::getValue);
+  }
 
   private void require(String path, DeclaredType type) {
     if (!has(path) && type.kind() != DeclaredType.Kind.OPTIONAL) {
@@ -110,7 +113,7 @@ private Stream<Integer> columnsOf(String path) {
     }
     List<Value> values = new ArrayList<>();
     for (Field field : form.fields()) {
-      
+
       Value fallback = details.defaults().get(field.name());
       values.add(
           fallback != null && columnsOf(field.name()).map(cells::get).allMatch(String::isEmpty)

@@ -1,6 +1,5 @@
 package dev.dedalus.cli.bulk;
 
-import org.apache.commons.csv.QuoteMode;
 import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
@@ -17,6 +16,7 @@ import org.apache.commons.csv.CSVException;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
+import org.apache.commons.csv.QuoteMode;
 
 /**
  * A CSV file. Its header is the line, among the first ones, that names the most fields with one of
@@ -41,7 +41,7 @@ final class CsvRows implements RowReader {
       var _ = rest.readLine();
     }
     // In this mode, an empty cell without quotes is null.
-this.parser = header.format().builder().setQuoteMode(QuoteMode.ALL_NON_NULL).get().parse(rest);
+    this.parser = header.format().builder().setQuoteMode(QuoteMode.ALL_NON_NULL).get().parse(rest);
     this.records = parser.iterator();
   }
 
@@ -103,8 +103,8 @@ this.parser = header.format().builder().setQuoteMode(QuoteMode.ALL_NON_NULL).get
             : Objects.requireNonNull(failed.getCause());
       }
       CSVRecord record = records.next();
-List<String> cells = record.stream().map(cell -> Objects.toString(cell, "")).toList();
-if (record.stream().anyMatch(Objects::nonNull) && !isPadding(cells)) {
+      List<String> cells = record.stream().map(cell -> Objects.toString(cell, "")).toList();
+      if (record.stream().anyMatch(Objects::nonNull) && !isPadding(cells)) {
         return Optional.of(
             new InputRow(
                 line,
@@ -115,12 +115,20 @@ if (record.stream().anyMatch(Objects::nonNull) && !isPadding(cells)) {
   }
 
   /** Blank text can be a row of an export, unless the request needs other values. */
-private boolean isPadding(List<String> cells) {
- if (!cells.stream().allMatch(String::isBlank)) { return false; }
- try { var _ = header.columns().read(cells); return false; } catch (IllegalArgumentException noRequest) { return true; }
-}
+  private boolean isPadding(List<String> cells) {
+    if (!cells.stream().allMatch(String::isBlank)) {
+      return false;
+    }
+    try {
+      var _ = header.columns().read(cells);
+      return false;
+    } catch (IllegalArgumentException noRequest) {
+      return true;
+    }
+  }
 
-@Override public void close() throws IOException {
+  @Override
+  public void close() throws IOException {
     parser.close();
   }
 }

@@ -1,10 +1,9 @@
 package dev.dedalus.cli.bulk;
 
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import dev.dedalus.value.Row;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertLinesMatch;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +11,7 @@ import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.value.DeclaredType;
+import dev.dedalus.value.Row;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.io.IOException;
@@ -113,26 +113,36 @@ class InputFileTest {
   }
 
   @Test
-void quotedBlankTextIsARowOnlyIfItFitsTheRequest() throws IOException {
- RequestForm names = new RequestForm("add", FORM.fields().subList(0, 1), List.of("added"));
- byte[] exported = "full_name\n\"\"\n\n\" \"\na\n\n".getBytes(UTF_8);
+  void quotedBlankTextIsARowOnlyIfItFitsTheRequest() throws IOException {
+    RequestForm names = new RequestForm("add", FORM.fields().subList(0, 1), List.of("added"));
+    byte[] exported = "full_name\n\"\"\n\n\" \"\na\n\n".getBytes(UTF_8);
 
- assertEquals(3, file(exported, UTF_8).scan(names, FieldDetails.NONE).rows());
- assertEquals(scan(CLEAN), scan(CLEAN + "\"\",\"\",\"\",\"\"\n \n"));
-}
+    assertEquals(3, file(exported, UTF_8).scan(names, FieldDetails.NONE).rows());
+    assertEquals(scan(CLEAN), scan(CLEAN + "\"\",\"\",\"\",\"\"\n \n"));
+  }
 
-@Test
-void aRecordWhoseCellsAreAllEmptyGetsItsDefault() {
- List<String> header = List.of("full_name", "zip", "paid", "home.city", "home.floor");
- Row given = new CsvColumns(FORM, DETAILS, header, List.of()).read(List.of("a", "1", "true", "York", "2"));
- FieldDetails details = new FieldDetails(Map.of("home", HOME), Map.of("home", given.values().getLast()), false, Optional.empty(), true, FieldDetails.OK);
- CsvColumns columns = new CsvColumns(FORM, details, header, List.of());
+  @Test
+  void aRecordWhoseCellsAreAllEmptyGetsItsDefault() {
+    List<String> header = List.of("full_name", "zip", "paid", "home.city", "home.floor");
+    Row given =
+        new CsvColumns(FORM, DETAILS, header, List.of())
+            .read(List.of("a", "1", "true", "York", "2"));
+    FieldDetails details =
+        new FieldDetails(
+            Map.of("home", HOME),
+            Map.of("home", given.values().getLast()),
+            false,
+            Optional.empty(),
+            true,
+            FieldDetails.OK);
+    CsvColumns columns = new CsvColumns(FORM, details, header, List.of());
 
- assertEquals(given, columns.read(List.of("a", "1", "true", "", "")));
- assertNotEquals(given, columns.read(List.of("a", "1", "true", "", "2")));
-}
+    assertEquals(given, columns.read(List.of("a", "1", "true", "", "")));
+    assertNotEquals(given, columns.read(List.of("a", "1", "true", "", "2")));
+  }
 
-@Test void otherEncodingsNeedAMarkOrTheirName() throws IOException {
+  @Test
+  void otherEncodingsNeedAMarkOrTheirName() throws IOException {
     Charset windows = Charset.forName("windows-1252");
     assertEquals(
         scan(CLEAN),

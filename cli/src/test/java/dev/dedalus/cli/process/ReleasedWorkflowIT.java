@@ -1,11 +1,33 @@
 package dev.dedalus.cli.process;
 
-import dev.dedalus.plan.ProgramText;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.dedalus.admin.plan.PlanFile;
+import dev.dedalus.cli.Outcome;
+import dev.dedalus.encoding.Json;
+import dev.dedalus.inputs.Inputs;
+import dev.dedalus.inputs.ManifestInputs;
+import dev.dedalus.plan.ProgramText;
+import dev.dedalus.syntax.SourceText;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 /**
- * The data directory and the backup of a service, which version 0.5.0 wrote with library revision 5, keep their messages, timers and dead letters. The service ran in two shards. Its router was frozen while a message had hops left of 200, and before a timer opened station 9. A message to that station was a dead letter. After the backup, all processes were killed. The files must never be regenerated.
+ * The data directory and the backup of a service, which version 0.5.0 wrote with library revision
+ * 5, keep their messages, timers and dead letters. The service ran in two shards. Its router was
+ * frozen while a message had hops left of 200, and before a timer opened station 9. A message to
+ * that station was a dead letter. After the backup, all processes were killed. The files must never
+ * be regenerated.
  */
 @Timeout(300)
 class ReleasedWorkflowIT {
@@ -18,17 +40,23 @@ class ReleasedWorkflowIT {
   @Test
   void aQueryFindsTheTimerInBothFiles() throws IOException {
     for (String source : List.of(unpack().toString(), BACKUP)) {
-      Outcome rows = InProcess.run(temporary, "query", source, "alarms{station}", "--output", "csv");
+      Outcome rows =
+          InProcess.run(temporary, "query", source, "alarms{station}", "--output", "csv");
       assertEquals(List.of("9"), rows.out().lines().skip(1).toList(), rows.errors());
     }
   }
 
   @Test
   void theServiceExpandsAsReleased() throws IOException {
-    String pinned = Files.readString(FILES.resolve("relay.yaml")).replace("  program:\n", "  program:\n    libraryRevision: 5\n");
-    Inputs inputs = ManifestInputs.read(new SourceText("relay.yaml", pinned)).inputs().orElseThrow();
+    String pinned =
+        Files.readString(FILES.resolve("relay.yaml"))
+            .replace("  program:\n", "  program:\n    libraryRevision: 5\n");
+    Inputs inputs =
+        ManifestInputs.read(new SourceText("relay.yaml", pinned)).inputs().orElseThrow();
 
-    assertEquals(PlanFile.read(unpack().resolve("plan.json")).programText(), ProgramText.of(inputs.program()));
+    assertEquals(
+        PlanFile.read(unpack().resolve("plan.json")).programText(),
+        ProgramText.of(inputs.program()));
   }
 
   @Test
@@ -43,7 +71,8 @@ class ReleasedWorkflowIT {
   @Test
   @Tag("slow-storage")
   void theBackupRestoresIntoANewPlan() throws Exception {
-    requireCompletion("--data", work + "/data", "--restore", BACKUP, FILES.resolve("relay.yaml").toString());
+    requireCompletion(
+        "--data", work + "/data", "--restore", BACKUP, FILES.resolve("relay.yaml").toString());
   }
 
   private Path unpack() throws IOException {
@@ -55,7 +84,9 @@ class ReleasedWorkflowIT {
   private void requireCompletion(String... arguments) throws Exception {
     try (Running running = Running.start(temporary, arguments)) {
       running.command().await(() -> hasVisits(running, 200), "the last hop");
-      running.command().await(() -> running.call("relay", "opened", "9").out().contains("done"), "the timer");
+      running
+          .command()
+          .await(() -> running.call("relay", "opened", "9").out().contains("done"), "the timer");
 
       JsonNode letters;
       try (InputStream in = URI.create(running.url() + "/v1/dead-letters").toURL().openStream()) {
@@ -69,6 +100,9 @@ class ReleasedWorkflowIT {
   }
 
   private static boolean hasVisits(Running running, int visits) {
-    return running.call("relay", "sum_up", "--output", "json").out().contains("\"visits\":" + visits + "}");
+    return running
+        .call("relay", "sum_up", "--output", "json")
+        .out()
+        .contains("\"visits\":" + visits + "}");
   }
 }

@@ -53,7 +53,8 @@ public enum ClientExposure {
                 "router"
                     .equals(set.getSpec().getSelector().getMatchLabels().get(ObjectLabels.ROLE)))
             .toList();
-    if (routers.isEmpty() || !routers.stream().map(ClientChecks::of).allMatch(ClientChecks::credentials)) {
+    if (routers.isEmpty()
+        || !routers.stream().map(ClientChecks::of).allMatch(ClientChecks::credentials)) {
       return Optional.empty();
     }
     boolean isCurrent = routers.stream().allMatch(set -> StatefulSetState.of(set).current());

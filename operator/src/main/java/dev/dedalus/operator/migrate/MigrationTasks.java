@@ -155,7 +155,8 @@ public final class MigrationTasks {
   }
 
   /** Like {@link #startOnce}, but repeats a task that succeeded more than {@link #FRESH} ago. */
-  public synchronized void startUnlessRecent(ResourceID asker, String group, String key, Task task) {
+  public synchronized void startUnlessRecent(
+      ResourceID asker, String group, String key, Task task) {
     if (hasSucceeded(key) && !hasSucceededRecently(key)) {
       works.remove(key);
     }

@@ -5,8 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.access.AccessFile;
 import dev.dedalus.operator.InMemoryProtocol;
+import dev.dedalus.operator.fetch.ClientChecks;
 import dev.dedalus.operator.fetch.Fetched;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.Volume;
+import io.fabric8.kubernetes.api.model.VolumeBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import java.util.List;
@@ -33,10 +36,11 @@ spec:
     Fetched both =
         new Fetched(
             one.protocol(), one.program(), List.of(old, next), List.of(), List.of(), List.of());
-    trust(old, "first-ca"); trust(next, "second-ca");
-assertFalse(new RouterHandover(both, old).isWanted());
-trust(next, "first-ca");
-assertTrue(new RouterHandover(both, old).isWanted());
+    trust(old, "first-ca");
+    trust(next, "second-ca");
+    assertFalse(new RouterHandover(both, old).isWanted());
+    trust(next, "first-ca");
+    assertTrue(new RouterHandover(both, old).isWanted());
 
     next.getSpec()
         .getTemplate()
@@ -48,8 +52,18 @@ assertTrue(new RouterHandover(both, old).isWanted());
     assertFalse(new RouterHandover(both, old).isWanted());
   }
 
-private static void trust(StatefulSet routers, String configMap) {
- Volume volume = new VolumeBuilder().withName(ClientChecks.TLS_VOLUME).withNewProjected().addNewSource().withNewConfigMap().withName(configMap).endConfigMap().endSource().endProjected().build();
- routers.getSpec().getTemplate().getSpec().setVolumes(List.of(volume));
-}
+  private static void trust(StatefulSet routers, String configMap) {
+    Volume volume =
+        new VolumeBuilder()
+            .withName(ClientChecks.TLS_VOLUME)
+            .withNewProjected()
+            .addNewSource()
+            .withNewConfigMap()
+            .withName(configMap)
+            .endConfigMap()
+            .endSource()
+            .endProjected()
+            .build();
+    routers.getSpec().getTemplate().getSpec().setVolumes(List.of(volume));
+  }
 }

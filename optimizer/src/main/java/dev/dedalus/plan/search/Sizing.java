@@ -33,7 +33,7 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
   /** How much more the busiest node may have to do where that takes fewer pods. */
   private static final double HARDLY_MORE = 1.02;
 
-  /** The gain that justifies other keys, or other counts for their sake. */
+  /** The gain that justifies other keys, or another router. */
   private static final double NOTICEABLY_MORE = 1.05;
 
   int routers() {
@@ -143,7 +143,7 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
         .map(counts -> sizing(nodes, counts, bounds, totalMicros))
         .filter(next ->
             next.allocation.pods() <= bounds.pods() && next.micros <= HARDLY_MORE * from.micros)
-        .filter(next -> next.congestion() * NOTICEABLY_MORE < from.congestion())
+        .filter(next -> next.congestion() * HARDLY_MORE < from.congestion())
         .min(Comparator.comparingDouble(Sizing::congestion))
         .map(next -> aligned(next, nodes, bounds, totalMicros))
         .orElse(from);

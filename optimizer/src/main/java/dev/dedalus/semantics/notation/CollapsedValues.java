@@ -98,24 +98,29 @@ final class CollapsedValues {
         .anyMatch(read ->
             IntStream.range(0, Math.min(written.size(), read.arguments().size()))
                 .anyMatch(i ->
-                    !Collections.disjoint(BodyFlow.names(computations(written.get(i), rule.body())),
-                            BodyFlow.names(List.of(read.arguments().get(i))))));
+                    !Collections.disjoint(
+                        BodyFlow.names(computations(written.get(i), rule.body())),
+                        BodyFlow.names(List.of(read.arguments().get(i))))));
   }
 
   /** Returns the arithmetic that gives a column its value, in the head or in bindings. */
-private static List<Term> computations(Term column, List<BodyItem> body) {
- List<Term> found = new ArrayList<>(List.of(column));
- Set<String> expanded = new HashSet<>();
- for (int i = 0; i < found.size(); i++) {
-  Set<String> names = BodyFlow.names(List.of(found.get(i)));
-  for (BodyItem item : body) {
-   if (item instanceof BodyItem.Binding(Term.Variable(String name, _), Term value, _) && names.contains(name) && expanded.add(name)) { found.add(value); }
+  private static List<Term> computations(Term column, List<BodyItem> body) {
+    List<Term> found = new ArrayList<>(List.of(column));
+    Set<String> expanded = new HashSet<>();
+    for (int i = 0; i < found.size(); i++) {
+      Set<String> names = BodyFlow.names(List.of(found.get(i)));
+      for (BodyItem item : body) {
+        if (item instanceof BodyItem.Binding(Term.Variable(String name, _), Term value, _)
+            && names.contains(name)
+            && expanded.add(name)) {
+          found.add(value);
+        }
+      }
+    }
+    return found.stream().filter(Term.Arithmetic.class::isInstance).toList();
   }
- }
- return found.stream().filter(Term.Arithmetic.class::isInstance).toList();
-}
 
-/** Finds the first {@code in} whose elements the variables of the head do not tell apart. */
+  /** Finds the first {@code in} whose elements the variables of the head do not tell apart. */
   private Optional<BodyItem> collapsedElement(Rule.Head head) {
     learn(List.copyOf(TermTree.variables(head.arguments()).values()));
     return body.stream()
@@ -134,7 +139,7 @@ private static List<Term> computations(Term column, List<BodyItem> body) {
   }
 
   private void checkIncrement(Rule.Head head) {
-head.arguments().forEach(column -> known.addAll(BodyFlow.names(computations(column, body))));
+    head.arguments().forEach(column -> known.addAll(BodyFlow.names(computations(column, body))));
     collapsedElement(head)
         .ifPresent(item ->
             scope.report(

@@ -249,14 +249,12 @@ public final class FailureRules {
               BodyItem.Literal.of(name, Trees.flatten(Term.class, keys, sum), rule.span()),
               rule.body()));
     }
-    Term distance =
-        Trees.compute(upper, Term.Operator.SUBTRACT, upperHalf(wrapped));
+    Term distance = Trees.compute(upper, Term.Operator.SUBTRACT, upperHalf(wrapped));
     return new FailureCases.Case(
         List.of(
             Trees.atom(name + "::upper", joined, upper),
             total,
-            isNotZero(
-                Trees.compute(distance, Term.Operator.DIVIDE, Trees.tuple(HIGH_UNIT / 2)))),
+            isNotZero(Trees.compute(distance, Term.Operator.DIVIDE, Trees.tuple(HIGH_UNIT / 2)))),
         detail(sum, rule));
   }
 

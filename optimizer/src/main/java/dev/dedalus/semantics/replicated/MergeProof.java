@@ -175,8 +175,7 @@ public final class MergeProof {
           "the totals of this rule must be exactly the columns that `"
               + reply.name()
               + "` marks with `sum`");
-      alwaysReplies |=
-          spread instanceof Everywhere && matchesEveryRequest(rule);
+      alwaysReplies |= spread instanceof Everywhere && matchesEveryRequest(rule);
     }
     require(
         alwaysReplies,
@@ -188,9 +187,16 @@ public final class MergeProof {
   /** A constant or a repeated variable in the request's literal is a condition. */
   private boolean matchesEveryRequest(Rule rule) {
     Set<String> variables = new HashSet<>();
-    return rule.body().stream().allMatch(item -> item instanceof BodyItem.Literal read && !read.negated() && read.relation().equals(request.name()))
-        && TermTree.all(TermTree.of(rule.body())).stream().allMatch(term ->
-            term instanceof Term.Variable(String name, _) ? !isConstant(name) && variables.add(name) : term instanceof Term.Wildcard || term instanceof Term.Tuple);
+    return rule.body().stream()
+            .allMatch(item ->
+                item instanceof BodyItem.Literal read
+                    && !read.negated()
+                    && read.relation().equals(request.name()))
+        && TermTree.all(TermTree.of(rule.body())).stream()
+            .allMatch(term ->
+                term instanceof Term.Variable(String name, _)
+                    ? !isConstant(name) && variables.add(name)
+                    : term instanceof Term.Wildcard || term instanceof Term.Tuple);
   }
 
   /** Each shard must send exactly one reply, with 0 for a total of which it has no part. */

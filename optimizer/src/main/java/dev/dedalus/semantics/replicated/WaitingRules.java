@@ -104,7 +104,8 @@ final class WaitingRules {
             .toList();
     List<EventKeys> fields =
         IntStream.range(0, request.fields().size())
-            .mapToObj(field -> new EventKeys(request.name(), LoweredService.FIRST_FIELD + field, events))
+            .mapToObj(
+                field -> new EventKeys(request.name(), LoweredService.FIRST_FIELD + field, events))
             .toList();
     List<Rule> rules =
         handler.rules().stream().filter(FailureRules::isWritten).map(ServiceRule::rule).toList();
