@@ -38,6 +38,7 @@ class PowerFailureE2E {
     Namespaces.delete(cluster, NAMESPACE);
   }
 
+  @Tag("slow-cluster-faults")
   @Test
   void everyKeyIsThereWhenAllPodsHaveEndedAtOnce() throws Exception {
     store.fill("kv");

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * after the other, while a client goes on. An operator that is replaced changes no pod.
  */
 @NeedsCluster(nodes = 3)
+@Tag("slow-cluster-changes")
 class RolloutE2E {
   private static final String NAMESPACE = "rollout";
   private static final String REPLICAS = "--selector=dedalus.dev/component=replica";
@@ -79,7 +80,6 @@ class RolloutE2E {
   }
 
   /** Sessions of keys stay at home at the first two; the third draws sessions of its own. */
-  @Tag("slow-cluster-changes")
   @Test
   void routersComeAndGoWhileRequestsAreAnsweredAndNoNodeIsRestarted() throws Exception {
     String nodes = nodes();
@@ -133,7 +133,6 @@ class RolloutE2E {
     return kubectl("get", "pod", pod, "--output=jsonpath={.status.podIP}") + ":8080";
   }
 
-  @Tag("slow-cluster-changes")
   @Test
   void routersAreReplacedAndNoRequestThatWasTakenIsLost() throws Exception {
     String service =
@@ -151,7 +150,6 @@ class RolloutE2E {
     }
   }
 
-  @Tag("slow-cluster-changes")
   @Test
   void anotherOperatorChangesNoPod() {
     String before = all();

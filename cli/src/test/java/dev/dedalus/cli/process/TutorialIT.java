@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
  * output, a line of two dots matches any omitted lines, and two dots within a line match any text.
  */
 @Timeout(600)
+@Tag("slow-docs")
 class TutorialIT {
   private static final Pattern FILE = Pattern.compile("```(\\w+) title=\"(end of )?(\\S+)\"");
   private static final Pattern FAILURE = Pattern.compile(": (error |failed)");
@@ -51,7 +52,6 @@ class TutorialIT {
     assertTrue(edits >= 6 && commands >= 13, edits + " edits, " + commands + " commands");
   }
 
-  @Tag("slow-docs")
   @Test
   void theProtocolIsAsThePageSays() throws Exception {
     follow("docs/start/protocol.md");
