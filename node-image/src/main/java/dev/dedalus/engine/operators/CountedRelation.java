@@ -87,13 +87,9 @@ public final class CountedRelation extends RuleStage.Guard
   }
 
   /** Returns the number of present rows. */
+  @Override
   public int size() {
     return present;
-  }
-
-  @Override
-  boolean isEmpty() {
-    return present == 0;
   }
 
   @Override

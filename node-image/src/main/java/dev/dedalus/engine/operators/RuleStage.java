@@ -25,7 +25,7 @@ public final class RuleStage implements Runnable {
     /** The suspended rules form a linked list, because each waits for only one relation. */
     private @Nullable RuleStage suspended;
 
-    abstract boolean isEmpty();
+    abstract int size();
 
     /** Must be called when the relation gets its first row. */
     final void resumeRules() {
@@ -55,7 +55,7 @@ public final class RuleStage implements Runnable {
 
   private boolean trySuspend() {
     for (Guard guard : guards) {
-      if (guard.isEmpty()) {
+      if (guard.size() == 0) {
         first.removeReader(stage);
         nextSuspended = guard.suspended;
         guard.suspended = this;

@@ -68,14 +68,14 @@ public final class TransientRelation extends RuleStage.Guard
   /** Schedules a removed reader again, starting with this tick. */
   void addReader(int stage) {
     readers.add(stage);
-    if (!isEmpty()) {
+    if (table.top > 0) {
       worklist.schedule(stage);
     }
   }
 
   @Override
-  boolean isEmpty() {
-    return table.top == 0;
+  int size() {
+    return table.top;
   }
 
   @Override
