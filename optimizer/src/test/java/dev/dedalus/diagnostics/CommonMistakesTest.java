@@ -9,6 +9,7 @@ import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.DiagnosticCode;
+import dev.dedalus.syntax.Parser;
 import dev.dedalus.testing.TestResult;
 import dev.dedalus.testing.TestRunner;
 import dev.dedalus.testing.Tested;
@@ -139,20 +140,28 @@ class CommonMistakesTest {
     String text =
         """
         program counters;
-        request add(changes: list<(int, int)>) -> done;
+        request add(changes: list<(int, int)>) -> done, otherwise empty;
+        reply empty();
         reply done();
         service server {
           table totals(k: int, n: int) key (k) init (1, 0);
           totals{k, n: m} :+ add{changes}, (_, (k, x)) in changes, totals{k, n}, s = n + x, m = s.
-          done{} :~ add{}.
+          done{} :~ add{}, totals{k: 1}.
         }
         """;
 
     assertTrue(said(text).contains("change the row of `totals` only once"), said(text));
+    assertEquals("", said(text.replace("list<", "set<").replace("(_, (k, x))", "(k, x)")));
+  }
+
+  @Test
+  void aMemberOfARecordIsNoSum() {
     assertEquals(
-        "",
-        said(text.replace("list<", "set<").replace("(_, (k, x))", "(k, x)"))
-            .replaceAll("DED-0904.*", ""));
+        "a member of a record cannot be a `sum`",
+        Parser.parse("p.ded", "program p; type r = {sum n: int};")
+            .diagnostics()
+            .getFirst()
+            .message());
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.dedalus.cli.running;
 import dev.dedalus.admin.health.MetricsText;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /** Finds out from the metrics of its routers whether clients use a local protocol. */
@@ -17,10 +18,9 @@ final class RouterTraffic {
   /** Watches the routers for a second. */
   static boolean isPresent(LocalProtocol protocol) {
     List<MetricsText> before = scrape(protocol);
-    try {
-      Thread.sleep(WINDOW);
-    } catch (InterruptedException stopping) {
-      Thread.currentThread().interrupt();
+    long end = System.nanoTime() + WINDOW.toNanos();
+    while (end - System.nanoTime() > 0) {
+      LockSupport.parkNanos(end - System.nanoTime());
     }
     List<MetricsText> after = scrape(protocol);
     return IntStream.range(0, before.size())

@@ -169,7 +169,6 @@ class BackgroundMeaningTest {
           (| v: int) => answer{| v} :~ ask{}, votes{name: v}, votes{phone: v}. => can be in different shards
           (| v: int) => answer{| v} :~ ask{}, votes{name: v}. => would not reply
           (| v: int); const one = 1 => answer{| v} :~ ask{}, votes{name: v}. answer{} :~ ask{n: one}. => would not reply
-          (| v: {sum n: int}) => answer{} :~ ask{}. => cannot be a `sum`
           (| n: int, sum v: int) limit 3 => answer{| n, v} :~ score(n, v). => not together with `limit`
           """)
   void theCheckerRefusesAReadThatDoesNotMerge(String reply, String rules, String error) {
