@@ -39,6 +39,7 @@ class WriteAheadLogTest {
   private static final int SAMPLE_STRIDE = 5;
 
   private final List<String> said = new ArrayList<>();
+  private boolean failedWithReserve;
 
   private WriteAheadLog open(Disk disk, SegmentHeader header) throws IOException {
     return new WriteAheadLog(
@@ -108,7 +109,7 @@ class WriteAheadLogTest {
         Set<String> found = rows(log);
         assertTrue(found.equals(stands) || found.equals(written), "call " + call);
         stands = found;
-        for (int i = 0; i < 60; i++) {
+        for (int i = 0; i < 90; i++) {
           ChangeBuffer changes = new ChangeBuffer();
           written = change(changes, stands, random);
           log.write(changes, life);
@@ -125,6 +126,7 @@ class WriteAheadLogTest {
       } catch (PowerFailure expected) {
         failed = true;
         disk.restart();
+        failedWithReserve |= disk.names().contains(WalFileNames.reserve(0));
       } catch (IOException refused) {
         assertEquals("Input/output error", refused.getMessage());
         failed = true;
@@ -162,6 +164,7 @@ class WriteAheadLogTest {
       call += stride;
     }
     assertTrue(call > 200, "calls " + call);
+    assertTrue(failedWithReserve, "no failure found a reserved segment");
     assertEquals(
         0, said.stream().filter(line -> line.contains("damaged")).count(), said.toString());
   }

@@ -158,7 +158,7 @@ class CommonMistakesTest {
   void aMemberOfARecordIsNoSum() {
     assertEquals(
         "a member of a record cannot be a `sum`",
-        Parser.parse("p.ded", "program p; type r = {sum n: int};")
+        Parser.parse("p.ded", "program p; type r = {a: int, sum n: int};")
             .diagnostics()
             .getFirst()
             .message());
