@@ -118,6 +118,8 @@ class WriteAheadLogTest {
             log.rest();
           } else if (random.nextInt(20) == 0) {
             requireCopy(log, stands);
+          } else if (random.nextInt(5) == 0) {
+            log.endCopies();
           }
         }
         if (hasPower) {

@@ -56,7 +56,7 @@ final class PlanSearch {
     Plan plan =
         plan(
             best,
-            sizing.withSpareRouters(
+            sizing.withSparePods(
                 search.nodes(best), GoalBounds.of(task.goals()), best.loads().totalMicros()));
     return sizing.meets() ? new PlanResult.Planned(plan) : shortfall.throughput(best, plan);
   }

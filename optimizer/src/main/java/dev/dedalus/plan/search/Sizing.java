@@ -33,7 +33,7 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
   /** How much more the busiest node may have to do where that takes fewer pods. */
   private static final double HARDLY_MORE = 1.02;
 
-  /** The gain that justifies other keys, or another router. */
+  /** The gain that justifies other keys, or other counts for their sake. */
   private static final double NOTICEABLY_MORE = 1.05;
 
   int routers() {
@@ -105,15 +105,26 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
           grown.micros() * HARDLY_MORE < filled.micros() ? grown : filled,
           nodes,
           bounds,
-          totalMicros);
+          totalMicros,
+          NOTICEABLY_MORE);
     });
+  }
+
+  /**
+   * Spends the pods that the final plan leaves unused, on gains that are too small to guide the
+   * search.
+   */
+  Sizing withSparePods(NodeGroups nodes, GoalBounds bounds, double totalMicros) {
+    Sizing routed = withSpareRouters(nodes, bounds, totalMicros);
+    Sizing wider = aligned(routed, nodes, bounds, totalMicros, HARDLY_MORE);
+    return !bounds.hasThroughput() && wider.micros < routed.micros ? wider : routed;
   }
 
   /**
    * Gives the unused pods of a budget to the routers while these could be the bottleneck. Their
    * load depends on the clients, so it is the least certain.
    */
-  Sizing withSpareRouters(NodeGroups nodes, GoalBounds bounds, double totalMicros) {
+  private Sizing withSpareRouters(NodeGroups nodes, GoalBounds bounds, double totalMicros) {
     if (bounds.hasThroughput()
         || allocation.pods() >= bounds.pods()
         || routers() == groups.getFirst().most()
@@ -130,7 +141,7 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
 
   /** Tries nearby counts at which the partitions of aligned parts have common boundaries. */
   private static Sizing aligned(
-      Sizing from, NodeGroups nodes, GoalBounds bounds, double totalMicros) {
+      Sizing from, NodeGroups nodes, GoalBounds bounds, double totalMicros, double gainMin) {
     List<List<Integer>> nearby = new ArrayList<>();
     for (int large = 1; large < from.groups.size(); large++) {
       for (int small = 1; small < from.groups.size(); small++) {
@@ -143,9 +154,9 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
         .map(counts -> sizing(nodes, counts, bounds, totalMicros))
         .filter(next ->
             next.allocation.pods() <= bounds.pods() && next.micros <= HARDLY_MORE * from.micros)
-        .filter(next -> next.congestion() * HARDLY_MORE < from.congestion())
+        .filter(next -> next.congestion() * gainMin < from.congestion())
         .min(Comparator.comparingDouble(Sizing::congestion))
-        .map(next -> aligned(next, nodes, bounds, totalMicros))
+        .map(next -> aligned(next, nodes, bounds, totalMicros, gainMin))
         .orElse(from);
   }
 
