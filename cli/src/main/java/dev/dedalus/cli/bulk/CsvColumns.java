@@ -24,6 +24,7 @@ final class CsvColumns {
   private final FieldDetails details;
   private final List<String> header;
   private final Map<String, Integer> positions = new HashMap<>();
+  private final Map<String, List<Integer>> columnsByField = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
 
   CsvColumns(RequestForm form, FieldDetails details, List<String> header, List<String> ignored) {
@@ -71,13 +72,14 @@ final class CsvColumns {
   }
 
   private boolean has(String path) {
-    return columnsOf(path).findAny().isPresent();
+    return !columnsOf(path).isEmpty();
   }
 
-  private Stream<Integer> columnsOf(String path) {
+  private List<Integer> columnsOf(String path) {
     return positions.entrySet().stream()
         .filter(one -> one.getKey().equals(path) || one.getKey().startsWith(path + "."))
-        .map(Map.Entry::getValue);
+        .map(Map.Entry::getValue)
+        .toList();
   }
 
   private void require(String path, DeclaredType type) {
@@ -113,10 +115,10 @@ final class CsvColumns {
     }
     List<Value> values = new ArrayList<>();
     for (Field field : form.fields()) {
-
+      List<Integer> columns = columnsByField.computeIfAbsent(field.name(), this::columnsOf);
       Value fallback = details.defaults().get(field.name());
       values.add(
-          fallback != null && columnsOf(field.name()).map(cells::get).allMatch(String::isEmpty)
+          fallback != null && columns.stream().map(cells::get).allMatch(String::isEmpty)
               ? fallback
               : value(field.name(), details.type(field), cells));
     }

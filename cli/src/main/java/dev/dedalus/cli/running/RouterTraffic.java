@@ -19,7 +19,7 @@ final class RouterTraffic {
   static boolean isPresent(LocalProtocol protocol) {
     List<MetricsText> before = scrape(protocol);
     long end = System.nanoTime() + WINDOW.toNanos();
-    while (end - System.nanoTime() > 0) {
+    while (end - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
       LockSupport.parkNanos(end - System.nanoTime());
     }
     List<MetricsText> after = scrape(protocol);

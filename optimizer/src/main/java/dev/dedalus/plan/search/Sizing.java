@@ -115,9 +115,12 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
    * search.
    */
   Sizing withSparePods(NodeGroups nodes, GoalBounds bounds, double totalMicros) {
+    if (bounds.hasThroughput()) {
+      return this;
+    }
     Sizing routed = withSpareRouters(nodes, bounds, totalMicros);
     Sizing wider = aligned(routed, nodes, bounds, totalMicros, HARDLY_MORE);
-    return !bounds.hasThroughput() && wider.micros < routed.micros ? wider : routed;
+    return wider.micros < routed.micros ? wider : routed;
   }
 
   /**
@@ -125,8 +128,7 @@ record Sizing(List<Group> groups, Allocation allocation, double micros, boolean 
    * load depends on the clients, so it is the least certain.
    */
   private Sizing withSpareRouters(NodeGroups nodes, GoalBounds bounds, double totalMicros) {
-    if (bounds.hasThroughput()
-        || allocation.pods() >= bounds.pods()
+    if (allocation.pods() >= bounds.pods()
         || routers() == groups.getFirst().most()
         || nodes.routerMicrosMax(allocation.counts()) <= NOTICEABLY_MORE * micros) {
       return this;
