@@ -31,6 +31,7 @@ record Derivation(
     RECOVERED("recovered from disk at a restart"),
     CONSTANT("a built-in relation or a `fact`"),
     ROWS("a message that consists of these rows"),
+    BUILT_IN("sent by the service itself or its router"),
     OBSERVED("observed by the test"),
     UNKNOWN("the derivation is not available");
 

@@ -10,6 +10,7 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.ObservedRelations;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.trace.Derivation.Origin;
 import dev.dedalus.trace.NodeHistory.StepRows;
 import dev.dedalus.trace.TraceEvent.Step;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
@@ -36,6 +38,7 @@ final class EventExplainer {
   private final CheckedProgram program;
   private final DerivationList derivations;
   private final RowText text;
+  private final Set<String> routerChannels;
   private final Map<String, PartRules> rules = new HashMap<>();
   private final Map<ShardNode, NodeHistory> histories = new LinkedHashMap<>();
   private final EverHeldRows everHeld;
@@ -59,6 +62,7 @@ final class EventExplainer {
     this.program = placement.program();
     this.derivations = derivations;
     this.text = run.text();
+    this.routerChannels = RouterProtocol.channels(program);
     this.everHeld = new EverHeldRows(program, run.entries());
   }
 
@@ -69,7 +73,8 @@ final class EventExplainer {
     StepRows rows = StepRows.empty();
     switch (entry.event()) {
       case TraceEvent.Request request -> {
-        sends.add(leaf(text.of(request.request()), Origin.REQUEST));
+        boolean hasClient = !request.request().row().get(0).equals(Value.ClientValue.NOBODY);
+        sends.add(leaf(text.of(request.request()), hasClient ? Origin.REQUEST : Origin.BUILT_IN));
         clientMessages.put(request.request(), sends.getFirst());
         requests.put(new Sending(request.request(), request.to()), sends.getFirst());
       }
@@ -119,7 +124,10 @@ final class EventExplainer {
     history.ifPresent(
         node -> everHeld.stepped(step.node().logical(), step.ticks().orElseThrow(), node));
     for (Message message : step.sends()) {
-      int id = sent(process, message);
+      int id =
+          history.filter(node -> isBuiltIn(node, message)).isPresent()
+              ? derivations.add(text.of(message), event, Origin.BUILT_IN, List.copyOf(takes))
+              : sent(process, message);
       sends.add(id);
       if (message.location() instanceof NodeValue) {
         inFlight.add(step.shard(), message, id);
@@ -128,6 +136,11 @@ final class EventExplainer {
       }
     }
     return rows;
+  }
+
+  /** On one node, no rule derives the default replies and the failures of a service. */
+  private boolean isBuiltIn(NodeHistory sender, Message message) {
+    return sender.sent(located(message)).isEmpty() && placement.nodes().size() == 1;
   }
 
   private void start(ShardNode process, TraceEvent.Start start, Map<Fact, IntSupplier> given) {
@@ -188,6 +201,9 @@ final class EventExplainer {
           .max(Integer::compare)
           .orElseGet(() ->
               clientMessages.computeIfAbsent(fact, none -> leaf(text.of(fact), Origin.REQUEST)));
+    }
+    if (routerChannels.contains(message.relation())) {
+      return leaf(text.of(message), Origin.BUILT_IN);
     }
     // A message that a gate holds back is lost in a crash before any step has sent it.
     return inFlight

@@ -11,7 +11,8 @@ const GUTTER = 56, LINE = 17, PADDING = 6, TEXT_WIDTH_MIN = 420, MARGIN = 400;
 const COLORS = 8, INLINE_MAX = 12, LIST_MAX = 200, OPEN_MAX = 14, OPEN_DEPTH_MAX = 6, CHIPS_MAX = 40;
 const ORIGINS = {
   request: "sent by a client", timer: "a timer fired", initial: "an init row", recovered: "recovered from disk",
-  constant: "constant", rows: "a message with these rows", observed: "observed by the test",
+  constant: "constant", rows: "a message with these rows", built_in: "sent by the service itself or its router",
+  observed: "observed by the test",
   unknown: "the derivation is not available",
 };
 

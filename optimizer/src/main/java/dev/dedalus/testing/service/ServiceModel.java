@@ -51,11 +51,16 @@ public final class ServiceModel {
   /** Of several replies, the first in this order counts. */
   private final Comparator<Fact> precedence;
 
+  /** Where a reply comes from: a rule, {@code otherwise}, or a failure. */
+  public enum ReplySource {
+    RULE,
+    DEFAULT,
+    FAILURE
+  }
+
   /**
    * The result of a request.
    *
-   * @param isBuiltIn whether the reply is a rejection that no rule has derived. Its detail is not
-   *     part of the meaning.
    * @param derived the rows of all relations in the request's tick
    * @param fired the rules that have derived a row
    * @param sent the messages, as requests without a client, in the order of their delivery
@@ -63,7 +68,7 @@ public final class ServiceModel {
   public record Outcome(
       ServiceState next,
       Fact reply,
-      boolean isBuiltIn,
+      ReplySource source,
       List<Mistake> mistakes,
       List<Fact> derived,
       List<Rule> fired,
@@ -71,11 +76,16 @@ public final class ServiceModel {
     private Outcome(
         ServiceState next,
         Fact reply,
-        boolean isBuiltIn,
+        ReplySource source,
         List<Mistake> mistakes,
         List<Fact> derived,
         List<Rule> fired) {
-      this(next, reply, isBuiltIn, mistakes, derived, fired, List.of());
+      this(next, reply, source, mistakes, derived, fired, List.of());
+    }
+
+    /** Whether the reply is a rejection that no rule has derived. Its detail has no meaning. */
+    public boolean isBuiltIn() {
+      return source == ReplySource.FAILURE;
     }
 
     /** Whether the transaction has failed or was rejected. */
@@ -86,7 +96,7 @@ public final class ServiceModel {
     /** Whether a server may send this reply. */
     public boolean allows(Fact sent) {
       int compared = 1 + RejectReply.DETAIL_COLUMN;
-      return isBuiltIn
+      return isBuiltIn()
           ? isRejection(sent)
               && sent.row().slice(0, compared).equals(reply.row().slice(0, compared))
           : sent.equals(reply);
@@ -216,7 +226,7 @@ public final class ServiceModel {
         ? new Outcome(
             afterFailure(outcome.next(), request),
             outcome.reply(),
-            outcome.isBuiltIn(),
+            outcome.source(),
             outcome.mistakes(),
             outcome.derived(),
             outcome.fired())
@@ -251,7 +261,8 @@ public final class ServiceModel {
     if (service.isStrict() && answers.stream().noneMatch(ServiceModel::isRejection)) {
       Optional<Fact> error = abort(request, tick, mistakes);
       if (error.isPresent()) {
-        return new Outcome(before, error.get(), true, mistakes, tick.rows(), tick.fired());
+        return new Outcome(
+            before, error.get(), ReplySource.FAILURE, mistakes, tick.rows(), tick.fired());
       }
     }
     Optional<String> otherwise = request(request.relation()).otherwise();
@@ -259,14 +270,14 @@ public final class ServiceModel {
       return new Outcome(
           before,
           new Fact(otherwise.get(), request.row().slice(0, HEADER_COLUMNS)),
-          false,
+          ReplySource.DEFAULT,
           mistakes,
           tick.rows(),
           tick.fired());
     }
     if (answers.isEmpty()) {
       Fact failed = rejection(request, RejectReply.Kind.FAILED, "no rule has replied");
-      return new Outcome(before, failed, true, mistakes, tick.rows(), tick.fired());
+      return new Outcome(before, failed, ReplySource.FAILURE, mistakes, tick.rows(), tick.fired());
     }
     Fact reply = answers.getFirst();
     List<Fact> writes = isRejection(reply) ? List.of() : tick.writes();
@@ -290,7 +301,7 @@ public final class ServiceModel {
     return new Outcome(
         next,
         reply,
-        false,
+        ReplySource.RULE,
         mistakes,
         tick.rows(),
         fired,
@@ -445,7 +456,8 @@ public final class ServiceModel {
       ServiceState state, Fact request, RejectReply.Kind kind, String detail) {
     List<Fact> rows = new ArrayList<>(state.rows());
     rows.add(request);
-    return new Outcome(state, rejection(request, kind, detail), true, List.of(), rows, List.of());
+    return new Outcome(
+        state, rejection(request, kind, detail), ReplySource.FAILURE, List.of(), rows, List.of());
   }
 
   private static Fact rejection(Fact request, RejectReply.Kind kind, String detail) {

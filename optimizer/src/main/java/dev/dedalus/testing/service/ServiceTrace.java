@@ -62,7 +62,8 @@ public final class ServiceTrace {
         Optional.empty(),
         List.of(request),
         ticks -> {
-          if (!outcome.isBuiltIn() && !reply.relation().equals(ServiceModel.HANDLED)) {
+          if (outcome.source() == ServiceModel.ReplySource.RULE
+              && !reply.relation().equals(ServiceModel.HANDLED)) {
             ticks.changed(Role.SEND, reply.relation(), row, 1);
           }
           change(ticks, outcome.derived(), outcome.next());
