@@ -8,7 +8,6 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
-import dev.dedalus.plan.Prediction;
 import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.rewrite.ShardPartitioning;
 import dev.dedalus.rewrite.ShardingRewrite;
@@ -16,6 +15,7 @@ import dev.dedalus.semantics.replicated.ExpansionProof;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
@@ -151,19 +151,30 @@ public final class LimitDiagnosis {
     if (ExpansionProof.isExpansion(plan.program()) && !plan.program().sharding().isDeclared()) {
       return "A replicated component can use more pods only if it declares `sharded by`.";
     }
-    Prediction predicted = plan.predicted();
-    double busiestMicros = predicted.loadMicrosPerRequest().getOrDefault(predicted.busiest(), 0.0);
     List<String> whole =
         structure.stream()
             .flatMap(state ->
                 state.parts().stream().map(Part::name).filter(part -> !isSplittable(state, part)))
-            .filter(part ->
-                LOAD_TOLERANCE * predicted.loadMicrosPerRequest().getOrDefault(part, 0.0)
-                    >= busiestMicros)
+            .filter(this::isBottleneck)
             .toList();
-    return whole.isEmpty()
-        ? "More nodes would cost about as much in socket operations as they gain."
-        : "No allowed rewrite can partition " + String.join(" or ", whole) + ".";
+    if (!whole.isEmpty()) {
+      return "No allowed rewrite can partition " + String.join(" or ", whole) + ".";
+    }
+    PartitionLocality locality = PartitionLocality.of(plan.placement(), plan.workload());
+    return plan.placement().parts().stream()
+        .filter(part -> isBottleneck(part.name()) && locality.lacksClients(part))
+        .findFirst()
+        .map(part ->
+            "More partitions of "
+                + part.name()
+                + " need more sessions than workload.clients states.")
+        .orElse("More nodes would cost about as much in socket operations as they gain.");
+  }
+
+  private boolean isBottleneck(String part) {
+    Map<String, Double> micros = plan.predicted().loadMicrosPerRequest();
+    return LOAD_TOLERANCE * micros.getOrDefault(part, 0.0)
+        >= micros.getOrDefault(plan.predicted().busiest(), 0.0);
   }
 
   /** The faster size with the smallest budget. */

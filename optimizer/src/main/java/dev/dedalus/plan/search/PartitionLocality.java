@@ -4,6 +4,7 @@ import dev.dedalus.analysis.KeyFlow;
 import dev.dedalus.cost.WaterFilling;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Key;
+import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Route;
 import dev.dedalus.plan.Routes;
@@ -91,6 +92,12 @@ record PartitionLocality(Set<Hop> aligned, Map<String, RequestKey> bursts, Optio
     return burstsOf(part) == RequestKey.CLIENT
         ? Math.clamp(clients.orElseThrow() / CLIENTS_PER_PARTITION_MIN, 1, WaterFilling.MOST)
         : WaterFilling.MOST;
+  }
+
+  /** Returns whether a part has as many partitions as the number of sessions allows. */
+  boolean lacksClients(Part part) {
+    return burstsOf(part.name()) == RequestKey.CLIENT
+        && part.partitions() >= partitionsMax(part.name());
   }
 
   /**

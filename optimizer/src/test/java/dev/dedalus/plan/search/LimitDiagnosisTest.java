@@ -16,6 +16,7 @@ import dev.dedalus.plan.Workload;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -78,6 +79,19 @@ class LimitDiagnosisTest {
     assertSays("No allowed rewrite can partition", planned(STORE, disabled));
     assertSays("is disabled", planned(STORE, disabled.withShards(ShardBounds.atLeast(2))));
     assertSays("socket operations", planned(STORE, Aims.pods(1_000).withRoutersAsNeeded()));
+  }
+
+  @Test
+  @Tag("tier-2")
+  void namesTheClientsThatLimitThePartitions() {
+    Workload workload = new Workload(Workload.equalShares(VOTING).requests(), OptionalInt.of(120));
+    PlanResult result =
+        Planner.plan(VOTING.ephemeral(), workload, Aims.withRouters(60, Goals.Entry.ROUTERS, 30));
+
+    assertEquals(
+        "More partitions of leader need more sessions than workload.clients states.",
+        LimitDiagnosis.remedy(
+            assertInstanceOf(PlanResult.Planned.class, result).plan(), MachineProfile.SHIPPED));
   }
 
   @Test
