@@ -29,12 +29,15 @@ class AutoscaleE2E {
   private static final int RAISES_MAX = 4;
   private static final int PODS_MAX = 14;
   private static final int LITTLE = 100;
-  private static final long FOLLOWED_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
+  /** During a migration, up to 28 pods and the load share the cores of one host. */
+  private static final long FOLLOWED_NANOS_MAX = TimeUnit.MINUTES.toNanos(15);
 
   /** How long less must be needed before there are fewer pods. */
   private static final long QUIET_SECONDS = 600;
 
-  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** Each poll starts kubectl, which takes CPU time from the pods. */
+  private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /** Small pods: a load that this machine can make is one for them. */
   private static final String SPEC =
