@@ -79,16 +79,20 @@ spec:
           valueFrom: {fieldRef: {fieldPath: metadata.name}}
         ports:
         - {name: http, containerPort: 8080}
+        # On a busy host, the operator gets only its CPU request, and starts and answers slowly.
         startupProbe:
           httpGet: {path: /q/health/started, port: http}
           periodSeconds: 1
-          failureThreshold: 120
+          timeoutSeconds: 5
+          failureThreshold: 300
         livenessProbe:
           httpGet: {path: /q/health/live, port: http}
           periodSeconds: 10
+          timeoutSeconds: 10
         readinessProbe:
           httpGet: {path: /q/health/ready, port: http}
           periodSeconds: 5
+          timeoutSeconds: 5
         {{- with .Values.resources }}
         resources: {{- toYaml . | nindent 10 }}
         {{- end }}
