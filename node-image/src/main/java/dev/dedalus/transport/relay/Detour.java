@@ -89,7 +89,7 @@ public final class Detour {
     failures = 0;
     if (relay != null) {
       log.warn(
-          "%s does not answer directly, so %s relays the connection; check the network between the hosts"
+          "%s does not answer directly, so %s relays the connection; if this lasts, check the network between the hosts"
               .formatted(peer, relay));
       probeLater(phase);
     } else if (wasRelayed) {
