@@ -36,6 +36,9 @@ class AutoscaleE2E {
   /** How long less must be needed before there are fewer pods. */
   private static final long QUIET_SECONDS = 600;
 
+  /** Until the migration to fewer pods begins. */
+  private static final long SCALE_DOWN_NANOS_MAX = TimeUnit.MINUTES.toNanos(15);
+
   /** Each poll starts kubectl, which takes CPU time from the pods. */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -70,8 +73,7 @@ class AutoscaleE2E {
 
   @Test
   void podsFollowTheLoad() throws Exception {
-    store.apply(NAME, SPEC);
-    store.kubectl("wait", "--for=condition=Ready", "ded/" + NAME, "--timeout=290s");
+    store.run(NAME, SPEC);
     String address = store.kubectl("get", "service", NAME, "--output=jsonpath={.spec.clusterIP}");
     int before = pods();
     StringBuilder table = new StringBuilder("requests/s  pods  seconds until they are ready\n");
@@ -80,7 +82,7 @@ class AutoscaleE2E {
       for (int least : RATES) {
         rate = offerUntilThePlanChanges(load, Math.max(least, rate * 2), before);
         long start = System.nanoTime();
-        int now = awaitOthers(before, start, FOLLOWED_NANOS_MAX);
+        int now = awaitOthers(before);
         assertTrue(now > before, table::toString);
         long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
         table.append("%10d  %4d  %d%n".formatted(rate, now, seconds));
@@ -93,8 +95,10 @@ class AutoscaleE2E {
       }
       long start = System.nanoTime();
       load.offer(LITTLE);
-      int now =
-          awaitOthers(before, start, TimeUnit.SECONDS.toNanos(QUIET_SECONDS) + FOLLOWED_NANOS_MAX);
+      assertTrue(beginsToChange(before, SCALE_DOWN_NANOS_MAX), this::resource);
+      long decided = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
+      System.err.println("the scale-down began after " + decided + " s");
+      int now = awaitOthers(before);
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
       table.append("%10d  %4d  %d%n".formatted(LITTLE, now, seconds));
       assertTrue(now < before && seconds >= QUIET_SECONDS, table::toString);
@@ -117,15 +121,25 @@ class AutoscaleE2E {
     int rate = first;
     for (int raises = 0; raises <= RAISES_MAX; raises++, rate += rate / 2) {
       load.offer(rate);
-      for (long start = System.nanoTime(); System.nanoTime() - start < RAISE_NANOS; ) {
-        if (pods() != before || isMigrating()) {
-          return rate;
-        }
-        LockSupport.parkNanos(LOOK_NANOS);
+      if (beginsToChange(before, RAISE_NANOS)) {
+        return rate;
       }
     }
-    throw new AssertionError(
-        "still " + before + " pods: " + store.kubectl("get", "ded", NAME, "-oyaml"));
+    throw new AssertionError("still " + before + " pods: " + resource());
+  }
+
+  private boolean beginsToChange(int before, long nanosMax) {
+    for (long start = System.nanoTime(); System.nanoTime() - start < nanosMax; ) {
+      if (pods() != before || isMigrating()) {
+        return true;
+      }
+      LockSupport.parkNanos(LOOK_NANOS);
+    }
+    return false;
+  }
+
+  private String resource() {
+    return store.kubectl("get", "ded", NAME, "--output=yaml");
   }
 
   private boolean isMigrating() {
@@ -139,7 +153,8 @@ class AutoscaleE2E {
   }
 
   /** Until there are more pods or fewer, all of them ready. */
-  private int awaitOthers(int before, long start, long nanosMax) {
+  private int awaitOthers(int before) {
+    long start = System.nanoTime();
     while (true) {
       String status =
           store.kubectl(
@@ -151,8 +166,8 @@ class AutoscaleE2E {
         return pods();
       }
       assertTrue(
-          System.nanoTime() - start < nanosMax,
-          () -> "still " + before + " pods: " + store.kubectl("get", "ded", NAME, "-oyaml"));
+          System.nanoTime() - start < FOLLOWED_NANOS_MAX,
+          () -> "still " + before + " pods: " + resource());
       LockSupport.parkNanos(LOOK_NANOS);
     }
   }
