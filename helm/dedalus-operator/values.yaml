@@ -34,8 +34,9 @@ fullnameOverride: ""
 # The number of operator pods. The elected leader reconciles, and the others are standbys.
 replicas: 1
 
+# With 100m of CPU or less, the operator's first requests to the API server can time out on every start.
 resources:
-  requests: {cpu: 100m, memory: 256Mi}
+  requests: {cpu: 250m, memory: 256Mi}
   limits: {memory: 512Mi}
 
 # A Service in front of the operator's /q/metrics.

@@ -1,5 +1,6 @@
 package dev.dedalus.e2e;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -86,6 +87,23 @@ class ChartsE2E {
     } finally {
       charts.installOperator();
       cluster.kubectl("delete", "namespace", "team-a");
+    }
+  }
+
+  /** A saturated host guarantees a pod only its request. */
+  @Test
+  @Tag("slow-cluster-install")
+  void theOperatorStartsWithNoMoreCpuThanItRequests() {
+    charts.installOperator();
+    String request =
+        new KeyValues(cluster, Charts.NAMESPACE)
+            .field(
+                "deployment/dedalus-operator",
+                "{.spec.template.spec.containers[0].resources.requests.cpu}");
+    try {
+      assertDoesNotThrow(() -> charts.installOperator("--set", "resources.limits.cpu=" + request));
+    } finally {
+      charts.installOperator();
     }
   }
 
