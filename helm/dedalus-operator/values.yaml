@@ -35,6 +35,7 @@ fullnameOverride: ""
 replicas: 1
 
 # With 100m of CPU or less, the operator's first requests to the API server can time out on every start.
+# A lower CPU limit also lowers the request.
 resources:
   requests: {cpu: 250m, memory: 256Mi}
   limits: {memory: 512Mi}

@@ -94,7 +94,7 @@ spec:
           periodSeconds: 5
           timeoutSeconds: 5
         {{- with .Values.resources }}
-        resources: {{- toYaml . | nindent 10 }}
+        resources: {{- include "dedalus.resources" . | nindent 10 }}
         {{- end }}
         securityContext:
           allowPrivilegeEscalation: false

@@ -14,6 +14,8 @@ import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The operator's chart in the ways in which platform teams install charts; no pod runs here. */
 @NeedsCluster
@@ -82,6 +84,24 @@ class ChartsIT {
             "a",
             "--set=argocd=null,dashboard=null,platform=null,nameOverride=null",
             "--set=refuseOpenProtocols=null,monitoring=null"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "200m, 200m",
+    "0.2, 0.2",
+    "250m, 250m",
+    "0.5, 250m",
+    "2, 250m",
+    "1000m, 250m",
+    "null, 250m"
+  })
+  void theCpuRequestDoesNotExceedTheLimit(String limit, String request) throws IOException {
+    Path values =
+        Files.writeString(
+            folder.resolve("values.yaml"), "resources: {limits: {cpu: " + limit + "}}");
+    String rendered = render("a", "--values=" + values).replaceAll("\\s+", " ");
+    assertTrue(rendered.contains("requests: cpu: " + request + " memory: 256Mi"), rendered);
   }
 
   @Test
