@@ -101,7 +101,7 @@ class AutoscaleE2E {
       int now = awaitOthers(before);
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
       table.append("%10d  %4d  %d%n".formatted(LITTLE, now, seconds));
-      assertTrue(now < before && seconds >= QUIET_SECONDS, table::toString);
+      assertTrue(now < before && decided >= QUIET_SECONDS, table::toString);
     } finally {
       System.err.println(table);
       System.err.println(

@@ -138,7 +138,7 @@ class CatchingUpE2E {
     // The operator was evicted too, so the protocol's Ready condition can be out of date.
     for (String pod : names) {
       kubectl("wait", "--for=create", pod, "--timeout=240s");
-      kubectl("wait", "--for=condition=Ready", pod, "--timeout=240s");
+      Readiness.await(cluster, NAMESPACE, pod);
     }
     assertAllReplacedAndAllThere(store, before);
   }
@@ -176,7 +176,7 @@ class CatchingUpE2E {
   }
 
   private void awaitReady(Store store) {
-    kubectl("wait", "--for=condition=Ready", "ded/" + store.protocol, "--timeout=240s");
+    Readiness.await(cluster, NAMESPACE, "ded/" + store.protocol);
   }
 
   /** A field of each pod that remembers something. */

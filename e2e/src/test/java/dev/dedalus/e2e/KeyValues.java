@@ -3,7 +3,6 @@ package dev.dedalus.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.testcluster.TestCluster;
-import dev.dedalus.testcluster.TestClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,14 +68,8 @@ record KeyValues(TestCluster cluster, String namespace, String put, String get, 
     awaitReady(name);
   }
 
-  /** The limit allows for a migration in which over 30 pods share two cores. */
   void awaitReady(String name) {
-    try {
-      kubectl("wait", "--for=condition=Ready", "ded/" + name, "--timeout=14m");
-    } catch (TestClusterException notReady) {
-      throw new AssertionError(
-          field("ded/" + name, "{.status}") + "\n" + kubectl("get", "pods"), notReady);
-    }
+    Readiness.await(cluster, namespace, "ded/" + name);
   }
 
   /** Waits for a field to exist or, with {@code =VALUE} after the path, to have a value. */

@@ -51,7 +51,7 @@ class OneHostE2E {
       kubectl("wait", first, "--for=jsonpath={.status.observedGeneration}=2", "--timeout=180s");
       kubectl("rollout", "status", first, "--timeout=180s");
       kubectl("delete", "pods", "--field-selector=status.phase=Pending");
-      kubectl("wait", PROTOCOL, "--for=condition=Ready", "--timeout=290s");
+      Readiness.await(cluster, NAMESPACE, PROTOCOL);
       assertEquals("False", field(condition("HostRedundant", "status")));
     } finally {
       Namespaces.delete(cluster, NAMESPACE);

@@ -30,7 +30,7 @@ class PowerFailureE2E {
   void startTheStore() throws Exception {
     new Charts(cluster).prepare(NAMESPACE);
     store.apply("kv", "program: {library: kv}");
-    store.kubectl("wait", "--for=condition=Ready", "ded/kv", "--timeout=240s");
+    store.awaitReady("kv");
   }
 
   @AfterEach
@@ -61,7 +61,7 @@ class PowerFailureE2E {
         "copy", "program: {library: kv}\n  goals: {maxPods: 9}\n  restore: {backup: " + id + "}");
     store.kubectl("wait", "--for=jsonpath={.status.activePlan}", "ded/copy", "--timeout=120s");
     plugin.run("restore", "copy", file.toString());
-    store.kubectl("wait", "--for=condition=Ready", "ded/copy", "--timeout=240s");
+    store.awaitReady("copy");
     store.requireAll("copy");
   }
 

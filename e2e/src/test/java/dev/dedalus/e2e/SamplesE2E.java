@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
-import dev.dedalus.testcluster.TestClusterException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,7 +154,7 @@ class SamplesE2E {
     String file = Files.writeString(directory.resolve("sample.yaml"), manifest(sample)).toString();
     String resource = "ded/" + sample.name();
     kubectl("apply", "--filename", file);
-    awaitReady(resource);
+    Readiness.await(cluster, NAMESPACE, resource);
     String plan = "{.status.conditions[?(@.type==\"PlanAccepted\")].reason}";
     assertEquals("Certified", kubectl("get", resource, "--output=jsonpath=" + plan));
     try (PortForward router = PortForward.open(cluster, NAMESPACE, sample.name(), 8080)) {
@@ -175,20 +174,6 @@ class SamplesE2E {
     String text =
         Files.readString(Repository.ROOT.resolve("crds/samples/" + sample.name() + ".yaml"));
     return sample.name().equals("kv-sharded") ? text.replace("maxPods: 24", "maxPods: 16") : text;
-  }
-
-  private void awaitReady(String resource) {
-    try {
-      kubectl("wait", "--for=condition=Ready", resource, "--timeout=290s");
-    } catch (TestClusterException notReady) {
-      throw new AssertionError(
-          String.join(
-              "\n",
-              kubectl("get", resource, "--output=jsonpath={.status}"),
-              kubectl("get", "pods", "--output=wide"),
-              kubectl("get", "events", "--field-selector=type=Warning")),
-          notReady);
-    }
   }
 
   /** The pods of a sample that has failed would starve the next samples. */
