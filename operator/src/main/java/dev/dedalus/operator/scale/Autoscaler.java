@@ -39,7 +39,7 @@ public final class Autoscaler {
    * What to plan for.
    *
    * @param throughput requests per second; 0: as few pods as there may be
-   * @param why the end of a sentence, with what was seen
+   * @param why a clause that describes the measured load
    * @param lacksSamples set once after every {@link #FAILED_SAMPLES_MAX} failed samples in a row
    */
   public record Decision(double throughput, String why, boolean lacksSamples) {}

@@ -67,9 +67,9 @@ public record ScaledSpec(Validated validated, Optional<ProtocolEvent> event) {
         decision.throughput() > planned ? EventReason.LoadRose : EventReason.LoadFell,
         String.format(
             Locale.ROOT,
-            "planned for %,.0f requests/s instead of %,.0f: %s",
-            decision.throughput(),
+            "%s, so the planner's target changes from %,.0f to %,.0f (predicted requests/s, not measured)",
+            decision.why(),
             planned,
-            decision.why()));
+            decision.throughput()));
   }
 }

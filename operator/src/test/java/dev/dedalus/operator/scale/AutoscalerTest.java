@@ -32,6 +32,18 @@ class AutoscalerTest {
     assertEquals(List.of("LoadUnknown"), warnings(LIMIT));
   }
 
+  @Test
+  void aNewTargetIsDistinguishedFromTheMeasuredLoad() {
+    Autoscaler.Decision decision = new Autoscaler.Decision(2_000, "router-0 was idle", false);
+
+    ProtocolEvent event = ScaledSpec.event(decision, 8_000).orElseThrow();
+
+    assertEquals("LoadFell", event.reason());
+    assertEquals(
+        "router-0 was idle, so the planner's target changes from 8,000 to 2,000 (predicted requests/s, not measured)",
+        event.message());
+  }
+
   private List<String> warnings(int samples) {
     List<String> reasons = new ArrayList<>();
     for (int i = 0; i < samples; i++) {
