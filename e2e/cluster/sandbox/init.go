@@ -13,6 +13,9 @@ import (
 	"golang.org/x/sys/unix"
 )
 
+// goGC makes the cluster's own programs collect garbage less often, which leaves more CPU time to the tests.
+const goGC = "GOGC=300"
+
 // Init is PID 1 of a sandbox (or the supervisor of an api-only cluster).
 func Init(path string) {
 	s := readSpec(path)
@@ -102,7 +105,7 @@ func startProc(s Spec, p *Proc) (int, error) {
 		return 0, err
 	}
 	attr := &syscall.ProcAttr{
-		Env:   []string{"PATH=/tc/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root"},
+		Env:   []string{"PATH=/tc/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", goGC},
 		Files: []uintptr{null.Fd(), log.Fd(), log.Fd()},
 		Sys:   &syscall.SysProcAttr{Setsid: true, Pdeathsig: syscall.SIGKILL},
 	}
