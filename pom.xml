@@ -32,7 +32,7 @@
   <properties>
     <accept>false</accept>
     <argLine/>
-    <!-- Further JVM options for unit tests. -->
+    <!-- Further JVM options for tests. -->
     <test.jvm/>
     <!-- Whether a module's unit test classes run concurrently. The methods of one class always run in turn. -->
     <test.concurrent>false</test.concurrent>
@@ -316,7 +316,7 @@
           <configuration>
             <!-- These tests wait for processes, which need the cores more than Java's slower compiler does. -->
             <!-- The slow group "storage" runs replicas of a million rows in one JVM, with 2 GB of live data. -->
-            <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx5g</argLine>
+            <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx5g ${test.jvm}</argLine>
             <groups>${it.tags}</groups>
             <systemPropertyVariables>
               <accept>${accept}</accept>

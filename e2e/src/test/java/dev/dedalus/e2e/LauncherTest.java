@@ -34,7 +34,7 @@ class LauncherTest {
   @BeforeEach
   void createClone() throws IOException {
     Files.createDirectory(clone.resolve(".mvn"));
-    for (String file : List.of("dedalus", "pom.xml", ".mvn/find-jdk.sh")) {
+    for (String file : List.of("dedalus", "pom.xml", ".mvn/find-jdk.sh", ".mvn/jvm-options.sh")) {
       Files.copy(Repository.ROOT.resolve(file), clone.resolve(file), COPY_ATTRIBUTES);
     }
     assertTrue(Files.writeString(clone.resolve("mvnw"), MAVEN).toFile().setExecutable(true));
