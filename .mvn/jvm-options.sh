@@ -1,6 +1,6 @@
 # Sourced by ./dedalus and ./build: memory options for the JVMs of Maven and of short tests.
 # They load many classes, and the default thresholds for metaspace and the code cache would cause full collections.
-memory_options='-Xms1g -XX:NewSize=600m -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=512m'
+memory_options='-Xms1g -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=512m'
 # Huge pages save page faults. On some Linux systems, a process has to ask for them.
 if grep -qs '\[madvise]' /sys/kernel/mm/transparent_hugepage/enabled; then
   memory_options+=' -XX:+UseTransparentHugePages'
