@@ -45,7 +45,7 @@ where there is nothing yet.
 - apiGroups: [discovery.k8s.io]
   resources: [endpointslices]
   verbs: [list, watch]
-# A live migration copies durable state through port forwarding. API servers differ in the verb that they require.
+# Port forwarding carries migrated state and the pods' addresses. API servers differ in the verb that they require.
 - apiGroups: [""]
   resources: [pods/portforward]
   verbs: [get, create]

@@ -91,8 +91,8 @@ class GrantsE2E {
             "--output=json"));
     // The Operator SDK asks for it when it starts, and never uses it.
     granted.remove("coordination.k8s.io/leases update");
-    // A move needs it (MoveE2E); this protocol keeps nothing.
-    granted.removeIf(right -> right.startsWith("/pods/portforward "));
+    // The audit log records a port-forward as "get", but some API servers also require "create".
+    granted.remove("/pods/portforward create");
     // Only backups and restores need these (ScheduledBackupE2E, BackupsIT).
     granted.removeIf(right -> right.matches("(batch|rbac.*)/\\w+ (get|create|patch|delete)"));
     String user = "system:serviceaccount:" + Charts.NAMESPACE + ":" + ACCOUNT;
