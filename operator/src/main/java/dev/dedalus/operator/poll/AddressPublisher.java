@@ -110,11 +110,17 @@ public final class AddressPublisher {
 
   private void deliver(Known known, String process, Pod pod, Sender sender) {
     Map<String, String> delivered = Map.of();
+    Map<String, String> firstTried = Map.of();
     int failures = 0;
     while (true) {
       Map<String, String> hosts;
       synchronized (this) {
         hosts = known.hosts;
+        // An address that is newer than the first attempt gets attempts of its own.
+        if (failures == 0 || (failures == ATTEMPTS_MAX && !hosts.equals(firstTried))) {
+          firstTried = hosts;
+          failures = 0;
+        }
         if (hosts.equals(delivered)
             || failures == ATTEMPTS_MAX
             || !known.processes.contains(process)) {

@@ -8,8 +8,11 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
@@ -17,8 +20,13 @@ import org.junit.jupiter.api.Timeout;
 
 class AddressPublisherTest {
   private final Deque<Runnable> threads = new ArrayDeque<>();
-  private final AddressPublisher publisher = new AddressPublisher(threads::add, _ -> {});
+  private final AddressPublisher publisher = new AddressPublisher(threads::add, _ -> pause());
   private final List<String> sent = new ArrayList<>();
+  private final Map<Integer, Runnable> afterAttempt = new HashMap<>();
+
+  private void pause() {
+    afterAttempt.getOrDefault(sent.size(), () -> {}).run();
+  }
 
   private static Pod pod(String name, String address, int restarts, String ready) {
     return new PodBuilder()
@@ -83,6 +91,16 @@ class AddressPublisherTest {
     assertEquals(AddressPublisher.ATTEMPTS_MAX, deliver().size());
     publish(pod("down", "1", 0, "False"));
     assertEquals(List.of(), deliver());
+  }
+
+  @Test
+  void anAddressThatAppearsAfterTheLastAttemptGetsItsOwnAttempts() {
+    Pod slow = pod("down", "1", 0, "False");
+    afterAttempt.put(AddressPublisher.ATTEMPTS_MAX, () -> publish(slow, pod("b", "2", 0, "False")));
+    publish(slow);
+    assertEquals(
+        AddressPublisher.ATTEMPTS_MAX,
+        Collections.frequency(deliver(), "down {b.peers=2, down.peers=1}"));
   }
 
   @Test
