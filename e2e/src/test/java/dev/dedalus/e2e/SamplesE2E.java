@@ -8,6 +8,7 @@ import dev.dedalus.testcluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,6 +32,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 @NeedsCluster(nodes = 4)
 class SamplesE2E {
   private static final String NAMESPACE = "samples";
+
+  /** The first request opens TLS connections between cold JVMs, which all share two cores. */
+  private static final String TIMEOUT = "?timeout=1m";
 
   /** FirstProtocolE2E, ForeignPodE2E, NodeLossE2E, ScaleE2E, AccessE2E. */
   private static final List<String> ELSEWHERE =
@@ -159,7 +163,11 @@ class SamplesE2E {
     assertEquals("Certified", kubectl("get", resource, "--output=jsonpath=" + plan));
     try (PortForward router = PortForward.open(cluster, NAMESPACE, sample.name(), 8080)) {
       for (Call call : sample.calls()) {
-        String answer = router.postFields("/v1/requests/" + call.request(), call.fields());
+        long start = System.nanoTime();
+        String answer =
+            router.postFields("/v1/requests/" + call.request() + TIMEOUT, call.fields());
+        long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
+        System.err.printf("%s answered %s in %d ms%n", sample, call.request(), millis);
         assertTrue(answer.contains(call.answer()), call + ": " + answer);
       }
     }
