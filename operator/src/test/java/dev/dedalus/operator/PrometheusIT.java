@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,16 @@ class PrometheusIT {
 
   @TempDir private Path directory = Path.of("");
 
+  private final List<Process> running = new ArrayList<>();
+
+  @AfterEach
+  void stopProtocols() throws InterruptedException {
+    running.forEach(Process::destroy);
+    for (Process run : running) {
+      run.waitFor();
+    }
+  }
+
   @Test
   void everyQueryOfTheDashboardReturnsData(TestCluster cluster) throws Exception {
     MonitoringChart chart =
@@ -70,19 +81,15 @@ class PrometheusIT {
         fixture.makeReady(NAME);
         recordBackup(cluster);
         assertPoliciesAdmitPrometheus(fixture);
-        Process run = runLocally();
-        try {
-          JsonNode local = JSON.readTree(JSON.createParser(run.getInputStream()));
-          assertTrue(local != null, "dedalus run has failed");
-          configure(chart, fixture, operatorPort, local);
-          try (Prometheus prometheus = Prometheus.start(directory)) {
-            awaitData(prometheus, queries(chart), local.at("/urls/0").asText());
-            // The disk of the test's host may really be slow.
-            assertEquals(List.of(), prometheus.query("ALERTS{alertname!='DedalusSlowFsync'}"));
-          }
-        } finally {
-          run.destroy();
-          run.waitFor();
+        Path manifest =
+            Files.writeString(directory.resolve("shop.yaml"), ShardedStore.manifest(SPEC));
+        JsonNode local = runLocally(manifest.toString());
+        JsonNode bank = runLocally("--base", "../crds/samples/bank.yaml");
+        configure(chart, fixture, operatorPort, local, bank);
+        try (Prometheus prometheus = Prometheus.start(directory)) {
+          awaitData(prometheus, queries(chart), local.at("/urls/0").asText());
+          // The disk of the test's host may really be slow.
+          assertEquals(List.of(), prometheus.query("ALERTS{alertname!='DedalusSlowFsync'}"));
         }
         fixture.client.resource(fixture.protocol(NAME)).delete();
         long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
@@ -131,15 +138,24 @@ class PrometheusIT {
     }
   }
 
-  private Process runLocally() throws IOException {
-    Path manifest = Files.writeString(directory.resolve("shop.yaml"), ShardedStore.manifest(SPEC));
-    return new ProcessBuilder("../dedalus", "run", "--output", "json", manifest.toString())
-        .redirectError(ProcessBuilder.Redirect.INHERIT)
-        .start();
+  /** Starts a protocol, and returns its URLs and processes. */
+  private JsonNode runLocally(String... arguments) throws IOException {
+    List<String> command = new ArrayList<>(List.of("../dedalus", "run", "--output", "json"));
+    command.addAll(List.of(arguments));
+    Process run =
+        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    running.add(run);
+    JsonNode started = JSON.readTree(JSON.createParser(run.getInputStream()));
+    assertTrue(started != null, "dedalus run has failed");
+    return started;
   }
 
   private void configure(
-      MonitoringChart chart, OperatorFixture fixture, int operatorPort, JsonNode local)
+      MonitoringChart chart,
+      OperatorFixture fixture,
+      int operatorPort,
+      JsonNode local,
+      JsonNode bank)
       throws IOException {
     ObjectNode config = JSON.createObjectNode();
     config.putObject("global").put("scrape_interval", "1s").put("evaluation_interval", "1s");
@@ -177,6 +193,10 @@ class PrometheusIT {
               labels.put("__meta_kubernetes_pod_label_" + key.replaceAll("\\W", "_"), value));
     }
     assertEquals(Map.of(), ports, "processes whose pods the PodMonitor does not select");
+    // Only a service with messages or timers has their metrics.
+    for (JsonNode process : bank.get("processes")) {
+      target(targets, process.get("healthPort").asInt()).put("namespace", "bank");
+    }
     chart.writeRules(directory);
     Files.writeString(directory.resolve("prometheus.yaml"), config.toString());
   }
