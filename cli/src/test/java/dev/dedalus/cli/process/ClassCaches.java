@@ -44,7 +44,12 @@ record ClassCaches(String classPath, Path shared) {
       List<String> jars = jars();
       ClassCaches caches =
           new ClassCaches(String.join(File.pathSeparator, jars), FOLDER.resolve("shared.aot"));
-      if (!isNewer(caches.shared, jars)) {
+      // Surefire has this module's classes on the class path, and Failsafe has its jar.
+      Path recorded = FOLDER.resolve("class-path.txt");
+      boolean hasSameJars = Files.exists(recorded) && Files.readAllLines(recorded).equals(jars);
+      if (!hasSameJars || !isNewer(caches.shared, jars)) {
+        Files.deleteIfExists(caches.shared);
+        Files.write(recorded, jars);
         caches.train();
       }
       return caches;
