@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Sets the owners of claims, and so decides what deletes them.
@@ -32,15 +33,24 @@ public final class ClaimRetention {
   private final Optional<PlanResource> active;
   private final ObjectWriter writer;
 
-  ClaimRetention(Fetched fetched, Optional<PlanResource> active, ObjectWriter writer) {
+  /** Sends a write, and decides whether it fails if its object is gone. */
+  private final Consumer<Runnable> send;
+
+  ClaimRetention(
+      Fetched fetched,
+      Optional<PlanResource> active,
+      ObjectWriter writer,
+      Consumer<Runnable> send) {
     this.fetched = fetched;
     this.active = active;
     this.writer = writer;
+    this.send = send;
   }
 
   /** Corrects the observed StatefulSets and claims. That restarts no pod. */
   public static void correct(Fetched fetched, ObservedVolumes observed, ObjectWriter writer) {
-    ClaimRetention retention = new ClaimRetention(fetched, fetched.activePlan(), writer);
+    ClaimRetention retention =
+        new ClaimRetention(fetched, fetched.activePlan(), writer, ApiErrors::unlessGone);
     retention.correctSets();
     retention.correctClaims(observed.claims());
   }
@@ -56,9 +66,8 @@ public final class ClaimRetention {
   void correctSets() {
     fetched.ownSets().stream()
         .filter(set -> NodeVolume.isDeletedWith(set) && !isDisposable(set))
-        .forEach(set ->
-            ApiErrors.unlessGone(
-                () -> writer.setClaimRetention(set, Durability.WhenDeleted.Retain)));
+        .forEach(
+            set -> send.accept(() -> writer.setClaimRetention(set, Durability.WhenDeleted.Retain)));
   }
 
   void correctClaims(List<Claim> claims) {
@@ -80,8 +89,7 @@ public final class ClaimRetention {
         if (owners.stream().anyMatch(this::isProtocol)) {
           writer.confirmProtocol();
         }
-        ApiErrors.unlessGone(
-            () -> writer.patch(claim.resource(), owners, "metadata", "ownerReferences"));
+        send.accept(() -> writer.patch(claim.resource(), owners, "metadata", "ownerReferences"));
       }
     }
   }

@@ -47,7 +47,9 @@ record RecordKeeper(
    * now on they hold the only current data, so this cannot wait for the StatefulSet controller.
    */
   private void retainClaims() {
-    ClaimRetention retention = new ClaimRetention(fetched, Optional.of(plan), api.writer());
+    // A deletion during these writes must fail them, before the new nodes are released.
+    ClaimRetention retention =
+        new ClaimRetention(fetched, Optional.of(plan), api.writer(), Runnable::run);
     retention.correctSets();
     api.refresh();
     retention.correctClaims(volumes.select(api.claims()));

@@ -80,8 +80,8 @@ final class Refusals {
   static Verdict forgotten(String volumes) {
     return conflict(
         ("the protocol's data was on the PersistentVolumeClaims %s-*, but their plan or their volume"
-                + " record has been deleted. To restore a backup or to start empty, delete the protocol"
-                + " and create it again")
+                + " record has been deleted. Set spec.durability.whenDeleted to Retain, so that"
+                + " any remaining claims are kept. Then delete the protocol, and create it again")
             .formatted(volumes));
   }
 
