@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** A table's name, the body of a rule, or a whole rule, ready to be evaluated. */
 public final class Query {
@@ -22,16 +23,19 @@ public final class Query {
 
   private static final int BYTES_PER_BYTE = 4;
 
+  private final CheckedProgram program;
   private final List<String> names;
   private final List<DeclaredType> types;
   private final List<QueryTable> tables;
   private final Optional<QueryRule> rule;
 
   private Query(
+      CheckedProgram program,
       List<String> names,
       List<DeclaredType> types,
       List<QueryTable> tables,
       Optional<QueryRule> rule) {
+    this.program = program;
     this.names = names;
     this.types = types;
     this.tables = tables;
@@ -54,10 +58,11 @@ public final class Query {
                 + (known.isEmpty() ? "none" : String.join(", ", known)));
       }
       QueryTable table = tables.get(known.indexOf(name));
-      return new Query(table.names(), table.types(), List.of(table), Optional.empty());
+      return new Query(program, table.names(), table.types(), List.of(table), Optional.empty());
     }
     QueryRule rule = new QueryRule(text, program, tables);
     return new Query(
+        program,
         rule.names(),
         rule.types(),
         tables.stream().filter(rule::reads).toList(),
@@ -74,9 +79,21 @@ public final class Query {
     return types;
   }
 
-  /** Returns the tables that the query reads. */
+  /** Returns the tables that the query and its {@link #warnings} read. */
   public List<QueryTable> tables() {
-    return tables;
+    return Stream.concat(tables.stream(), QueryTable.letters(program).stream()).toList();
+  }
+
+  /** Returns the program whose tables the query reads. */
+  public CheckedProgram program() {
+    return program;
+  }
+
+  /** Returns the reasons why the result may be incomplete. */
+  public List<String> warnings(TableSource source) throws IOException {
+    List<String> warnings = new ArrayList<>(rule.map(QueryRule::warnings).orElse(List.of()));
+    warnings.addAll(StoredLetters.warnings(program, source));
+    return warnings;
   }
 
   /**

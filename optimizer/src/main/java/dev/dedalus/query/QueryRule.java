@@ -17,6 +17,7 @@ import dev.dedalus.semantics.notation.Notation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
+import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.DiagnosticText;
 import dev.dedalus.syntax.IncludedText;
 import dev.dedalus.syntax.Limits;
@@ -37,6 +38,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /** The rule of a query, in a program of its own that has only the tables. */
 final class QueryRule {
@@ -50,6 +52,7 @@ final class QueryRule {
   private final Rule rule;
   private final List<DeclaredType> types;
   private final StepFunction function;
+  private final List<String> warnings = new ArrayList<>();
 
   QueryRule(String text, CheckedProgram program, List<QueryTable> tables) throws QueryException {
     this.text = text;
@@ -60,9 +63,10 @@ final class QueryRule {
     List<Term> columns = hasHead ? written.head().arguments() : variables(written, program);
     this.rule =
         Rule.deriving(BodyItem.Literal.of(RESULT, columns, written.head().span()), written.body());
-    ParsedProgram source = programOf(program.source(), tables);
+    ParsedProgram source = programOf(program.source(), tables, _ -> Optional.empty());
     CheckResult checked = Checker.checkForErrors(source, program.parameters());
     requireValid(checked.diagnostics());
+    checkAggregates(programOf(program.source(), tables, table -> table.key(program)));
     Placement placement = Placement.asWritten(checked.program().orElseThrow());
     PhysicalNode node = placement.nodes().getFirst();
     if (tables.stream().noneMatch(this::reads)) {
@@ -76,6 +80,32 @@ final class QueryRule {
                 .map(Relation.Column::type)
                 .toList());
     this.function = StepFunction.of(placement, node, StepSettings.STANDARD);
+  }
+
+  /**
+   * Refuses an aggregate that would drop equal values. A sum that lists its own keys may mean that,
+   * and gets a warning.
+   */
+  private void checkAggregates(ParsedProgram withKeys) throws QueryException {
+    List<Diagnostic> errors = new ArrayList<>();
+    for (Diagnostic found : Notation.distinctAggregates(withKeys)) {
+      String help = found.help().orElseThrow();
+      if (rule.head().arguments().stream()
+          .anyMatch(column ->
+              column instanceof Term.Aggregate sum
+                  && sum.span().equals(found.span())
+                  && !sum.keys().isEmpty())) {
+        warnings.add(found.message() + "; to count every row, " + help);
+      } else {
+        errors.add(
+            new Diagnostic(DiagnosticCode.COLLAPSED_VALUES, found.span(), found.message(), help));
+      }
+    }
+    requireValid(errors);
+  }
+
+  List<String> warnings() {
+    return warnings;
   }
 
   private Rule parse(String whole) throws QueryException {
@@ -109,7 +139,10 @@ final class QueryRule {
     return List.copyOf(variables.values());
   }
 
-  private ParsedProgram programOf(ParsedProgram source, List<QueryTable> tables) {
+  private ParsedProgram programOf(
+      ParsedProgram source,
+      List<QueryTable> tables,
+      Function<QueryTable, Optional<List<String>>> keys) {
     List<Declaration> body = new ArrayList<>();
     tables.forEach(table ->
         body.add(
@@ -118,7 +151,7 @@ final class QueryRule {
                 table.columns(),
                 Optional.empty(),
                 List.of(),
-                Optional.empty(),
+                keys.apply(table),
                 Optional.empty(),
                 Optional.empty(),
                 Span.NONE)));

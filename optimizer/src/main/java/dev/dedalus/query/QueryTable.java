@@ -7,6 +7,7 @@ import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.semantics.RowRules;
+import dev.dedalus.semantics.TableMigration;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.TypeName;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -45,9 +47,20 @@ public record QueryTable(
     OptionalInt deadline) {
   /** Returns the tables of a program, without those of its consensus protocol. */
   public static List<QueryTable> of(CheckedProgram program) {
+    return of(program, name -> !name.matches("(raft|paxos|self)::.*"));
+  }
+
+  /** Returns the tables with the pending messages and the dead letters of a service. */
+  static List<QueryTable> letters(CheckedProgram program) {
+    return RouterProtocol.isService(program)
+        ? of(program, name -> name.startsWith(RouterProtocol.LETTERS))
+        : List.of();
+  }
+
+  private static List<QueryTable> of(CheckedProgram program, Predicate<String> isWanted) {
     List<String> names =
         program.components().stream()
-            .flatMap(one -> declarations(program, one))
+            .flatMap(one -> declarations(program, one, isWanted))
             .map(Declaration.Table::name)
             .toList();
     List<ReplicatedLog> logs = ReplicatedLog.of(program);
@@ -55,7 +68,7 @@ public record QueryTable(
     DeclaredTypes types = new DeclaredTypes(program.source().declarations());
     List<QueryTable> tables = new ArrayList<>();
     for (Component component : program.components()) {
-      for (Declaration.Table table : declarations(program, component).toList()) {
+      for (Declaration.Table table : declarations(program, component, isWanted).toList()) {
         String name = table.name();
         Optional<ReplicatedLog> log =
             logs.stream()
@@ -83,9 +96,9 @@ public record QueryTable(
   }
 
   private static Stream<Declaration.Table> declarations(
-      CheckedProgram program, Component component) {
+      CheckedProgram program, Component component, Predicate<String> isWanted) {
     return program.source().statements(component.name(), Declaration.Table.class).stream()
-        .filter(table -> !table.name().matches("(raft|paxos|self)::.*"));
+        .filter(table -> isWanted.test(table.name()));
   }
 
   private static List<Declaration.Column> columns(
@@ -99,6 +112,18 @@ public record QueryTable(
               isTaken ? "_node" : "node", new TypeName.Simple("node", Span.NONE), Span.NONE));
     }
     return columns;
+  }
+
+  /** Returns the columns that determine a row, if the program declares them. */
+  Optional<List<String>> key(CheckedProgram program) {
+    return declarations(program, program.component(component), stored::equals)
+        .findFirst()
+        .flatMap(Declaration.Table::key)
+        .or(() ->
+            Optional.ofNullable(program.component(component).relations().get(stored))
+                .flatMap(table -> TableMigration.of(table).key()))
+        .map(
+            key -> Stream.concat(names().stream().limit(isPerNode ? 1 : 0), key.stream()).toList());
   }
 
   /** Returns the names of the columns. */

@@ -72,7 +72,7 @@ people{user}, user >= least. | [user] | [(2), (3)]
 people{user}, !c::banned{user} | [user] | [(0), (2), (3)]
 people(u, (":-", _)), twice = 2 * u | [u, twice] | [(1, 2), (3, 6)]
 people{home: {city}} | [city] | [(":-"), ("York")]
-n(home.city, sum(user)) :- people{user, home} | [home.city, sum(user)] | [(":-", 4), ("York", 2)]
+n(home.city, sum(user; home)) :- people{user, home} | [home.city, sum(user; home)] | [(":-", 4), ("York", 2)]
 """)
   void aQueryGivesItsVariablesOrItsHead(String text, String names, String rows) throws IOException {
     assertEquals(names, query(text).names().toString());

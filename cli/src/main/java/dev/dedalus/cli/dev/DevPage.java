@@ -8,6 +8,7 @@ import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.watch.StatusPage;
 import dev.dedalus.admin.watch.StatusPageServer;
 import dev.dedalus.cli.query.CellText;
+import dev.dedalus.cli.query.QueryOptions;
 import dev.dedalus.cli.query.ResultWriter;
 import dev.dedalus.cli.running.ReplyText;
 import dev.dedalus.cli.running.RequestArguments;
@@ -32,6 +33,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,6 +181,10 @@ public final class DevPage {
             out);
       }
       exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+      String warnings = String.join("\n", selection.query().warnings(selection.rows()));
+      exchange
+          .getResponseHeaders()
+          .set(QueryOptions.WARNINGS_HEADER, URLEncoder.encode(warnings, StandardCharsets.UTF_8));
       exchange.sendResponseHeaders(200, Files.size(file));
       Files.copy(file, exchange.getResponseBody());
     }

@@ -15,6 +15,7 @@ import dev.dedalus.process.ExitStatus;
 import dev.dedalus.query.Query;
 import dev.dedalus.query.QueryException;
 import dev.dedalus.query.QueryTable;
+import dev.dedalus.query.TableSource;
 import dev.dedalus.replicas.StoredTables;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.transfer.Backup;
@@ -25,9 +26,11 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,6 +45,11 @@ public final class QueryOptions {
   public static final String EXIT_STATUSES =
       "Exits with status 1 if the query is invalid or too large,"
           + " and with status 3 if the data cannot be read. See docs/operate/data.md.";
+
+  /**
+   * The header in which {@code dedalus dev} returns the warnings of a query, as URL-encoded lines.
+   */
+  public static final String WARNINGS_HEADER = "Dedalus-Warnings";
 
   @Parameters(
       index = "+",
@@ -123,11 +131,7 @@ public final class QueryOptions {
     Plan plan = PlanFile.read(directory.planFile());
     Query query = query(plan);
     StoredState copy = DirectoryCopy.of(plan, directory.nodes(), scratch, terminal);
-    ResultWriter.print(
-        query,
-        new StoredTables(plan.placement(), copy, System.currentTimeMillis()),
-        output,
-        terminal.checkedOut());
+    print(query, new StoredTables(plan.placement(), copy, System.currentTimeMillis()), terminal);
   }
 
   /** Lets {@code dedalus dev} evaluate the query, given the URL of its page. */
@@ -141,6 +145,9 @@ public final class QueryOptions {
       throw CommandException.input(
           new String(http.getErrorStream().readAllBytes(), StandardCharsets.UTF_8));
     }
+    Optional.ofNullable(http.getHeaderField(WARNINGS_HEADER)).stream()
+        .flatMap(all -> URLDecoder.decode(all, StandardCharsets.UTF_8).lines())
+        .forEach(warning -> terminal.errors().println("warning: " + warning));
     try (InputStream rows = http.getInputStream()) {
       if (rows.transferTo(terminal.checkedOut()) < http.getContentLengthLong()) {
         throw new IOException("the result is incomplete");
@@ -166,11 +173,15 @@ public final class QueryOptions {
     copy.contents().omitted().values().stream()
         .distinct()
         .forEach(omission -> warnOfOmission(omission.reason(), terminal));
-    ResultWriter.print(
+    print(
         query,
         new StoredTables(plan.placement(), copy, copy.contents().taken().toEpochMilli()),
-        output,
-        terminal.checkedOut());
+        terminal);
+  }
+
+  private void print(Query query, TableSource source, Terminal terminal) throws IOException {
+    query.warnings(source).forEach(warning -> terminal.errors().println("warning: " + warning));
+    ResultWriter.print(query, source, output, terminal.checkedOut());
   }
 
   static void warnOfOmission(String reason, Terminal terminal) {

@@ -2,7 +2,6 @@ package dev.dedalus.semantics.notation;
 
 import dev.dedalus.semantics.BodyFlow;
 import dev.dedalus.semantics.GeneratedNames;
-import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
@@ -12,15 +11,10 @@ import dev.dedalus.syntax.Printer;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
-import dev.dedalus.value.DeclaredType;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -31,41 +25,27 @@ import java.util.stream.IntStream;
  * each literal, through its key.
  */
 final class CollapsedValues {
-  private static final Set<String> SINGLE_ROW =
-      Set.of(
-          ReplicatedService.NOW,
-          ReplicatedService.REVISION,
-          "self",
-          "incarnation",
-          "shard",
-          "shards");
-
-  /** A longer body is not analyzed, which bounds the time. */
-  private static final int ITEMS_MAX = 64;
+  /** The end of the help for an aggregate. */
+  static final String FOR_DISTINCT =
+      "; for distinct values, derive them in a relation of their own";
 
   private final Scope scope;
   private final Declaration.Form form;
   private final List<BodyItem> body;
-  private final Map<BodyItem, DeclaredType.Kind> collections = new HashMap<>();
-  private final Set<String> known = new HashSet<>();
+  private final KnownVariables known;
 
   private CollapsedValues(
       Rule rule, Rule written, Declaration.Form form, Scope scope, ValueShapes shapes) {
     this.scope = scope;
     this.form = form;
-    this.body = Fallbacks.present(rule.body());
-    Map<String, DeclaredType> variables = shapes.variables(written.body(), List.of());
-    for (int i = 0; i < written.body().size(); i++) {
-      if (written.body().get(i) instanceof BodyItem.Element element) {
-        collections.put(body.get(i), shapes.of(element.set(), variables).kind());
-      }
-    }
+    this.known = new KnownVariables(rule, written, form, scope, shapes);
+    this.body = known.body;
   }
 
   /** Checks a rule, given also as it was before its {@link StructuredValues} were lowered. */
   static void check(
       Rule rule, Rule written, Declaration.Form form, Scope scope, ValueShapes shapes) {
-    if (rule.body().size() > ITEMS_MAX) {
+    if (rule.body().size() > KnownVariables.ITEMS_MAX) {
       return;
     }
     for (Term column : rule.head().arguments()) {
@@ -91,7 +71,7 @@ final class CollapsedValues {
   }
 
   /** Whether a rule computes a column from the value that the column has now. */
-  private static boolean increments(Rule rule) {
+  static boolean increments(Rule rule) {
     List<Term> written = rule.head().arguments();
     return rule.literals().stream()
         .filter(read -> !read.negated() && read.relation().equals(rule.head().relation()))
@@ -122,9 +102,10 @@ final class CollapsedValues {
 
   /** Finds the first {@code in} whose elements the variables of the head do not tell apart. */
   private Optional<BodyItem> collapsedElement(Rule.Head head) {
-    learn(List.copyOf(TermTree.variables(head.arguments()).values()));
+    known.learn(List.copyOf(TermTree.variables(head.arguments()).values()));
     return body.stream()
-        .filter(item -> item instanceof BodyItem.Element && !areKnown(key(item).values()))
+        .filter(
+            item -> item instanceof BodyItem.Element && !known.areKnown(known.key(item).values()))
         .findFirst();
   }
 
@@ -139,7 +120,8 @@ final class CollapsedValues {
   }
 
   private void checkIncrement(Rule.Head head) {
-    head.arguments().forEach(column -> known.addAll(BodyFlow.names(computations(column, body))));
+    head.arguments()
+        .forEach(column -> BodyFlow.names(computations(column, body)).forEach(known::assume));
     collapsedElement(head)
         .ifPresent(item ->
             scope.report(
@@ -153,21 +135,22 @@ final class CollapsedValues {
 
   private void checkAggregate(Term.Aggregate aggregate, Rule.Head head) {
     if (countsRows(aggregate)) {
-      known.addAll(scope.flow.binds(body));
+      scope.flow.binds(body).forEach(known::assume);
     }
-    learn(
+    known.learn(
         Statements.joined(
             TermTree.of(head), Statements.joined(aggregate.arguments(), aggregate.keys())));
     List<Term> keys = new ArrayList<>(aggregate.keys());
     List<String> steps = new ArrayList<>();
     for (BodyItem item : body) {
-      key(item)
+      known
+          .key(item)
           .forEach((column, term) -> {
-            if (!areKnown(List.of(term)) && !isTrigger(item, aggregate)) {
+            if (!known.areKnown(List.of(term)) && !isTrigger(item, aggregate)) {
               keys.add(named(term, column, item, steps));
             }
           });
-      learn(item instanceof BodyItem.Binding ? List.of() : scope.flow.patterns(item));
+      known.learn(item instanceof BodyItem.Binding ? List.of() : scope.flow.patterns(item));
     }
     if (keys.size() == aggregate.keys().size()) {
       return;
@@ -184,8 +167,7 @@ final class CollapsedValues {
             : DiagnosticCode.DISTINCT_VALUES,
         aggregate.span(),
         "`" + shown(aggregate) + "` counts rows with equal values only once",
-        String.join(", and ", steps)
-            + "; for distinct values, derive them in a relation of their own");
+        String.join(", and ", steps) + FOR_DISTINCT);
   }
 
   /**
@@ -214,7 +196,7 @@ final class CollapsedValues {
           for (int n = 2;
               scope.constants.contains(name)
                   || BodyFlow.names(TermTree.of(body)).contains(name)
-                  || !known.add(name);
+                  || !known.assume(name);
               n++) {
             name = column + n;
           }
@@ -230,88 +212,5 @@ final class CollapsedValues {
 
   private static String shown(Term term) {
     return GeneratedNames.withMembers(Printer.print(term));
-  }
-
-  /** Adds the variables of some patterns to the known ones, with all that they determine. */
-  private void learn(List<? extends Term> patterns) {
-    add(patterns);
-    for (int before = -1; before < known.size(); ) {
-      before = known.size();
-      for (BodyItem item : body) {
-        boolean equates =
-            item instanceof BodyItem.Binding
-                || (item instanceof BodyItem.Comparison test
-                    && test.comparator() == BodyItem.Comparator.EQUAL);
-        if (equates && TermTree.of(item).stream().anyMatch(side -> areKnown(List.of(side)))) {
-          add(TermTree.of(item));
-        } else if (areKnown(key(item).values())
-            && scope.flow.uses(item).stream().allMatch(this::isKnown)) {
-          add(scope.flow.patterns(item));
-        }
-      }
-    }
-  }
-
-  private void add(List<? extends Term> patterns) {
-    patterns.forEach(pattern -> known.addAll(BodyFlow.names(TermTree.binds(pattern))));
-  }
-
-  private boolean isKnown(String name) {
-    return known.contains(name) || scope.constants.contains(name);
-  }
-
-  private boolean areKnown(Collection<Term> terms) {
-    return TermTree.all(terms).stream()
-        .allMatch(term ->
-            term instanceof Term.Variable variable
-                ? isKnown(variable.name())
-                : !(term instanceof Term.Wildcard));
-  }
-
-  /** Returns the terms that tell the matches of an item apart, each with a suitable name. */
-  private Map<String, Term> key(BodyItem item) {
-    return switch (item) {
-      case BodyItem.Literal literal
-          when !literal.negated() && scope.flow.inputs().applyAsInt(literal.relation()) == 0 ->
-          keyColumns(literal);
-      case BodyItem.Range range -> Map.of("i", range.variable());
-      case BodyItem.Element(var pattern, _, _) ->
-          switch (collections.getOrDefault(item, DeclaredType.Kind.SET)) {
-            case OPTIONAL -> Map.of();
-            case LIST ->
-                Map.of(
-                    "i", pattern instanceof Term.Tuple pair ? pair.elements().getFirst() : pattern);
-            default -> Map.of("x", pattern);
-          };
-      default -> Map.of();
-    };
-  }
-
-  private Map<String, Term> keyColumns(BodyItem.Literal literal) {
-    List<Term> terms = TermTree.of(literal);
-    Optional<Scope.Declared> declared = scope.declared(literal.relation());
-    List<String> names =
-        declared
-            .map(one -> NamedColumns.names(Statements.joined(one.columns(), one.rows())))
-            .orElseGet(
-                () -> IntStream.rangeClosed(1, terms.size()).mapToObj(i -> "x" + i).toList());
-    List<String> key =
-        switch (declared.map(Scope.Declared::source).orElse(null)) {
-          case Declaration.Table table -> table.key().orElse(names);
-          case Declaration.Request _ when form != Declaration.Form.PROTOCOL -> List.of();
-          case Declaration.Request _ when names.contains("id") -> List.of("client", "id");
-          case null ->
-              SINGLE_ROW.contains(literal.relation()) || literal.relation().startsWith("self::")
-                  ? List.of()
-                  : names;
-          default -> names;
-        };
-    Map<String, Term> columns = new LinkedHashMap<>();
-    for (int i = 0; i < Math.min(names.size(), terms.size()); i++) {
-      if (key.contains(names.get(i))) {
-        columns.put(names.get(i), terms.get(i));
-      }
-    }
-    return columns;
   }
 }

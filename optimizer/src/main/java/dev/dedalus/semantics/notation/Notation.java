@@ -6,6 +6,7 @@ import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
+import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.ScriptEvent;
@@ -90,6 +91,22 @@ public final class Notation {
   }
 
   /**
+   * Returns the aggregates of a program that count equal values once, each with only the correction
+   * that counts every row.
+   */
+  public static List<Diagnostic> distinctAggregates(ParsedProgram written) {
+    return lower(written, true).diagnostics().stream()
+        .filter(one -> one.code() == DiagnosticCode.DISTINCT_VALUES)
+        .map(one ->
+            new Diagnostic(
+                one.code(),
+                one.span(),
+                one.message(),
+                one.help().orElseThrow().replace(CollapsedValues.FOR_DISTINCT, "")))
+        .toList();
+  }
+
+  /**
    * Returns the declared types of a head's columns, given a valid rule of a program with one
    * component, and their stored types.
    */
@@ -163,7 +180,8 @@ public final class Notation {
       return body;
     }
     ValueShapes inner = shapes.in(scope);
-    Iterator<Rule> structured = linted(body, form).iterator();
+    List<Rule> unlowered = linted(body, form).toList();
+    Iterator<Rule> structured = unlowered.iterator();
     if (form != Declaration.Form.PROTOCOL
         || Statements.rules(body).stream().anyMatch(Notation::hasSugar)) {
       inner.infer(body);
@@ -177,6 +195,9 @@ public final class Notation {
     body = body.stream().map(one -> declaration(one, scope, inner)).toList();
     linted(body, form)
         .forEachOrdered(rule -> CollapsedValues.check(rule, structured.next(), form, scope, inner));
+    if (isStrict && warns) {
+      EqualEffects.check(linted(body, form).toList(), unlowered, scope, inner);
+    }
     if (isStrict) {
       Callers callers = new Callers(scope, body);
       body = Updates.lower(callers.bind(), scope, callers);
