@@ -46,6 +46,12 @@ public final class RouterRelations {
   /** The ticket of an {@link #ANSWER} with which a router announces its exit. */
   public static final long EXIT_TICKET = -1;
 
+  /**
+   * The ticket of an {@link #ANSWER} that announces the end of a wait. Its outcome is the request
+   * id, and its content the session. Earlier releases ignore it.
+   */
+  public static final long WAIT_TICKET = -2;
+
   /** The largest {@code content} with which a row of {@link #ANSWER} fits a frame. */
   public static final int CONTENT_BYTES_MAX =
       Outbox.MESSAGES_BYTES_MAX - Short.BYTES - 2 * Long.BYTES - Integer.BYTES;

@@ -114,6 +114,9 @@ public final class Waiters<W> {
     final long deadlineMillis;
     boolean isOver;
 
+    /** Whether it needs an attempt after the one in flight. */
+    boolean isWoken;
+
     Member(W waiter, Group group, long deadlineMillis) {
       this.waiter = waiter;
       this.group = group;
@@ -145,6 +148,7 @@ public final class Waiters<W> {
       this.changes = group.changes;
       this.isLast = served.getFirst().isOver;
       this.weight = isFirst ? 0 : 1;
+      served.forEach(member -> member.isWoken = false);
       group.attempts += weight;
       group.feed.attempts += weight;
     }
@@ -169,7 +173,7 @@ public final class Waiters<W> {
       group.futileAt = Math.max(group.futileAt, changes);
       group.successes = 0;
       for (Member member : end()) {
-        if (member.isOver) {
+        if (member.isOver || member.isWoken) {
           group.feed.due.add(member);
         } else {
           group.parked.add(member);
@@ -249,6 +253,17 @@ public final class Waiters<W> {
     Member member = members.get(waiter);
     if (member != null && byDeadline.remove(member)) {
       member.isOver = true;
+      if (member.unpark()) {
+        member.group.feed.due.add(member);
+      }
+    }
+  }
+
+  /** Tries a waiter again out of turn, because the service may have stored its reply. */
+  public void wake(W waiter) {
+    Member member = members.get(waiter);
+    if (member != null) {
+      member.isWoken = true;
       if (member.unpark()) {
         member.group.feed.due.add(member);
       }

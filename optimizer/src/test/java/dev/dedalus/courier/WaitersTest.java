@@ -138,4 +138,16 @@ class WaitersTest {
     }
     assertEquals(5_000, served.size());
   }
+
+  @Test
+  void aWokenWaiterIsTriedOnceOutOfTurnEvenIfItsAttemptIsInFlight() {
+    park(3, _ -> request("take", 1));
+    waiters.wake(2);
+    assertEquals("[2]", tried());
+    waiters.wake(2);
+    attempts.remove().mustWait();
+    assertEquals("[2]", tried());
+    attempts.remove().mustWait();
+    assertEquals("", tried());
+  }
 }

@@ -15,9 +15,13 @@ import dev.dedalus.value.Type;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -53,6 +57,11 @@ public final class WaitingRequests {
   private final Topics topics;
   private final Set<Request> requests = new LinkedHashSet<>();
 
+  /** A client can repeat a command while its earlier connection still waits. */
+  private final Map<WaitNotices.Command, SequencedSet<Request>> byCommand = new HashMap<>();
+
+  private Consumer<WaitNotices.Command> otherRouters = _ -> {};
+
   /** Sessions for clients that have none. The next use of one frees its stored reply. */
   private final Deque<ClientValue> spareSessions = new ArrayDeque<>();
 
@@ -84,6 +93,10 @@ public final class WaitingRequests {
       this.session = session;
       this.isBorrowed = isBorrowed;
       this.endMillis = endMillis;
+    }
+
+    WaitNotices.Command command() {
+      return new WaitNotices.Command(session, submission.id());
     }
 
     WireInput input() {
@@ -146,6 +159,11 @@ public final class WaitingRequests {
             session.isEmpty(),
             tracker.nowMillis() + millis + given.timeoutMillis());
     requests.add(request);
+    if (canBeRepeated(request)) {
+      byCommand
+          .computeIfAbsent(request.command(), _ -> LinkedHashSet.newLinkedHashSet(1))
+          .add(request);
+    }
     waiters.add(
         request,
         new Fact(entry.form().name(), entry.rows().fields().row(request.input())),
@@ -240,11 +258,38 @@ public final class WaitingRequests {
   private void end(Request request, Answer answer) {
     if (requests.remove(request)) {
       waiters.remove(request);
+      if (canBeRepeated(request)) {
+        byCommand.computeIfPresent(
+            request.command(), (_, all) -> all.remove(request) && all.isEmpty() ? null : all);
+        wake(request.command());
+        otherRouters.accept(request.command());
+      }
       tracker.memory().releaseWaiting(cost(request.entry, request.fields.length));
       if (request.isBorrowed) {
         spareSessions.push(request.session);
       }
       request.submission.waiter().ended(request.submission.id(), answer);
+    }
+  }
+
+  private boolean canBeRepeated(Request request) {
+    return !request.isBorrowed && !topics.isRead(request.entry.form().name());
+  }
+
+  /** Sets the receiver of each command whose wait ends here. */
+  public void announceTo(Consumer<WaitNotices.Command> routers) {
+    otherRouters = routers;
+  }
+
+  /**
+   * Tries the oldest waiter of a command whose other wait has ended. Its own end wakes the next
+   * one.
+   */
+  public void wake(WaitNotices.Command command) {
+    SequencedSet<Request> repeats = byCommand.get(command);
+    if (repeats != null) {
+      waiters.wake(repeats.getFirst());
+      pass.add(dispatch);
     }
   }
 
