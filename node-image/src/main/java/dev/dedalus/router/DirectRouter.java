@@ -36,6 +36,7 @@ import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.transport.RouterChannels;
 import dev.dedalus.transport.RowBytes;
+import dev.dedalus.transport.deployment.DeploymentId;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
@@ -44,6 +45,7 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -72,7 +74,12 @@ public final class DirectRouter implements AutoCloseable {
    * @param nodes receives the messages for the nodes, and must not call this router at once
    */
   public DirectRouter(
-      EventLoop loop, Placement placement, int port, CorsPolicy origins, Consumer<Message> nodes) {
+      EventLoop loop,
+      Placement placement,
+      int port,
+      CorsPolicy origins,
+      DeploymentId deployment,
+      Consumer<Message> nodes) {
     this.program = placement.program();
     Catalogue catalogue = ProgramCatalogue.of(program);
     List<RequestType> entries = RequestType.of(placement, catalogue);
@@ -109,7 +116,7 @@ public final class DirectRouter implements AutoCloseable {
             origins,
             new HttpApi(program.source().name(), catalogue, entries, replyTypes, sink, limits),
             new BinaryApi(
-                ProgramCatalogue.greeting(program, limits),
+                ProgramCatalogue.greeting(program, limits, Optional.of(deployment)),
                 entries,
                 tracker,
                 numbers,

@@ -28,6 +28,7 @@ import dev.dedalus.router.request.RoutingRequestSink;
 import dev.dedalus.router.request.ServiceSink;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.TimerWheel;
+import dev.dedalus.router.request.WaitNotices;
 import dev.dedalus.router.succession.PredecessorConnection;
 import dev.dedalus.router.succession.Successors;
 import dev.dedalus.semantics.RouterProtocol;
@@ -131,7 +132,8 @@ final class RouterProcess
     this.forwarder = new RequestForwarder(settings.router(), tracker, replies, peers, limits);
     this.forwarded = new ForwardedRequests(tracker, entries, peers);
     RouterChannels channels = new RouterChannels(network);
-    Opened greeting = ProgramCatalogue.greeting(settings.placement().program(), limits);
+    Opened greeting =
+        ProgramCatalogue.greeting(settings.placement().program(), limits, settings.deployment());
     this.successors =
         new Successors(settings.name(), loop, channels, pass, greeting, replies, tracker.cutover());
     ClientCounters counters = new ClientCounters();
@@ -145,6 +147,7 @@ final class RouterProcess
             peers,
             credit,
             pass);
+    sink.waiting().announceTo(new WaitNotices(settings.router(), settings.routers(), peers)::send);
     RouterMetrics.registerService(registry, sink, settings.placement().shards());
     this.predecessors =
         () -> new PredecessorConnection(greeting, entries, sink, pass, tracker.memory().unread());
@@ -467,6 +470,7 @@ final class RouterProcess
           reply.id(),
           relations.relation(relations.relationOf(reply.tag())).name());
     } else if (peers.routerNumber(sender) >= 0) {
+      WaitNotices.read(row).ifPresent(sink.waiting()::wake);
       forwarder.answered(peers.routerNumber(sender), row);
     }
   }

@@ -190,6 +190,9 @@ final class BulkLoad {
     try {
       Link link = router.open(settings.identity().session());
       replies = link.details();
+      if (before.isForOtherThan(link.deployment())) {
+        stop("another deployment now answers at " + settings.identity().target());
+      }
       if (link.catalogue().requestNumber(name) < 0
           || !link.catalogue().request(name).fields().equals(settings.form().fields())
           || !replies.getOrDefault(name, FieldDetails.NONE).equals(settings.details())) {
@@ -234,6 +237,7 @@ final class BulkLoad {
         new Progress(
             Progress.VERSION,
             settings.identity(),
+            before.deployment(),
             window.done(),
             window.marks(),
             window.sent().stream().mapToLong(row -> row.sinceMillis).min().orElse(0),

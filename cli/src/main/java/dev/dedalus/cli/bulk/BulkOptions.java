@@ -49,6 +49,11 @@ public final class BulkOptions {
   private List<String> ignored = List.of();
 
   @Option(
+      names = "--trim",
+      description = "Remove the spaces around each CSV cell, except within quotes.")
+  private boolean trims;
+
+  @Option(
       names = "--encoding",
       paramLabel = "NAME",
       description = "Encoding of a file without a byte order mark (default: UTF-8).")
@@ -101,8 +106,14 @@ public final class BulkOptions {
           form.name() + " declares no reply, so --from could not tell which rows have arrived");
     }
     FieldDetails details = link.details().getOrDefault(form.name(), FieldDetails.NONE);
-    InputFile input = new InputFile(file, encoding, ignored);
+    InputFile input = new InputFile(file, encoding, ignored, trims);
     InputFile.Summary summary = scan(input, form, details);
+    input
+        .warnings(form, details)
+        .forEach(warning ->
+            call.terminal()
+                .errors()
+                .println("warning: " + file + ": " + Terminal.printable(warning)));
     OptionalInt key = key(form, details);
     if (key.isEmpty() && summary.rows() > RowWindow.ROWS_MAX) {
       call.terminal()
@@ -121,9 +132,10 @@ public final class BulkOptions {
               session.high(),
               session.low());
       if (earlier.isPresent()) {
+        requireDeployment(earlier.get(), link, call.terminal());
         resume(earlier.get(), identity, summary.rows(), call.terminal());
       }
-      Progress before = earlier.orElse(Progress.start(identity));
+      Progress before = earlier.orElse(Progress.start(identity, link.deployment()));
       LoadReport report =
           new LoadReport(file, summary.rows(), before, call.output(), call.terminal());
       Optional<String> stop =
@@ -168,6 +180,25 @@ public final class BulkOptions {
       throw CommandException.usage("--order-key must be one of " + String.join(", ", names));
     }
     return orderKey.or(details::shardKey).stream().mapToInt(names::indexOf).findFirst();
+  }
+
+  private void requireDeployment(Progress earlier, Link link, Terminal terminal)
+      throws CommandException {
+    if (earlier.isForOtherThan(link.deployment())) {
+      throw CommandException.input(
+          "an earlier command has sent rows of "
+              + file
+              + " to another deployment, which has other data; to send all rows to this one, delete "
+              + progressPath());
+    }
+    if (earlier.deployment() == null || link.deployment().isEmpty()) {
+      terminal
+          .errors()
+          .println(
+              "warning: the router or "
+                  + progressPath()
+                  + " names no deployment, so the earlier rows may have gone to other data of the same name");
+    }
   }
 
   private void resume(Progress earlier, Progress.Identity now, long rows, Terminal terminal)

@@ -1,6 +1,7 @@
 package dev.dedalus.cli.bulk;
 
 import dev.dedalus.cli.query.CellText;
+import dev.dedalus.cli.query.ExactColumns;
 import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
@@ -8,10 +9,12 @@ import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -20,9 +23,13 @@ import java.util.stream.Stream;
  * is a member of a record.
  */
 final class CsvColumns {
+  private static final int SHOWN_CHARS_MAX = 60;
+
   private final RequestForm form;
   private final FieldDetails details;
   private final List<String> header;
+  private final List<String> ignored;
+  private final Set<String> titles = new HashSet<>();
   private final Map<String, Integer> positions = new HashMap<>();
   private final Map<String, List<Integer>> columnsByField = new HashMap<>();
   private final List<String> problems = new ArrayList<>();
@@ -31,10 +38,11 @@ final class CsvColumns {
     this.form = form;
     this.details = details;
     this.header = header;
+    this.ignored = ignored;
     List<String> paths =
         form.fields().stream().flatMap(field -> paths(field.name(), details.type(field))).toList();
     for (int i = 0; i < header.size(); i++) {
-      String title = header.get(i).strip();
+      String title = header.get(i).strip().replace(ExactColumns.MARK, "");
       if (title.isEmpty() || ignored.stream().anyMatch(one -> areAlike(one, title))) {
         continue;
       }
@@ -52,6 +60,7 @@ final class CsvColumns {
         problems.add("several columns give " + matching.getFirst());
       } else {
         positions.put(matching.getFirst(), i);
+        titles.add(ExactColumns.normalized(title));
       }
     }
     form.fields().stream()
@@ -60,7 +69,7 @@ final class CsvColumns {
   }
 
   private static boolean areAlike(String one, String other) {
-    return one.replaceAll("[\\h_-]", "").equalsIgnoreCase(other.replaceAll("[\\h_-]", ""));
+    return ExactColumns.normalized(one).equals(ExactColumns.normalized(other));
   }
 
   private static Stream<String> paths(String path, DeclaredType type) {
@@ -101,28 +110,95 @@ final class CsvColumns {
     return problems;
   }
 
-  /** Returns the fields of a row. An empty cell gives the field's default, if it has one. */
+  /** Returns the number of cells in the header. */
+  int width() {
+    return header.size();
+  }
+
+  /** Returns the number of cells up to the last title. */
+  int titledWidth() {
+    return IntStream.range(0, width()).filter(i -> !header.get(i).isBlank()).max().orElse(-1) + 1;
+  }
+
+  /** Whether a column gives a field. */
+  boolean isSent(int column) {
+    return positions.containsValue(column);
+  }
+
+  /**
+   * Whether a row is another header: it shares a title, and is either a valid header, or names
+   * several fields and is no valid row.
+   */
+  boolean isHeader(List<String> cells) {
+    if (cells.stream().noneMatch(cell -> titles.contains(ExactColumns.normalized(cell)))) {
+      return false;
+    }
+    CsvColumns other = new CsvColumns(form, details, cells, ignored);
+    return other.problems().isEmpty() || (other.matches() > 1 && !isRequest(cells));
+  }
+
+  /** Whether {@link #read} accepts a row. */
+  boolean isRequest(List<String> cells) {
+    try {
+      var _ = read(cells);
+      return true;
+    } catch (IllegalArgumentException invalid) {
+      return false;
+    }
+  }
+
+  /**
+   * Returns the fields of a row. An empty cell gives the field's default, if it has one and the
+   * column is not exact.
+   */
   Row read(List<String> cells) {
-    boolean hasStray =
-        IntStream.range(0, cells.size())
-            .anyMatch(
-                i -> !cells.get(i).isBlank() && (i >= header.size() || header.get(i).isBlank()));
-    if (hasStray || cells.size() <= Collections.max(positions.values())) {
-      throw new IllegalArgumentException(
-          hasStray
-              ? "a value has no column in the header; quote text that contains the separator"
-              : "the row has fewer cells than the header");
+    if (cells.size() < titledWidth()) {
+      throw new IllegalArgumentException("the row has fewer cells than the header");
     }
-    List<Value> values = new ArrayList<>();
-    for (Field field : form.fields()) {
-      List<Integer> columns = columnsByField.computeIfAbsent(field.name(), this::columnsOf);
-      Value fallback = details.defaults().get(field.name());
-      values.add(
-          fallback != null && columns.stream().map(cells::get).allMatch(String::isEmpty)
-              ? fallback
-              : value(field.name(), details.type(field), cells));
+    for (int i = 0; i < cells.size(); i++) {
+      if (!cells.get(i).isBlank()
+          && (i >= width() || (header.get(i).isBlank() && !ignored.contains("")))) {
+        throw new IllegalArgumentException(
+            "a value has no column in the header; quote text that contains the separator"
+                + (i < width() ? ", or leave out the columns without a title with --ignore ''" : "")
+                + "; the cell is "
+                + shown(cells.get(i)));
+      }
     }
-    return Row.of(values);
+    return Row.of(
+        form.fields().stream()
+            .map(field ->
+                fallback(field, cells)
+                    .orElseGet(() -> value(field.name(), details.type(field), cells)))
+            .toList());
+  }
+
+  private Optional<Value> fallback(Field field, List<String> cells) {
+    List<Integer> columns = columnsByField.computeIfAbsent(field.name(), this::columnsOf);
+    return Optional.ofNullable(details.defaults().get(field.name()))
+        .filter(_ -> columns.stream().allMatch(i -> cells.get(i).isEmpty() && !isExact(i)));
+  }
+
+  /** Whether an empty cell in a column stands for a default that is not empty. */
+  boolean fillsEmptyCell(int column) {
+    return !isExact(column)
+        && form.fields().stream()
+            .filter(field -> columnsOf(field.name()).contains(column))
+            .anyMatch(field ->
+                details.defaults().containsKey(field.name())
+                    && !CellText.of(details.defaults().get(field.name()), details.type(field))
+                        .isEmpty());
+  }
+
+  private boolean isExact(int column) {
+    return header.get(column).contains(ExactColumns.MARK);
+  }
+
+  /** Returns a cell as a message quotes it. */
+  static String shown(String cell) {
+    return "\""
+        + (cell.length() > SHOWN_CHARS_MAX ? cell.substring(0, SHOWN_CHARS_MAX) + "..." : cell)
+        + "\"";
   }
 
   private Value value(String path, DeclaredType type, List<String> cells) {
@@ -134,9 +210,12 @@ final class CsvColumns {
               .toList());
     }
     try {
-      return CellText.parse(cells.get(at), type);
+      return isExact(at)
+          ? ExactColumns.parse(cells.get(at), type)
+          : CellText.parse(cells.get(at), type);
     } catch (IllegalArgumentException wrong) {
-      throw new IllegalArgumentException(path + ": " + wrong.getMessage(), wrong);
+      throw new IllegalArgumentException(
+          path + ": " + wrong.getMessage() + "; the cell is " + shown(cells.get(at)), wrong);
     }
   }
 }

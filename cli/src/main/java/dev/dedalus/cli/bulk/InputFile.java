@@ -17,8 +17,9 @@ import java.util.Optional;
  * A CSV or JSON lines file, which can be read several times.
  *
  * @param ignored the columns or members that are not sent
+ * @param trims whether the spaces around CSV cells are removed
  */
-record InputFile(Path path, Charset encoding, List<String> ignored) {
+record InputFile(Path path, Charset encoding, List<String> ignored, boolean trims) {
   /** The lines in which the header is searched. */
   static final int HEADER_LINES_MAX = 20;
 
@@ -27,6 +28,35 @@ record InputFile(Path path, Charset encoding, List<String> ignored) {
 
   /** Opens the file. Its first character decides the format. */
   RowReader open(RequestForm form, FieldDetails details) throws IOException {
+    List<String> lines = firstLines();
+    if (isJson(lines)) {
+      return new JsonRows(TextInput.open(path, encoding), form, details, ignored);
+    }
+    CsvHeader header = CsvHeader.find(lines, form, details, ignored);
+    int width = usualWidth(header);
+    return new CsvRows(records(header, trims), header.columns(), width);
+  }
+
+  /** Returns what its author should know before the rows are sent. */
+  List<String> warnings(RequestForm form, FieldDetails details) throws IOException {
+    List<String> lines = firstLines();
+    if (isJson(lines)) {
+      return trims ? List.of("--trim has no effect on JSON lines") : List.of();
+    }
+    return new CsvWarnings(this, CsvHeader.find(lines, form, details, ignored)).find(lines);
+  }
+
+  CsvRecords records(CsvHeader header, boolean isTrimmed) throws IOException {
+    return new CsvRecords(TextInput.open(path, encoding), header, isTrimmed);
+  }
+
+  int usualWidth(CsvHeader header) throws IOException {
+    try (CsvRecords records = records(header, trims)) {
+      return CsvRows.usualWidth(records, header.columns());
+    }
+  }
+
+  private List<String> firstLines() throws IOException {
     List<String> lines = new ArrayList<>();
     try (TextInput text = TextInput.open(path, encoding)) {
       BufferedReader reader = new BufferedReader(text);
@@ -37,14 +67,14 @@ record InputFile(Path path, Charset encoding, List<String> ignored) {
         text.startRow(lines.size() + 1);
       }
     }
-    if (lines.stream()
+    return lines;
+  }
+
+  private static boolean isJson(List<String> lines) {
+    return lines.stream()
         .filter(line -> !line.isBlank())
         .limit(1)
-        .allMatch(line -> line.strip().startsWith("{"))) {
-      return new JsonRows(TextInput.open(path, encoding), form, details, ignored);
-    }
-    CsvRows.Header header = CsvRows.header(lines, form, details, ignored);
-    return new CsvRows(TextInput.open(path, encoding), header);
+        .allMatch(line -> line.strip().startsWith("{"));
   }
 
   /** Reads the whole file, so that an error in its structure is found before any row is sent. */

@@ -63,7 +63,10 @@ final class ProgressFile implements Closeable {
         latest = Optional.of(Json.MAPPER.readValue(words[2], Progress.class));
       }
     }
-    if (channel.size() > 0 && latest.filter(one -> one.version() == Progress.VERSION).isEmpty()) {
+    if (channel.size() > 0
+        && latest
+            .filter(one -> one.version() >= 1 && one.version() <= Progress.VERSION)
+            .isEmpty()) {
       throw new IOException(path + " is corrupt, or no progress file of this release");
     }
     return latest;

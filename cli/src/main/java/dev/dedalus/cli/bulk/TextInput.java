@@ -15,17 +15,19 @@ import java.util.HexFormat;
 
 /** The text of a file, without its byte order mark, and with a limit on the length of a row. */
 final class TextInput extends FilterReader {
-  static final int ROW_CHARS_MAX = 4 << 20;
+  static final int ROW_CHARS_MAX = 8 << 20;
 
   /**
-   * Stands for invalid bytes, so that their line is known. Unicode reserves it for internal use.
+   * Stands for invalid bytes, so that their line is known. Valid text has it only after a high
+   * surrogate.
    */
-  private static final char INVALID = '\ufdd0';
+  private static final char INVALID = '\udc00';
 
   private final Charset charset;
   private long line = 1;
   private long rowLine = 1;
   private long rowChars;
+  private char previous;
 
   private TextInput(Reader text, Charset charset) {
     super(text);
@@ -68,17 +70,18 @@ final class TextInput extends FilterReader {
   public int read(char[] chars, int from, int length) throws IOException {
     int count = in.read(chars, from, length);
     for (int i = from; i < from + count; i++) {
-      if (chars[i] == INVALID) {
+      if (chars[i] == INVALID && !Character.isHighSurrogate(previous)) {
         throw new IOException(
             "line %d is not valid %s; save the file as UTF-8, or name its encoding, as in --encoding windows-1252"
                 .formatted(line, charset));
       }
+      previous = chars[i];
       line += chars[i] == '\n' ? 1 : 0;
     }
     rowChars += count;
     if (rowChars > ROW_CHARS_MAX) {
       throw new IOException(
-          "the row at line " + rowLine + " exceeds 4 MiB; a closing quote may be missing");
+          "the row at line " + rowLine + " exceeds 8 MiB; a closing quote may be missing");
     }
     return count;
   }

@@ -11,6 +11,7 @@ import dev.dedalus.query.Query;
 import dev.dedalus.query.QueryTable;
 import dev.dedalus.query.TableSource;
 import dev.dedalus.router.DirectRouter;
+import dev.dedalus.transport.deployment.DeploymentId;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;
 import io.netty.channel.EventLoop;
@@ -57,6 +58,9 @@ final class DevServer implements AutoCloseable {
   private volatile @Nullable Served served;
   private volatile int port;
   private boolean isScheduled;
+
+  /** Changes whenever the data is cleared. */
+  private DeploymentId deployment = DeploymentId.random();
 
   private record Served(
       ProgramVersion version, MemoryNetwork network, DirectRouter router, AdjustableClock clock) {}
@@ -124,7 +128,11 @@ final class DevServer implements AutoCloseable {
       MemoryNetwork running = served().network();
       var _ = running.run(DRAIN);
       NodeValue server = running.placement().nodes().getFirst().logical();
-      rows = next.convert(served().version(), relation -> running.rows(server, relation), warnings);
+      rows =
+          next.convert(
+              served().version(),
+              relation -> running.rows(server, relation),
+              warnings);
     }
     AdjustableClock clock = keepsData ? served().clock() : new AdjustableClock();
     MemoryNetwork network =
@@ -153,12 +161,14 @@ final class DevServer implements AutoCloseable {
       served().network().takeRequests().forEach(network::submit);
     } else {
       old.ifPresent(one -> one.router().retire());
+      deployment = keepsData ? deployment : DeploymentId.random();
       router =
           new DirectRouter(
               loop,
               next.placement(),
               port,
               next.origins(),
+              deployment,
               message -> {
                 served().network().submit(message);
                 schedule();

@@ -12,6 +12,7 @@ import dev.dedalus.value.Value;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -25,7 +26,12 @@ public final class CellText {
    */
   private static final Pattern FORMULA = Pattern.compile("'*+ *+[-=+@\\t\\r\\n＝＋－＠]");
 
-  private static final Pattern NUMBER = Pattern.compile("[-+]?[0-9]+");
+  private static final Pattern NUMBER = Pattern.compile("([-+]?[0-9]++)(\\.0)?");
+  private static final Pattern GROUPED = Pattern.compile("[-+]?[0-9]++[.,][0-9.,]++");
+  private static final Pattern EXPONENT = Pattern.compile("[-+]?[0-9.,]++[eE][-+]?[0-9]++");
+
+  /** From here on, a floating-point number cannot hold every integer. */
+  private static final double ROUNDED_MIN = 0x1p53;
 
   private CellText() {}
 
@@ -62,15 +68,35 @@ public final class CellText {
     }
     String word =
         switch ((Type.Basic) type.stored()) {
-          case INT ->
-              NUMBER.matcher(cell.strip()).matches()
-                  ? cell.strip().replaceFirst("^\\+?(-?)0*(?=.)", "$1")
-                  : cell;
+          case INT -> integer(cell.strip());
           case BOOL -> cell.toLowerCase(Locale.ROOT);
           default ->
               cell.startsWith("'") && FORMULA.matcher(cell).lookingAt() ? cell.substring(1) : cell;
         };
     return TypedValues.parse(word, type);
+  }
+
+  /**
+   * Returns the plain digits of an integer. Data frames write {@code 1200.0} in a column with gaps.
+   */
+  private static String integer(String cell) {
+    Matcher number = NUMBER.matcher(cell);
+    if (number.matches()) {
+      if (number.group(2) != null && Math.abs(Double.parseDouble(cell)) >= ROUNDED_MIN) {
+        throw new IllegalArgumentException(
+            "expected int; a number of this size with a decimal point may have been rounded");
+      }
+      return number.group(1).replaceFirst("^\\+?(-?)0*(?=.)", "$1");
+    }
+    if (GROUPED.matcher(cell).matches()) {
+      throw new IllegalArgumentException(
+          "expected int, in plain digits; a point or a comma can mean thousands or a fraction");
+    }
+    if (EXPONENT.matcher(cell).matches()) {
+      throw new IllegalArgumentException(
+          "expected int, in plain digits; a number with an exponent may have been rounded");
+    }
+    return cell;
   }
 
   /**

@@ -44,6 +44,7 @@ public final class ResultWriter implements TableSource.Sink {
   private final Query query;
   private final Format format;
   private final Writer out;
+  private final ExactColumns exact;
   private final int[] widths;
   private final List<List<String>> held = new ArrayList<>();
   private long chars;
@@ -53,6 +54,7 @@ public final class ResultWriter implements TableSource.Sink {
     this.query = query;
     this.format = format;
     this.out = out;
+    this.exact = new ExactColumns(query);
     this.widths = new int[query.names().size()];
   }
 
@@ -64,8 +66,12 @@ public final class ResultWriter implements TableSource.Sink {
             query, format, new BufferedWriter(new OutputStreamWriter(to, StandardCharsets.UTF_8)));
     switch (format) {
       case text -> writer.addLine(query.names());
-      case csv ->
-          CSV.printRecord(writer.out, query.names().stream().map(CellText::escaped).toArray());
+      case csv -> {
+        writer.exact.scan(source);
+        CSV.printRecord(
+            writer.out,
+            IntStream.range(0, query.names().size()).mapToObj(writer.exact::title).toArray());
+      }
       case json -> {}
     }
     query.run(source, Query.BYTES_MAX, writer);
@@ -90,10 +96,7 @@ public final class ResultWriter implements TableSource.Sink {
       case text -> addLine(cells(row, query.types()));
       case csv ->
           CSV.printRecord(
-              out,
-              IntStream.range(0, row.arity())
-                  .mapToObj(i -> csvCell(row.get(i), query.types().get(i)))
-                  .toArray());
+              out, IntStream.range(0, row.arity()).mapToObj(i -> csvCell(i, row.get(i))).toArray());
       case json -> {
         ObjectNode json = JsonNodeFactory.instance.objectNode();
         for (int i = 0; i < row.arity(); i++) {
@@ -104,9 +107,9 @@ public final class ResultWriter implements TableSource.Sink {
     }
   }
 
-  private static Object csvCell(Value value, DeclaredType type) {
-    JsonNode json = JsonValues.write(value, type);
-    return json.isNumber() ? json.numberValue() : CellText.escaped(CellText.of(value, type));
+  private Object csvCell(int column, Value value) {
+    JsonNode json = JsonValues.write(value, query.types().get(column));
+    return json.isNumber() ? json.numberValue() : exact.cell(column, value);
   }
 
   private void addLine(List<String> cells) throws IOException {

@@ -60,7 +60,8 @@ class InputFileTest {
   @TempDir private Path directory = Path.of("");
 
   private InputFile file(byte[] bytes, Charset encoding, String... ignored) throws IOException {
-    return new InputFile(Files.write(directory.resolve("rows"), bytes), encoding, List.of(ignored));
+    return new InputFile(
+        Files.write(directory.resolve("rows"), bytes), encoding, List.of(ignored), false);
   }
 
   private InputFile.Summary scan(String text, String... ignored) throws IOException {
@@ -182,12 +183,97 @@ class InputFileTest {
     assertRefused(
         "line 4 has a misplaced or missing quote", () -> scan(CLEAN + "\"a,1,,b\nc,1,,d\n"));
     assertRefused(
-        "line 4 exceeds 4 MiB",
+        "line 4 exceeds 8 MiB",
         () -> scan(CLEAN + "\"" + "a,1,,b\n".repeat(TextInput.ROW_CHARS_MAX / 6)));
     assertEquals(scan(CLEAN), scan("title\n".repeat(InputFile.HEADER_LINES_MAX - 1) + CLEAN));
     assertRefused(
         "with a header", () -> scan("title\n".repeat(InputFile.HEADER_LINES_MAX) + CLEAN));
     assertRefused("workbook", () -> scan("PK\3\4"));
+  }
+
+  private List<String> warnings(String text) throws IOException {
+    return file(text.getBytes(UTF_8), UTF_8).warnings(FORM, DETAILS);
+  }
+
+  @Test
+  void anExtraCellIsAnErrorUnlessEveryRowEndsWithASeparator() throws IOException {
+    String header = "zip,full_name,home.city,paid\n";
+    assertLinesMatch(
+        List.of("2 the row has 5 cells, but the header has 4.*", "3 \\(\"Alpha.*"),
+        rows(header + "2,Beta, Ltd,Leeds,\n1,Alpha,York,\n"));
+    assertLinesMatch(List.of("2 the row has 5 cells.*"), rows(header + "2,Beta, Ltd,,\n"));
+    String trailing = header + "1,a,b,,\n2,Beta,Ltd,,,\n3,a,b,,\n";
+    assertLinesMatch(List.of("2 \\(.*", "3 the row has 6 cells.*", "4 \\(.*"), rows(trailing));
+    assertLinesMatch(List.of("every row has more cells.*"), warnings(trailing));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        HEADER,
+        "full_name,zip,paid,home.city,home.floor\n",
+        "\ufeff\"Zip\",home.city,Full Name\n",
+        "full_name,zip,paid,town\n"
+      })
+  void aSecondHeaderIsRefusedWithItsLine(String second) {
+    assertRefused("line 4 is a second header", () -> scan(CLEAN + second + "a,1,,b\n"));
+    assertRefused("line 54 is a second header", () -> scan(CLEAN + "a,1,,b\n".repeat(50) + second));
+  }
+
+  @Test
+  void noLineAboveAHeaderIsSkippedSilently() throws IOException {
+    assertRefused("header at line 1", () -> scan("full_name,zip\na,1\n" + CLEAN));
+    assertLinesMatch(List.of("the header is at line 2.*"), warnings("a,1,,b\n" + CLEAN));
+    assertEquals(List.of(), warnings("sep=,\n" + CLEAN + "zip,1,,paid\n"));
+  }
+
+  @Test
+  void aDataFrameLoadsWithoutItsIndex() throws IOException {
+    String frame = "," + HEADER + "0,\"Zoë, A\",123.0,True,Köln\n1,=1,-4.0,False,York\n";
+    assertEquals(scan(CLEAN), scan(frame, ""));
+    assertTrue(rows(frame).getFirst().contains("--ignore ''"));
+  }
+
+  @Test
+  void anAmbiguousNumberIsShownAndExplained() throws IOException {
+    assertLinesMatch(
+        List.of(
+            "2 zip: .*thousands.*\"1.000\"",
+            "3 zip: .*rounded.*\"1.2E\\+11\"",
+            "4 zip: .*rounded.*",
+            "5 .* 9007199254740991, .*",
+            "6 .*\"x{60}...\""),
+        rows(
+            HEADER
+                + "a,1.000,,b\na,1.2E+11,,b\na,9007199254740992.0,,b\na,9007199254740991.0,,b\na,"
+                + "x".repeat(99)
+                + ",,b"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {",", "\t"})
+  void spacesOutsideQuotesAreReportedAndCanBeTrimmed(String separator) throws IOException {
+    String typed =
+        "zip| paid| full_name| home.city\n1|| a| Lyon\n2| true| \" b, c\"| d \n"
+            .replace("|", separator);
+    assertLinesMatch(
+        List.of("line 2 has spaces around cells, as in \" a\".*--trim.*"), warnings(typed));
+    InputFile trimmed =
+        new InputFile(Files.writeString(directory.resolve("typed"), typed), UTF_8, List.of(), true);
+    String meant = HEADER + "a, 1,,Lyon\n\" b, c\",2,true,d\n";
+    assertEquals(scan(meant), trimmed.scan(FORM, DETAILS));
+    assertEquals(List.of(), trimmed.warnings(FORM, DETAILS));
+    assertEquals(List.of(), warnings(meant));
+  }
+
+  @Test
+  void withoutAMarkQuotedEmptyTextStillGivesTheDefault() throws IOException {
+    String quoted = CLEAN.replace(",,", ",\"\",");
+    assertEquals(scan(CLEAN), scan(quoted));
+    assertLinesMatch(List.of("line 3 has \"\" in column 3.*:exact"), warnings(quoted));
+    assertLinesMatch(
+        List.of("2 full_name: the value is absent.*"),
+        rows(HEADER.replace("name", "name:exact") + "\\N,1,,b"));
   }
 
   private static void assertRefused(String part, Executable read) {

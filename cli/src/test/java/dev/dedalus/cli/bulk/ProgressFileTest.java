@@ -1,13 +1,16 @@
 package dev.dedalus.cli.bulk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.cli.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +22,7 @@ class ProgressFileTest {
     return new Progress(
         1,
         new Progress.Identity("users", "1f", "ab/email", -1, 2),
+        null,
         done,
         "sf.",
         3,
@@ -56,5 +60,17 @@ class ProgressFileTest {
         read(
             Files.copy(
                 Golden.FOLDER.resolve("bulk/version-1.progress"), directory.resolve("copy"))));
+  }
+
+  @Test
+  void aFileOfVersion2NamesItsDeployment() throws IOException {
+    Progress progress =
+        read(
+            Files.copy(
+                Golden.FOLDER.resolve("bulk/version-2.progress"), directory.resolve("copy")));
+    assertTrue(progress.isForOtherThan(Optional.of("other")));
+    assertFalse(progress.isForOtherThan(Optional.of("first")));
+    assertFalse(progress.isForOtherThan(Optional.empty()));
+    assertFalse(after(9).isForOtherThan(Optional.of("other")));
   }
 }

@@ -43,6 +43,7 @@ class BulkLoadIT {
       resumes(dev);
       asksAboutOldRows(dev);
       exportsWhatItCanLoad(dev);
+      refusesTheProgressOfOtherData(dev);
     }
   }
 
@@ -119,6 +120,19 @@ class BulkLoadIT {
     assertEquals("", dev.run("query", "people", query, "--output", "json"));
     dev.run("call", "people", "add", "--from", file("export.csv", csv));
     assertEquals(json, dev.run("query", "people", query, "--output", "json"));
+  }
+
+  private void refusesTheProgressOfOtherData(Developed dev) throws IOException {
+    String file = file("rehearsal.csv", "email, name, zip\na, b, 1");
+    assertContains("--trim removes them", dev.api().call("people", "add", "--from", file).errors());
+    assertContains(
+        "warning: `sum(zip; name)`",
+        InProcess.run(temporary, "query", "people", "n(sum(zip; name)) :- people{name, zip}")
+            .errors());
+    dev.ask("clear", "{}");
+    Outcome refused = dev.api().call("people", "add", "--from", file);
+    assertEquals(1, refused.status());
+    assertContains("to another deployment", refused.errors());
   }
 
   private static String rows(int count, IntFunction<String> row) {

@@ -40,7 +40,7 @@ public final class CatalogueJson {
 
   /** Writes a catalogue. */
   public static String write(Catalogue catalogue) {
-    return write(catalogue, List.of(), false, Map.of());
+    return write(catalogue, List.of(), false, Map.of(), Optional.empty());
   }
 
   /**
@@ -52,7 +52,8 @@ public final class CatalogueJson {
       Catalogue catalogue,
       List<String> forbidden,
       boolean offersRetire,
-      Map<String, FieldDetails> details) {
+      Map<String, FieldDetails> details,
+      Optional<String> deployment) {
     ObjectNode root = MAPPER.createObjectNode();
     ArrayNode requests = root.putArray("requests");
     for (RequestForm form : catalogue.requests()) {
@@ -83,6 +84,7 @@ public final class CatalogueJson {
     if (offersRetire) {
       root.put("retire", true);
     }
+    deployment.ifPresent(identity -> root.put("deployment", identity));
     return root.toString();
   }
 
@@ -118,6 +120,10 @@ public final class CatalogueJson {
         .filter(request -> request.path("forbidden").asBoolean())
         .map(request -> request.path("name").asText())
         .toList();
+  }
+
+  static Optional<String> deployment(String json) {
+    return Optional.ofNullable(tree(json).path("deployment").textValue());
   }
 
   static boolean offersRetire(String json) {

@@ -25,6 +25,7 @@ import java.net.SocketAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
@@ -153,6 +154,11 @@ public final class Link extends SimpleChannelInboundHandler<Frame> implements Fl
   /** Returns the requests that the caller was not allowed to send when the session was opened. */
   public List<String> forbiddenRequests() {
     return requireOpened().forbidden();
+  }
+
+  /** Returns {@link Opened#deployment}. */
+  public Optional<String> deployment() {
+    return requireOpened().deployment();
   }
 
   /** Returns {@link Opened#details}. */

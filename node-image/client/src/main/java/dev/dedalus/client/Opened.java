@@ -9,6 +9,7 @@ import io.netty.buffer.ByteBuf;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The router's response to {@link Open}. The body contains the session (16 bytes), the payload
@@ -18,6 +19,7 @@ import java.util.Map;
  * @param forbidden the requests that the caller may not send at present
  * @param offersRetire whether the router understands {@link Retire}
  * @param details those of each request and reply that has any, by name
+ * @param deployment the identity of the deployment, if the router states one
  */
 public record Opened(
     ClientValue session,
@@ -25,10 +27,22 @@ public record Opened(
     Catalogue catalogue,
     List<String> forbidden,
     boolean offersRetire,
-    Map<String, FieldDetails> details) {
+    Map<String, FieldDetails> details,
+    Optional<String> deployment) {
   public Opened {
     forbidden = List.copyOf(forbidden);
     details = Map.copyOf(details);
+  }
+
+  /** Creates the response of a router that states no deployment. */
+  public Opened(
+      ClientValue session,
+      int payloadBytesMax,
+      Catalogue catalogue,
+      List<String> forbidden,
+      boolean offersRetire,
+      Map<String, FieldDetails> details) {
+    this(session, payloadBytesMax, catalogue, forbidden, offersRetire, details, Optional.empty());
   }
 
   /** Creates the response for a program without {@link FieldDetails}. */
@@ -55,7 +69,7 @@ public record Opened(
   /** Appends the frame. */
   public void write(ByteBuf out) {
     byte[] json =
-        CatalogueJson.write(catalogue, forbidden, offersRetire, details)
+        CatalogueJson.write(catalogue, forbidden, offersRetire, details, deployment)
             .getBytes(StandardCharsets.UTF_8);
     int start = FrameLayout.begin(out, FrameType.OPENED);
     out.writeLong(session.high());
@@ -83,7 +97,8 @@ public record Opened(
             CatalogueJson.read(json),
             CatalogueJson.forbidden(json),
             CatalogueJson.offersRetire(json),
-            CatalogueJson.details(json));
+            CatalogueJson.details(json),
+            CatalogueJson.deployment(json));
       } catch (IllegalArgumentException e) {
         throw new MalformedFrameException("the catalogue is invalid");
       }

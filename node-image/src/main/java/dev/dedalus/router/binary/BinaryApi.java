@@ -62,6 +62,10 @@ public final class BinaryApi {
     this.counters = counters;
   }
 
+  Optional<String> deployment() {
+    return greeting.deployment();
+  }
+
   Catalogue catalogue() {
     return greeting.catalogue();
   }

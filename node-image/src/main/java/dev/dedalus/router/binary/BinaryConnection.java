@@ -159,7 +159,8 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
             requests.catalogue(),
             forbidden,
             true,
-            requests.details())
+            requests.details(),
+            requests.deployment())
         .write(out);
     var _ = ctx.write(out);
     pass.add(this);

@@ -15,6 +15,7 @@ import dev.dedalus.semantics.ReplyRows;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.Declaration;
+import dev.dedalus.transport.deployment.DeploymentId;
 import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
@@ -67,14 +68,16 @@ public final class ProgramCatalogue {
   }
 
   /** Returns what a router tells each new session. */
-  public static Opened greeting(CheckedProgram program, RouterLimits limits) {
+  public static Opened greeting(
+      CheckedProgram program, RouterLimits limits, Optional<DeploymentId> deployment) {
     return new Opened(
         Value.ClientValue.NOBODY,
         limits.payloadBytes(),
         of(program),
         List.of(),
         false,
-        details(program));
+        details(program),
+        deployment.map(DeploymentId::text));
   }
 
   /** Returns the details of the requests and replies that have any, by name. */
