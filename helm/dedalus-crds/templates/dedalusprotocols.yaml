@@ -778,7 +778,7 @@ spec:
                         - Manual
                       type: string
                     discard:
-                      description: "Durable relations whose rows a migration may delete, each written as `component.relation`. If a new version of the program removes a durable relation or declares it differently, the operator refuses the change until the relation is listed here."
+                      description: "Durable relations whose rows a migration may delete, each written as `component.relation`. If a new version of the program removes a durable relation or declares it differently, the operator refuses the change until the relation is listed here. An entry `component.table.column` instead allows a new or changed deadline in that column to be due at once, also in a restore."
                       items:
                         type: string
                       type: array

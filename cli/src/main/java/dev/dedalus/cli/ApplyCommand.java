@@ -69,7 +69,8 @@ final class ApplyCommand implements Callable<Integer> {
       description =
           "Allow the migration to drop the rows of this durable relation, such as "
               + "store.open, if the new program no longer stores them. Can be repeated, and adds "
-              + "to spec.plan.discard.")
+              + "to spec.plan.discard."
+              + " With SERVICE.TABLE.COLUMN, allow a new deadline to be due at once.")
   private List<String> others = List.of();
 
   @Option(
@@ -171,6 +172,11 @@ final class ApplyCommand implements Callable<Integer> {
       if (isTaken && reach.next().isEmpty() && reach.plan().isPresent()) {
         if (PlanJson.readHash(Files.readString(reach.plan().get())).equals(next.hash())) {
           return reach.last();
+        }
+        Optional<String> refusal = NextPlan.refusal(before);
+        if (refusal.isPresent()) {
+          throw CommandException.input(
+              "cannot migrate " + name + " to the new plan: " + refusal.get());
         }
         throw CommandException.failed(
             "the migration failed, and "

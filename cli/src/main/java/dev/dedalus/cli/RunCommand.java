@@ -138,7 +138,8 @@ final class RunCommand implements Callable<Integer> {
       description =
           "Allow a migration of --data to drop the rows of this durable relation, such as "
               + "store.open, if the new program no longer stores them. Can be repeated, and adds "
-              + "to spec.plan.discard.")
+              + "to spec.plan.discard."
+              + " With SERVICE.TABLE.COLUMN, allow a new deadline to be due at once.")
   private List<String> others = List.of();
 
   @Mixin private PageOption page = new PageOption();
@@ -197,7 +198,8 @@ final class RunCommand implements Callable<Integer> {
       Optional<ProgramLoader.Prepared> prepared =
           load(inputs -> StoredShards.afterBackup(inputs.logged(), backup));
       if (prepared.isPresent()) {
-        new DataDirectory(data.orElseThrow()).restore(backup, prepared.get().plan(), terminal);
+        new DataDirectory(data.orElseThrow())
+            .restore(backup, prepared.get().plan(), prepared.get().discarding(others), terminal);
       }
       return prepared;
     }

@@ -175,7 +175,7 @@ public final class DeltaReceiver implements Closeable {
       try {
         follow(lifeMillis, to);
       } catch (IOException | MalformedFrameException | UncheckedIOException failed) {
-        connection.writeLine(TransferProtocol.FAILED + Causes.describe(failed));
+        connection.writeFailure(failed);
         throw new IOException(Causes.describe(failed), failed);
       }
       connection.writeLine(TransferProtocol.KEPT);
@@ -202,10 +202,30 @@ public final class DeltaReceiver implements Closeable {
         }
       }
     }
+    requireNoDueRows();
     trackHolders();
     merge(to);
     trackOrigins(to);
     to.keep();
+  }
+
+  /** The old program can have written such rows since the bulk copy. */
+  private void requireNoDueRows() throws IOException {
+    DueRows due = new DueRows(conversion, System.currentTimeMillis());
+    for (int copy = 0; copy < copies && due.isNeeded(); copy++) {
+      try (SnapshotFile rows = SnapshotFile.open(disk, ReceivedFile.name(passes, copy))) {
+        RowFilter filter = filter(rows);
+        List<Shard> shards = filter.descendants();
+        while (rows.next()) {
+          for (Shard shard : shards) {
+            if (rows.comes() && filter.number(rows, shard) != RowFilter.NONE) {
+              filter.countIfDue(rows, due);
+            }
+          }
+        }
+      }
+    }
+    due.requireNone(false);
   }
 
   private void deleteFiles() throws IOException {

@@ -25,13 +25,18 @@ public final class MemoryConversion {
   /**
    * Returns the rows of each durable relation that the next program takes over.
    *
-   * @throws IOException if a row cannot be converted, or violates a check
+   * @throws IOException if a row cannot be converted, violates a check, or becomes due
    */
   public static Map<String, List<Row>> apply(
-      Placement from, Placement to, Conversion conversion, Function<String, List<Row>> rows)
+      Placement from,
+      Placement to,
+      Conversion conversion,
+      long nowMillis,
+      Function<String, List<Row>> rows)
       throws IOException {
     PhysicalNode source = from.nodes().getFirst();
     RowAssignment assignment = new RowAssignment(to, to.nodes().getFirst(), "");
+    DueRows due = new DueRows(conversion, nowMillis);
     RowRules before = Checker.rowRules(from.program());
     RowRules after = Checker.rowRules(to.program());
     Map<String, List<Row>> converted = new LinkedHashMap<>();
@@ -48,9 +53,11 @@ public final class MemoryConversion {
                 && before.checksOf(relation.name()).equals(after.checksOf(relation.name()));
         for (Row row : rows.apply(relation.name())) {
           target.add(isUnchanged ? row : change.apply(row));
+          due.add(assignment, relation.name(), change, row);
         }
       }
     }
+    due.requireNone(true);
     return converted;
   }
 }

@@ -230,6 +230,9 @@ public final class RestoreReceiver implements Closeable {
     }
     ConversionLines lines = new ConversionLines();
     while (lines.read(line)) {
+      if (line.startsWith(TransferProtocol.DEADLINE)) {
+        connection.writeLine(line);
+      }
       line = connection.readLine();
     }
     conversion = lines.conversion();
@@ -240,7 +243,7 @@ public final class RestoreReceiver implements Closeable {
                 TransferConnection.number(line, TransferProtocol.COPIES), 0, Integer.MAX_VALUE);
         take(files);
       } catch (IOException wrong) {
-        connection.writeLine(TransferProtocol.FAILED + Causes.describe(wrong));
+        connection.writeFailure(wrong);
         throw wrong;
       }
       connection.writeLine(TransferProtocol.KEPT);

@@ -92,6 +92,10 @@ public final class RowAssignment {
     return node.component();
   }
 
+  Value.NodeValue logical() {
+    return node.logical();
+  }
+
   /** Returns a relation of the node's component. */
   Optional<Relation> relation(String name) {
     return placement.relation(node.component(), name);

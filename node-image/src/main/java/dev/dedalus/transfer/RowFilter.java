@@ -161,4 +161,11 @@ final class RowFilter {
             .rows()
             .bytes(conversion.apply(rows.row()));
   }
+
+  /** Counts the current row, which the node imports, if it becomes due. */
+  void countIfDue(SnapshotFile rows, DueRows due) throws IOException {
+    if (due.isNeeded()) {
+      due.add(assignment, rows.relation().name(), conversions.get(rows.number()), rows.row());
+    }
+  }
 }

@@ -22,16 +22,21 @@ import java.util.SequencedMap;
 final class SnapshotImport {
   private final SequencedMap<RowAssignment, InitialWal> logs;
   private final Conversion conversion;
+  private final DueRows due;
   private final List<ShardRange> sources = new ArrayList<>();
   private long lifeMillis = Long.MIN_VALUE;
 
-  /** The shard of a WAL that one pass over a file fills. */
-  private record Target(RowFilter filter, Shard shard, InitialWal log) {}
+  /**
+   * The shard of a WAL that one pass over a file fills. The rows of clones are counted for only one
+   * of them.
+   */
+  private record Target(RowFilter filter, Shard shard, InitialWal log, boolean isCounted) {}
 
   /** Prepares an import into at least one WAL. */
   SnapshotImport(Map<RowAssignment, InitialWal> logs, Conversion conversion) {
     this.logs = new LinkedHashMap<>(logs);
     this.conversion = conversion;
+    this.due = new DueRows(conversion, System.currentTimeMillis());
   }
 
   /**
@@ -63,18 +68,19 @@ final class SnapshotImport {
     for (Map.Entry<RowAssignment, InitialWal> log : logs.entrySet()) {
       RowFilter filter = new RowFilter(log.getKey(), source, conversion, keyShards);
       List<Shard> shards = filter.descendants();
+      boolean isCounted = log.getKey().logical().equals(logs.firstEntry().getKey().logical());
       for (int pass = 0; pass < shards.size(); pass++) {
         if (pass == passes.size()) {
           passes.add(new ArrayList<>());
         }
-        passes.get(pass).add(new Target(filter, shards.get(pass), log.getValue()));
+        passes.get(pass).add(new Target(filter, shards.get(pass), log.getValue(), isCounted));
       }
       filter.inherited().forEach(log.getValue()::know);
     }
     return passes;
   }
 
-  private static void copy(SnapshotFile rows, List<Target> targets) throws IOException {
+  private void copy(SnapshotFile rows, List<Target> targets) throws IOException {
     RowFilter any = targets.getFirst().filter();
     while (rows.next()) {
       if (!any.isKnown(rows)) {
@@ -84,6 +90,9 @@ final class SnapshotImport {
         int number = target.filter().number(rows, target.shard());
         if (number != RowFilter.NONE) {
           target.log().add(number, target.filter().bytes(rows));
+          if (target.isCounted()) {
+            target.filter().countIfDue(rows, due);
+          }
         }
       }
     }
@@ -100,9 +109,16 @@ final class SnapshotImport {
    * Makes all WALs durable. Their next incarnations are later than those of all source nodes.
    * Without any source, the logical node is new and starts with its {@code init} rows.
    *
-   * @throws IOException if a shard did not get the rows of its ancestor exactly once
+   * @throws IOException if a shard did not get the rows of its ancestor exactly once, or rows are
+   *     due
    */
   void finish() throws IOException {
+    long shards =
+        logs.keySet().stream()
+            .flatMap(one -> one.kept().shards().shards().stream())
+            .distinct()
+            .count();
+    due.requireNone(shards == logs.firstEntry().getKey().kept().shards().count());
     if (sources.stream().anyMatch(range -> range.count() > 1)) {
       for (RowAssignment assignment : logs.keySet()) {
         requireAncestors(assignment.kept().owner());

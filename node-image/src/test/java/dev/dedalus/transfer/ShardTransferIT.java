@@ -5,9 +5,11 @@ import static dev.dedalus.transfer.ShardedStore.UNDECLARED;
 import static dev.dedalus.transfer.ShardedStore.placement;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.admin.backup.BackupWriter;
+import dev.dedalus.admin.transfer.DueRowsException;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.placement.Placement;
@@ -20,11 +22,15 @@ import dev.dedalus.plan.Workload;
 import dev.dedalus.plan.search.Planner;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -100,11 +106,33 @@ class ShardTransferIT {
   }
 
   @Test
+  void aRowThatBecomesDueIsAlsoRefusedAfterTheBulkCopy() throws Exception {
+    SourceNodes sources = new SourceNodes(placement(TEXT, 2, 1), scratch);
+    for (String node : sources.nodes().keySet()) {
+      sources.node(node).insert(Row.of(Value.of(Long.MAX_VALUE), Value.of(0)));
+    }
+    Conversion conversion =
+        new Conversion(
+            Set.of(),
+            new TreeMap<>(),
+            Optional.empty(),
+            List.of(new Conversion.Deadline("replica.data", "value", -1)));
+    try (PreCopyTransfer transfer =
+        new PreCopyTransfer(
+            coordinator(placement(TEXT, 4, 2), conversion), Optional.empty(), List.of())) {
+      transfer.begin(sources.nodes(), nodes.serve(sources));
+      var _ = sources.change(CHANGES, KEYS);
+      assertTrue(
+          assertThrows(DueRowsException.class, transfer::follow).toString().contains("at least"));
+    }
+  }
+
+  @Test
   void aStoredBackupIsConverted() throws Exception {
     Placement to = placement(ShardedStore.CONVERTED, 8, 2);
 
     try (BackupFile backup = BackupFile.open(STORED)) {
-      Conversion conversion = backup.archive().program().conversionTo(to.program());
+      Conversion conversion = backup.archive().program().conversionTo(to.program(), List.of());
       var _ = coordinator(to, conversion).run(backup, new LoopbackNodes.Unrecorded());
     }
 

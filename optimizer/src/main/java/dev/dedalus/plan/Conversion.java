@@ -16,9 +16,13 @@ import java.util.TreeMap;
  * @param tables the relations that get another name or other columns, by their old qualified name
  * @param cloned the component whose number of logical nodes changes, and all of whose new nodes
  *     start from the rows of its first old node (docs/internals/migration.md#changing-f)
+ * @param deadlines those that must not be due in any row; see {@link ChangedDeadlines}
  */
 public record Conversion(
-    Set<String> discard, SortedMap<String, Table> tables, Optional<String> cloned) {
+    Set<String> discard,
+    SortedMap<String, Table> tables,
+    Optional<String> cloned,
+    List<Deadline> deadlines) {
   /** The conversion that changes nothing. */
   public static final Conversion NONE = new Conversion(Set.of(), new TreeMap<>(), Optional.empty());
 
@@ -42,7 +46,30 @@ public record Conversion(
     }
   }
 
+  /**
+   * A column of {@code expires at} or {@code fires at} that the new program adds or computes.
+   *
+   * @param relation the old qualified name of its table
+   * @param column its name in the new table
+   * @param former the index of the deadline that the old rows had, or -1
+   */
+  public record Deadline(String relation, String column, int former) {
+    /** A deadline counts as due this long before its time. */
+    public static final long MARGIN_MILLIS = 60_000;
+
+    /** Returns the entry of {@code spec.plan.discard} that accepts due rows. */
+    public String name() {
+      return relation + "." + column;
+    }
+  }
+
+  /** Creates a conversion that checks no deadline. */
+  public Conversion(Set<String> discard, SortedMap<String, Table> tables, Optional<String> cloned) {
+    this(discard, tables, cloned, List.of());
+  }
+
   public Conversion {
+    deadlines = List.copyOf(deadlines);
     discard = Set.copyOf(discard);
     tables = Collections.unmodifiableSortedMap(new TreeMap<>(tables));
   }

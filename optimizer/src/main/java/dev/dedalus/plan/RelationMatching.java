@@ -209,8 +209,7 @@ final class RelationMatching {
     }
     if (!now.deadline().isEmpty() && !now.deadline().equals(old.deadline())) {
       warnings.add(
-          "the stored rows of %s now expire at `%s`, and at once if that time has passed"
-              .formatted(successor(name), now.deadline()));
+          "the stored rows of %s now expire at `%s`".formatted(successor(name), now.deadline()));
     }
   }
 

@@ -78,11 +78,20 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
 
   /** Returns the columns of {@code expires at}, which a plan has only in their expanded form. */
   public static SortedSet<String> deadlines(CheckedProgram program) {
+    return columnsOf("raft::earliest", program);
+  }
+
+  /** Returns the columns of {@code fires at}, as {@code table.column}. */
+  public static SortedSet<String> timers(CheckedProgram program) {
+    return columnsOf("raft::next_due", program);
+  }
+
+  private static SortedSet<String> columnsOf(String minimum, CheckedProgram program) {
     SortedSet<String> columns = new TreeSet<>();
     for (Component component : program.components()) {
       List<BodyItem.Literal> tables =
           component.rules().stream()
-              .filter(rule -> rule.rule().head().relation().equals("raft::earliest"))
+              .filter(rule -> rule.rule().head().relation().equals(minimum))
               .flatMap(rule -> rule.literals().stream())
               .toList();
       for (BodyItem.Literal table : tables) {

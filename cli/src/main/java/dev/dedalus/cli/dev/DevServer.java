@@ -131,6 +131,7 @@ final class DevServer implements AutoCloseable {
       rows =
           next.convert(
               served().version(),
+              served().clock().read().wallMillis(),
               relation -> running.rows(server, relation),
               warnings);
     }

@@ -5,6 +5,8 @@ import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.plan.ChangedDeadlines;
+import dev.dedalus.plan.Conversion;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.query.QueryTable;
@@ -84,7 +86,10 @@ record ProgramVersion(
    * @throws IOException if rows would be lost, or cannot be converted
    */
   Map<String, List<Row>> convert(
-      ProgramVersion earlier, Function<String, List<Row>> rows, Consumer<String> warnings)
+      ProgramVersion earlier,
+      long nowMillis,
+      Function<String, List<Row>> rows,
+      Consumer<String> warnings)
       throws IOException {
     SchemaChange change = SchemaChange.between(earlier.schema, schema);
     Stream<String> empty =
@@ -98,6 +103,8 @@ record ProgramVersion(
         .refusal(discard)
         .ifPresent(reason -> warnings.accept("a migration would refuse this change: " + reason));
     change.warnings().forEach(warnings);
-    return MemoryConversion.apply(earlier.placement, placement, change.conversion(), rows);
+    Conversion conversion =
+        ChangedDeadlines.since(earlier.program()).addTo(change.conversion(), program(), discard);
+    return MemoryConversion.apply(earlier.placement, placement, conversion, nowMillis, rows);
   }
 }

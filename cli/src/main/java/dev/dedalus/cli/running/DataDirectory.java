@@ -1,11 +1,13 @@
 package dev.dedalus.cli.running;
 
 import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.admin.transfer.DueRowsException;
 import dev.dedalus.cli.local.StartRecords;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.cutover.Fence;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.plan.ChangedDeadlines;
 import dev.dedalus.plan.Conversion;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.Plan;
@@ -163,13 +165,21 @@ public final class DataDirectory {
             "cannot migrate the data in " + folder + " to the new plan: " + refusal.get());
       }
       requireNoLoss(stored);
-      migrate(stored, wanted, change.conversion(), terminal);
+      migrate(
+          stored,
+          wanted,
+          ChangedDeadlines.since(stored.program())
+              .addTo(change.conversion(), wanted.program(), discard),
+          terminal);
       new StartRecords(nodes()).add(started(wanted));
       String cause =
           stored.programText().equals(wanted.programText())
               ? ""
               : ", because the program or its library revision has changed";
       terminal.errors().println("migrated the data in " + folder + " to the new plan" + cause);
+    } catch (DueRowsException e) {
+      throw CommandException.input(
+          "cannot migrate the data in " + folder + " to the new plan: " + e.getMessage());
     } catch (PlanFormatException e) {
       throw CommandException.input(file + " is not a valid plan: " + e.getMessage());
     } catch (IOException e) {
@@ -304,11 +314,12 @@ public final class DataDirectory {
    * @throws CommandException if the directory is not empty, the backup does not fit the program, or
    *     files cannot be read or written
    */
-  public void restore(BackupSource source, Plan plan, Terminal terminal) throws CommandException {
+  public void restore(BackupSource source, Plan plan, Collection<String> discard, Terminal terminal)
+      throws CommandException {
     try (BackupFile backup = source.open();
         Disk disk = DirectoryDisk.take(folder)) {
       requireEmpty(disk);
-      Conversion conversion = backup.archive().conversionTo(plan.program());
+      Conversion conversion = backup.archive().conversionTo(plan.program(), discard);
       try (AlignedCopy aligned = alignedCopy(terminal)) {
         new OfflineRestore(
                 aligned.of(backup, plan.program()), plan.placement(), plan.nodesHash(), conversion)

@@ -6,12 +6,14 @@ import dev.dedalus.admin.cutover.NextRouters;
 import dev.dedalus.admin.cutover.Timeline;
 import dev.dedalus.admin.cutover.Timeline.Stage;
 import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.admin.transfer.DueRowsException;
 import dev.dedalus.admin.transfer.Endpoint;
 import dev.dedalus.admin.transfer.PreCopyTransfer;
 import dev.dedalus.admin.transfer.RestoreCoordinator;
 import dev.dedalus.admin.transfer.Scheduler;
 import dev.dedalus.cli.local.MigrationSource;
 import dev.dedalus.cli.local.TransferPorts;
+import dev.dedalus.plan.ChangedDeadlines;
 import dev.dedalus.plan.Conversion;
 import dev.dedalus.plan.PaxosResize;
 import dev.dedalus.plan.Plan;
@@ -67,7 +69,9 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
     if (refusal.isPresent()) {
       throw new IOException(refusal.get());
     }
-    this.conversion = change.conversion();
+    this.conversion =
+        ChangedDeadlines.since(from.plan().program())
+            .addTo(change.conversion(), to.program(), discard);
     this.resize = change.resize();
     this.target = directory.next(to);
     this.hasTraffic = RouterTraffic.isPresent(from);
@@ -102,9 +106,14 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
             resize,
             new RuleChange(from.plan().program(), to.program()).logs());
     preCopy = Optional.of(transfer);
-    transfer.begin(
-        Backup.hosts(from.plan().placement()),
-        TransferPorts.of(from.planFile(), from.reach().copyPorts()));
+    try {
+      transfer.begin(
+          Backup.hosts(from.plan().placement()),
+          TransferPorts.of(from.planFile(), from.reach().copyPorts()));
+    } catch (IOException failed) {
+      recordRefusal(failed);
+      throw failed;
+    }
     timeline.end(Stage.Copying);
   }
 
@@ -112,14 +121,25 @@ final class LocalMigration implements MigrationSource, CutoverAttempt.Journal, A
   public void cutOver(List<String> routers) throws IOException {
     timeline.end(Stage.StartingRouters);
     PreCopyTransfer transfer = preCopy.orElseThrow();
-    transfer.catchUp();
-    try (CutoverAttempt cutover =
-        CutoverAttempt.connect(
-            from.cluster().nodeControls(),
-            from.cluster().routerControls(),
-            new NextRouters(to.hash(), routers),
-            Scheduler.SYSTEM)) {
-      cutover.run(cutover.attemptAfter(0), transfer, this, timeline);
+    try {
+      transfer.catchUp();
+      try (CutoverAttempt cutover =
+          CutoverAttempt.connect(
+              from.cluster().nodeControls(),
+              from.cluster().routerControls(),
+              new NextRouters(to.hash(), routers),
+              Scheduler.SYSTEM)) {
+        cutover.run(cutover.attemptAfter(0), transfer, this, timeline);
+      }
+    } catch (IOException failed) {
+      recordRefusal(failed);
+      throw failed;
+    }
+  }
+
+  private void recordRefusal(IOException failure) throws IOException {
+    if (Causes.root(failure) instanceof DueRowsException due) {
+      NextPlan.refuse(from.planFile(), Causes.describe(due));
     }
   }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 public record NextPlan(Plan plan, List<String> discard) {
   private static final String PLAN = "next.json";
   private static final String DISCARD = "next.discard";
+  private static final String REFUSAL = "next.refusal";
 
   public NextPlan {
     discard = List.copyOf(discard);
@@ -31,6 +32,7 @@ public record NextPlan(Plan plan, List<String> discard) {
    */
   public void ask(Path running) throws IOException {
     Path half = running.resolveSibling(PLAN + ".new");
+    Files.deleteIfExists(running.resolveSibling(REFUSAL));
     Files.write(running.resolveSibling(DISCARD), discard);
     Files.writeString(half, PlanJson.write(plan));
     Files.move(half, running.resolveSibling(PLAN), StandardCopyOption.ATOMIC_MOVE);
@@ -54,5 +56,16 @@ public record NextPlan(Plan plan, List<String> discard) {
   /** Removes the request, once the migration has been announced or the request was rejected. */
   static void taken(Path running) throws IOException {
     Files.deleteIfExists(running.resolveSibling(PLAN));
+  }
+
+  /** Records that the stored rows do not allow the latest request. */
+  static void refuse(Path running, String reason) throws IOException {
+    Files.writeString(running.resolveSibling(REFUSAL), reason);
+  }
+
+  /** Returns why the stored rows did not allow the latest request, if that was why it failed. */
+  public static Optional<String> refusal(Path running) throws IOException {
+    Path file = running.resolveSibling(REFUSAL);
+    return Files.exists(file) ? Optional.of(Files.readString(file)) : Optional.empty();
   }
 }

@@ -1,5 +1,6 @@
 package dev.dedalus.crds.resource;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.admin.backup.BackupArchive;
 import dev.dedalus.admin.backup.DurableNodes;
 import dev.dedalus.admin.backup.FaultTolerance;
@@ -63,7 +64,9 @@ public record ClusterRestore(
    */
   public Conversion conversionOf(BackupArchive backup) throws IOException {
     new FaultTolerance(placement).requireRecoverable(backup.omitted());
-    return backup.conversionTo(placement.program());
+    return backup.conversionTo(
+        placement.program(),
+        protocol.getSpec().at("/plan/discard").valueStream().map(JsonNode::asText).toList());
   }
 
   /**

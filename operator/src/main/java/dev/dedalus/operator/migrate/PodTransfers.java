@@ -15,11 +15,13 @@ import dev.dedalus.inputs.RecordedState;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.NodePod;
 import dev.dedalus.placement.ShardRange;
+import dev.dedalus.plan.ChangedDeadlines;
 import dev.dedalus.plan.Conversion;
 import dev.dedalus.plan.PlanFormatException;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.replication.ReplicatedLog;
+import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.value.Value.NodeValue;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -43,6 +45,20 @@ record PodTransfers(KubernetesClient client) {
   PreCopyTransfer create(Blueprint from, Blueprint to, Spool spool) throws IOException {
     Optional<SchemaChange> change = RecordedState.change(from.plan(), to.plan());
     Conversion conversion = change.map(SchemaChange::conversion).orElse(Conversion.NONE);
+    List<ReplicatedLog> logs = List.of();
+    if (!RecordedState.haveSameProgram(from.plan(), to.plan())) {
+      RecordedProgram recorded = new RecordedProgram(planText(from));
+      CheckedProgram next = program(to);
+      logs = recorded.logsBefore(next);
+      Optional<ChangedDeadlines> deadlines =
+          recorded
+              .changeTo(next)
+              .map(rules -> ChangedDeadlines.since(rules.before()))
+              .or(() -> RecordedState.schema(from.plan()).map(ChangedDeadlines::since));
+      if (deadlines.isPresent()) {
+        conversion = deadlines.get().addTo(conversion, next, to.spec().plan().discard());
+      }
+    }
     TransferContext context =
         new TransferContext(
             Scheduler.SYSTEM,
@@ -52,7 +68,7 @@ record PodTransfers(KubernetesClient client) {
     return new PreCopyTransfer(
         new RestoreCoordinator(id(to), nodes(to), ports(to), conversion, context),
         change.flatMap(SchemaChange::resize),
-        logs(from, to));
+        logs);
   }
 
   /** Performs the bulk copy of a transfer from the pods of a plan. */
@@ -65,13 +81,9 @@ record PodTransfers(KubernetesClient client) {
     var _ = new RestoreCoordinator(id(to), nodes(to), ports(to), Conversion.NONE).release();
   }
 
-  /** Returns the logs whose replicas must be at one position, because the program changes. */
-  private List<ReplicatedLog> logs(Blueprint from, Blueprint to) throws IOException {
-    if (RecordedState.haveSameProgram(from.plan(), to.plan())) {
-      return List.of();
-    }
+  private CheckedProgram program(Blueprint to) throws IOException {
     try {
-      return new RecordedProgram(planText(from)).logsBefore(PlanJson.readProgram(planText(to)));
+      return PlanJson.readProgram(planText(to));
     } catch (PlanFormatException e) {
       throw new IOException(
           "ConfigMap " + to.planName() + " has no valid plan: " + e.getMessage(), e);

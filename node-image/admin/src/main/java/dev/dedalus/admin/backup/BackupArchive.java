@@ -17,6 +17,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.zip.CRC32;
@@ -115,7 +116,8 @@ public final class BackupArchive implements SnapshotSource, Closeable {
    *
    * @throws IOException if the program cannot continue from it
    */
-  public Conversion conversionTo(CheckedProgram next) throws IOException {
+  public Conversion conversionTo(CheckedProgram next, Collection<String> accepted)
+      throws IOException {
     RecordedProgram recorded = program();
     if (manifest.lostQuorum().filter(loss -> loss.unapplied() > 0).isPresent()
         && !recorded.logsBefore(next).isEmpty()) {
@@ -125,7 +127,7 @@ public final class BackupArchive implements SnapshotSource, Closeable {
               + " acknowledged; restore it with the same program, parameters and"
               + " spec.program.libraryRevision, and change them afterwards");
     }
-    return recorded.conversionTo(next);
+    return recorded.conversionTo(next, accepted);
   }
 
   private InputStream openPlan() throws IOException {

@@ -1,6 +1,7 @@
 package dev.dedalus.admin.plan;
 
 import dev.dedalus.placement.Placement;
+import dev.dedalus.plan.ChangedDeadlines;
 import dev.dedalus.plan.Conversion;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.PlanFormatException;
@@ -10,6 +11,7 @@ import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.replication.RuleChange;
 import dev.dedalus.semantics.CheckedProgram;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -30,13 +32,15 @@ public record RecordedProgram(String planText) {
   /**
    * Returns the conversion with which the next program restores a backup of this one.
    *
+   * @param accepted the deadlines that may be due, as in {@code spec.plan.discard}
    * @throws IOException if a table cannot be converted, or that cannot be decided
    */
-  public Conversion conversionTo(CheckedProgram next) throws IOException {
+  public Conversion conversionTo(CheckedProgram next, Collection<String> accepted)
+      throws IOException {
     DurableSchema after = DurableSchema.of(Placement.asWritten(next));
-    DurableSchema before;
+    CheckedProgram recorded;
     try {
-      before = DurableSchema.of(Placement.asWritten(PlanJson.readProgram(planText)));
+      recorded = PlanJson.readProgram(planText);
     } catch (PlanFormatException other) {
       if (after.declaresMigration()) {
         throw new IOException(
@@ -47,12 +51,14 @@ public record RecordedProgram(String planText) {
       }
       return Conversion.NONE;
     }
+    DurableSchema before = DurableSchema.of(Placement.asWritten(recorded));
     Optional<String> refusal = SchemaChange.restoreRefusal(before, after);
     if (refusal.isPresent()) {
       throw new IOException(refusal.get());
     }
     Conversion conversion = SchemaChange.between(before, after).conversion();
-    return new Conversion(Set.of(), conversion.tables(), conversion.cloned());
+    return ChangedDeadlines.since(recorded)
+        .addTo(new Conversion(Set.of(), conversion.tables(), conversion.cloned()), next, accepted);
   }
 
   /** Returns the change to the next program, or empty if the recorded one does not compile. */

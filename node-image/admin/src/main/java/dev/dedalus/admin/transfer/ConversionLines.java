@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 public final class ConversionLines {
   private final Set<String> discard = new TreeSet<>();
   private final SortedMap<String, Conversion.Table> tables = new TreeMap<>();
+  private final List<Conversion.Deadline> deadlines = new ArrayList<>();
   private Optional<String> cloned = Optional.empty();
 
   /** Returns the lines of a conversion. There are none if it changes nothing. */
@@ -23,6 +24,16 @@ public final class ConversionLines {
     List<String> lines = discardLines(conversion.discard());
     conversion.tables().forEach((name, table) -> lines.add(line(name + " " + table.name(), table)));
     conversion.cloned().ifPresent(component -> lines.add(TransferProtocol.CLONE + component));
+    conversion
+        .deadlines()
+        .forEach(one ->
+            lines.add(
+                TransferProtocol.DEADLINE
+                    + one.relation()
+                    + " "
+                    + one.column()
+                    + " "
+                    + one.former()));
     return lines;
   }
 
@@ -78,6 +89,9 @@ public final class ConversionLines {
         tables.put(rest.get(0), new Conversion.Table(rest.get(1), Optional.empty()));
       } else if (line.startsWith(TransferProtocol.CLONE)) {
         cloned = Optional.of(rest.get(0));
+      } else if (line.startsWith(TransferProtocol.DEADLINE)) {
+        deadlines.add(
+            new Conversion.Deadline(rest.get(0), rest.get(1), Integer.parseInt(rest.get(2))));
       } else {
         return false;
       }
@@ -89,6 +103,6 @@ public final class ConversionLines {
 
   /** Returns the conversion that the lines so far describe. */
   public Conversion conversion() {
-    return new Conversion(discard, tables, cloned);
+    return new Conversion(discard, tables, cloned, deadlines);
   }
 }

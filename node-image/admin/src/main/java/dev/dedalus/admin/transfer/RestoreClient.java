@@ -89,9 +89,25 @@ final class RestoreClient implements Closeable {
   void begin(int copies, Conversion conversion) throws IOException {
     for (String line : ConversionLines.of(conversion)) {
       connection.writeLine(line);
+      if (line.startsWith(TransferProtocol.DEADLINE)) {
+        requireCheck(line, conversion);
+      }
     }
     connection.writeLine(TransferProtocol.COPIES + copies);
     connection.setReadTimeout(WRITING_MILLIS_MAX);
+  }
+
+  private void requireCheck(String line, Conversion conversion) throws IOException {
+    try {
+      require(line);
+    } catch (IOException failed) {
+      throw new IOException(
+          name
+              + " has exited, or its image is too old to check whether a new deadline deletes rows;"
+              + " update the image, or accept that with spec.plan.discard: "
+              + conversion.deadlines().stream().map(Conversion.Deadline::name).toList(),
+          failed);
+    }
   }
 
   /** Blocks until the node has durably recorded that it starts as after the loss of its disk. */

@@ -1,5 +1,6 @@
 package dev.dedalus.admin.transfer;
 
+import dev.dedalus.admin.failure.Causes;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.EOFException;
@@ -58,11 +59,21 @@ public final class TransferConnection implements Closeable {
 
   /** Returns the error for a node's reply that reports a failure or does not fit the protocol. */
   static IOException unexpected(String node, String line) {
+    if (line.startsWith(TransferProtocol.DUE)) {
+      return new DueRowsException(line.substring(TransferProtocol.DUE.length()));
+    }
     return new IOException(
         line.startsWith(TransferProtocol.FAILED)
             ? "state transfer failed on %s: %s"
                 .formatted(node, line.substring(TransferProtocol.FAILED.length()))
             : "%s sent the unexpected reply \"%s\"".formatted(node, line));
+  }
+
+  /** Tells the coordinator why the node cannot take its rows. */
+  public void writeFailure(Exception cause) throws IOException {
+    writeLine(
+        (cause instanceof DueRowsException ? TransferProtocol.DUE : TransferProtocol.FAILED)
+            + Causes.describe(cause));
   }
 
   /** Sets the read timeout in milliseconds. */

@@ -95,6 +95,15 @@ public final class TransferProtocol {
   public static final String COMPUTE = "compute ";
 
   /**
+   * Coordinator: a relation, a column of its new table that must not be due, and the index of its
+   * former deadline or -1. The node repeats the line.
+   */
+  public static final String DEADLINE = "deadline ";
+
+  /** Node: like {@link #FAILED}, because rows fail the check of a {@link #DEADLINE}. */
+  public static final String DUE = "due ";
+
+  /**
    * Coordinator: the component whose name follows has another number of logical nodes, and the
    * copies are those of its first old node.
    */
