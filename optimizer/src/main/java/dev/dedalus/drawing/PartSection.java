@@ -9,6 +9,7 @@ import dev.dedalus.plan.explain.ExplainedStep;
 import dev.dedalus.plan.explain.NodeCost;
 import dev.dedalus.plan.explain.RefusalGroup;
 import dev.dedalus.plan.explain.ShardNotes;
+import dev.dedalus.plan.search.Obstacle;
 import dev.dedalus.semantics.CheckedRule;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -161,6 +162,18 @@ final class PartSection {
         all.stream().filter(RefusalGroup::wouldHelp).limit(OBSTACLES_SHOWN).toList();
     List<RefusalGroup> others = all.stream().filter(each -> !helping.contains(each)).toList();
     List<Markup> shown = new ArrayList<>();
+    for (Obstacle obstacle : plan.sequential()) {
+      if (obstacle.part().equals(part.name())) {
+        shown.add(Markup.of("h3").text("Obstacle"));
+        shown.add(Markup.of("p").text(obstacle.summary() + ":"));
+        shown.add(
+            Markup.of("ul")
+                .add(
+                    obstacle.details().stream()
+                        .map(cause -> Markup.of("li").prose(cause))
+                        .toList()));
+      }
+    }
     if (!helping.isEmpty()) {
       shown.add(Markup.of("h3").text("Refused, but would have helped"));
       shown.add(list(helping));

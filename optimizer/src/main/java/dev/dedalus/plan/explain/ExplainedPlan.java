@@ -8,6 +8,8 @@ import dev.dedalus.plan.Route;
 import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.plan.search.GoalBounds;
 import dev.dedalus.plan.search.LimitDiagnosis;
+import dev.dedalus.plan.search.Obstacle;
+import dev.dedalus.plan.search.ObstacleSearch;
 import dev.dedalus.plan.search.PlanningProblem;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +22,7 @@ import java.util.Optional;
  * @param costs what a request costs each node that runs: routers first
  * @param steps the rewrites, in order
  * @param obstacles the refused rewrites, the most important first
+ * @param sequential the rules that keep the busiest parts from being partitioned
  * @param profile the prices of the machine that all of this was predicted for
  */
 public record ExplainedPlan(
@@ -29,11 +32,13 @@ public record ExplainedPlan(
     List<NodeCost> costs,
     List<ExplainedStep> steps,
     List<RefusalGroup> obstacles,
+    List<Obstacle> sequential,
     MachineProfile profile) {
   public ExplainedPlan {
     costs = List.copyOf(costs);
     steps = List.copyOf(steps);
     obstacles = List.copyOf(obstacles);
+    sequential = List.copyOf(sequential);
   }
 
   /**
@@ -70,6 +75,7 @@ public record ExplainedPlan(
         NodeCost.of(after.orElse(before), profile),
         ExplainedStep.of(plan),
         RefusalGroup.of(plan.refusals(), plan.predicted().loadMicrosPerRequest()),
+        ObstacleSearch.of(plan, profile),
         profile);
   }
 

@@ -4,6 +4,7 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Prediction;
 import dev.dedalus.plan.search.LimitDiagnosis;
+import dev.dedalus.plan.search.Obstacle;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ final class PlanSummary {
     summary.add("Speed-up:", summary.speedUp());
     summary.add("Bottleneck:", summary.bottleneck());
     summary.add("Next step:", summary.remedy());
-    summary.obstacle().ifPresent(reason -> summary.add("Obstacle:", reason));
+    summary.addObstacles();
     CheckedProgram program = plan.plan().program();
     if (plan.plan().placement().shards() > 1) {
       summary.add("Note:", ShardNotes.basis(program) + " " + ShardNotes.NEVER_FALLS);
@@ -112,8 +113,18 @@ final class PlanSummary {
     return "Set goals.maxPods. The predicted speed-up is " + String.join(", ", gains) + ".";
   }
 
+  private void addObstacles() {
+    for (Obstacle obstacle : explained.sequential()) {
+      add("Obstacle:", obstacle.summary() + ":");
+      obstacle.details().forEach(cause -> lines.addAll(Paragraph.of(" ".repeat(12) + "- ", cause)));
+    }
+    if (explained.sequential().isEmpty()) {
+      refusal().ifPresent(reason -> add("Obstacle:", reason));
+    }
+  }
+
   /** The most important refusal that keeps the plan from being faster. */
-  private Optional<String> obstacle() {
+  private Optional<String> refusal() {
     return explained.obstacles().stream()
         .filter(RefusalGroup::wouldHelp)
         .findFirst()

@@ -56,4 +56,13 @@ final class KeySpread implements NetworkListener {
     }
     return most <= DULL * all;
   }
+
+  /** Whether the keys cover most arrivals of a part, and do not spread them. */
+  boolean hasHotKey(String part, Distribution way) {
+    List<Fact> all = arrived.getOrDefault(part, List.of());
+    return way instanceof Distribution.ByKey by
+        && !isShared(part, way)
+        && all.stream().filter(one -> by.keys().containsKey(one.relation())).count()
+            > DULL * all.size();
+  }
 }

@@ -158,14 +158,14 @@ public final class LimitDiagnosis {
         structure.stream()
             .flatMap(state ->
                 state.parts().stream().map(Part::name).filter(part -> !isSplittable(state, part)))
-            .filter(this::isBottleneck)
+            .filter(part -> isBottleneck(plan, part))
             .toList();
     if (!whole.isEmpty()) {
       return "No allowed rewrite can partition " + String.join(" or ", whole) + ".";
     }
     PartitionLocality locality = PartitionLocality.of(plan.placement(), plan.workload());
     return plan.placement().parts().stream()
-        .filter(part -> isBottleneck(part.name()) && locality.lacksClients(part))
+        .filter(part -> isBottleneck(plan, part.name()) && locality.lacksClients(part))
         .findFirst()
         .map(part ->
             "More partitions of "
@@ -174,7 +174,7 @@ public final class LimitDiagnosis {
         .orElse("More nodes would cost about as much in socket operations as they gain.");
   }
 
-  private boolean isBottleneck(String part) {
+  static boolean isBottleneck(Plan plan, String part) {
     Map<String, Double> micros = plan.predicted().loadMicrosPerRequest();
     return LOAD_TOLERANCE * micros.getOrDefault(part, 0.0)
         >= micros.getOrDefault(plan.predicted().busiest(), 0.0);

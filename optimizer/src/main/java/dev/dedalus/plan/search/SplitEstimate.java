@@ -1,5 +1,6 @@
 package dev.dedalus.plan.search;
 
+import dev.dedalus.analysis.EdbRelations;
 import dev.dedalus.cost.CostTerm;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
@@ -72,6 +73,30 @@ final class SplitEstimate {
   /** The cost of one half without the messages between the halves, in microseconds. */
   double kept(Placement after, Part half) {
     return scale * micros(after, half, counted, this::of);
+  }
+
+  /**
+   * The fraction of a part's work that each rule causes. The readers of an arrival share its cost.
+   */
+  Map<String, Double> shares(Placement placement, Part part) {
+    RuleWork work = new RuleWork(placement, part);
+    EdbRelations edb = EdbRelations.of(placement, part);
+    double total = micros(placement, part, counted, this::of);
+    Map<String, Double> shares = new HashMap<>();
+    for (CheckedRule rule : part.rules()) {
+      double received =
+          rule.positiveRelations().stream()
+              .filter(edb::isArrival)
+              .mapToDouble(name ->
+                  counted.getOrDefault(name, 0.0)
+                      / part.rules().stream().filter(other -> other.reads(name)).count())
+              .sum();
+      NodeWork own =
+          NodeWork.of(received, rule.rule().kind() == Rule.Kind.SEND ? of(rule) : 0, 0)
+              .deriving(work.of(rule).times(of(rule)), 0, 0);
+      shares.put(rule.id(), total == 0 ? 0 : CostTerm.micros(own.in(0), profile) / total);
+    }
+    return shares;
   }
 
   private double of(CheckedRule rule) {

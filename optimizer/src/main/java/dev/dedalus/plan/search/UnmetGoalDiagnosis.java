@@ -162,15 +162,26 @@ final class UnmetGoalDiagnosis {
             .filter(Refusal::wouldHelp)
             .filter(refused -> refused.component().equals(part.name()))
             .findFirst();
+    Optional<Obstacle> obstacle =
+        ObstacleSearch.of(task, structure.placement(), part)
+            .filter(found ->
+                found.causes().getFirst().rules().stream().allMatch(rule -> rule.ownLine() > 0));
     String reason =
-        refusal
-            .map(refused -> "; " + refused.rewrite() + " would help, but " + refused.message())
+        obstacle
+            .map(found -> "; " + found.text())
+            .or(() ->
+                refusal.map(
+                    refused -> "; " + refused.rewrite() + " would help, but " + refused.message()))
             .orElse(" and cannot be split");
     String lower = "set the throughput to " + reachable(best);
     return new PlanResult.Unreachable(
         "throughputPerSecond",
         outOfReach(task.goals(), held + reason),
-        edit(refusal).map(edit -> edit + ", or " + lower).orElse(lower),
+        obstacle
+            .map(found -> "change " + found.causes().getFirst().lines() + " of the program")
+            .or(() -> edit(refusal))
+            .map(edit -> edit + ", or " + lower)
+            .orElse(lower),
         lower,
         best);
   }

@@ -279,8 +279,9 @@ class PlannerTest {
     assertTrue(result.message().contains("a node of counter takes"), result.message());
     Refusal first = result.best().refusals().getFirst();
     assertTrue(first.wouldHelp());
-    assertTrue(result.message().contains(first.message()), result.message());
-    assertTrue(result.help().startsWith("change line " + first.line() + " "), result.help());
+    assertTrue(result.message().contains("counter sequential, with "), result.message());
+    assertTrue(
+        result.help().matches("change lines? [0-9, ]+ of the program, or .*"), result.help());
   }
 
   @Test
