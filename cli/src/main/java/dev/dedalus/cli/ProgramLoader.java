@@ -17,8 +17,10 @@ import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
+import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
+import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.syntax.DiagnosticJson;
 import dev.dedalus.syntax.DiagnosticText;
 import dev.dedalus.syntax.Finding;
@@ -73,6 +75,7 @@ final class ProgramLoader {
   private final Terminal terminal;
   private final SourceArguments source;
   private final OutputFormat output;
+  private Optional<ReadResult> accepted = Optional.empty();
 
   ProgramLoader(Terminal terminal, SourceArguments source, OutputFormat output) {
     this.terminal = terminal;
@@ -137,11 +140,23 @@ final class ProgramLoader {
     return accept(InputReader.read(source.file(), source.parameters()));
   }
 
+  /** The revision of the library that the file has selected. */
+  LibraryFiles library() {
+    return accepted
+        .flatMap(ReadResult::manifest)
+        .map(manifest -> manifest.protocol().spec().program().libraryRevision())
+        .map(LibraryRevision::new)
+        .map(LibraryFiles::new)
+        .orElseGet(LibraryFiles::new);
+  }
+
+  /** Prints warnings only the first time that the file is read. */
   private Optional<Inputs> accept(ReadResult reading) {
-    if (reading.inputs().isPresent()) {
-      warn(reading);
-    } else {
+    if (reading.inputs().isEmpty()) {
       report(reading.findings());
+    } else if (accepted.isEmpty()) {
+      warn(reading);
+      accepted = Optional.of(reading);
     }
     return reading.inputs();
   }

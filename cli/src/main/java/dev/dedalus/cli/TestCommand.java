@@ -5,11 +5,13 @@ import dev.dedalus.cli.table.TestText;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.inputs.Inputs;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.semantics.check.TestVariants;
 import dev.dedalus.testing.Explorer;
 import dev.dedalus.testing.TestResult;
 import dev.dedalus.testing.TestRunner;
@@ -23,6 +25,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.LongConsumer;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -90,7 +93,8 @@ final class TestCommand implements Callable<Integer> {
     seeds.check();
     search.check(seeds);
     trace.check();
-    Optional<Tested> found = find();
+    ProgramLoader loader = new ProgramLoader(terminal, source, output);
+    Optional<Tested> found = find(loader, inputs -> inputs);
     if (found.isEmpty()) {
       return ExitStatus.WRONG_INPUT;
     }
@@ -101,9 +105,10 @@ final class TestCommand implements Callable<Integer> {
       throw CommandException.usage(
           "the tests of a replicated service run on one node, which has no plan; add --explore to test the plan");
     }
-    List<ScriptedTest> tests = chosen(available(placement.program()));
-    for (ScriptedTest test : tests) {
-      Optional<String> gone = TestRunner.inlined(placement, test);
+    List<Case> cases = cases(loader, placement);
+    for (Case one : cases) {
+      ScriptedTest test = one.test();
+      Optional<String> gone = TestRunner.inlined(one.placement(), test);
       if (gone.isPresent()) {
         throw CommandException.usage(
             test.name()
@@ -112,29 +117,31 @@ final class TestCommand implements Callable<Integer> {
                 + ", which a step has inlined; omit that step or this test");
       }
     }
-    search.check(placement.program(), tests);
-    List<TestResult> results = runAll(placement, tests);
+    search.check(placement.program(), cases.stream().map(Case::test).toList());
+    List<TestResult> results = runAll(cases);
     if (output == OutputFormat.json) {
       terminal.print(TestJson.of(source.file().toString(), found.get().plan(), results).toString());
     }
     if (trace.isGiven()) {
-      writeTrace(placement, tests.getFirst(), results);
+      writeTrace(cases.getFirst().placement(), cases.getFirst().test(), results);
     }
     boolean failed = results.stream().anyMatch(result -> result.failure().isPresent());
     return failed ? ExitStatus.WRONG_INPUT : ExitStatus.DONE;
   }
 
   /** Each test of a search gets an equal share of the time that the earlier tests have left. */
-  private List<TestResult> runAll(Placement placement, List<ScriptedTest> tests) {
+  private List<TestResult> runAll(List<Case> cases) {
     long startNanos = System.nanoTime();
     List<TestResult> results = new ArrayList<>();
-    for (ScriptedTest test : tests) {
+    for (Case one : cases) {
+      Placement placement = one.placement();
+      ScriptedTest test = one.test();
       Optional<Duration> share =
           search
               .budget()
               .map(all ->
                   all.minusNanos(System.nanoTime() - startNanos)
-                      .dividedBy(tests.size() - results.size()));
+                      .dividedBy(cases.size() - results.size()));
       TestResult result = search.isGiven() ? search(placement, test, share) : run(placement, test);
       results.add(result);
       if (output == OutputFormat.text) {
@@ -187,16 +194,20 @@ final class TestCommand implements Callable<Integer> {
   /** What is tested, and the hash of its plan, if it is one. */
   private record Tested(Placement placement, Optional<String> plan) {}
 
-  private Optional<Tested> find() throws CommandException {
-    ProgramLoader loader = new ProgramLoader(terminal, source, output);
+  /** A test, and the program or plan with the test's parameters. */
+  private record Case(Placement placement, ScriptedTest test) {}
+
+  private Optional<Tested> find(ProgramLoader loader, UnaryOperator<Inputs> change)
+      throws CommandException {
     Optional<PlanOptions> choice = tested.plan();
     return choice.isPresent()
         ? loader
-            .prepare(choice.get())
+            .prepare(choice.get(), change)
             .map(ProgramLoader.Prepared::plan)
             .map(plan -> new Tested(plan.placement(), Optional.of(plan.hash())))
         : loader
             .read()
+            .map(change)
             .map(inputs -> new Tested(Placement.asWritten(inputs.program()), Optional.empty()));
   }
 
@@ -214,8 +225,32 @@ final class TestCommand implements Callable<Integer> {
         : own;
   }
 
-  private List<ScriptedTest> chosen(List<ScriptedTest> tests) throws CommandException {
-    List<String> known = tests.stream().map(ScriptedTest::name).toList();
+  /** Returns the chosen tests. Those that set parameters come last, and have their own plans. */
+  private List<Case> cases(ProgramLoader loader, Placement placement) throws CommandException {
+    List<Case> cases = new ArrayList<>();
+    available(placement.program()).forEach(test -> cases.add(new Case(placement, test)));
+    for (CheckedProgram variant : TestVariants.of(placement.program(), loader.library())) {
+      ScriptedTest test = Checker.tests(variant).getFirst();
+      Optional<Placement> own =
+          tested.plan().isPresent() && isChosen(test)
+              ? find(loader, inputs -> inputs.withProgram(variant)).map(Tested::placement)
+              : Optional.of(Placement.asWritten(variant));
+      cases.add(
+          new Case(
+              own.orElseThrow(() ->
+                  CommandException.input(
+                      "the program has no plan with the parameters of the test " + test.name())),
+              test));
+    }
+    checkNames(cases.stream().map(one -> one.test().name()).toList());
+    return cases.stream().filter(one -> isChosen(one.test())).toList();
+  }
+
+  private boolean isChosen(ScriptedTest test) {
+    return names.isEmpty() || names.contains(test.name());
+  }
+
+  private void checkNames(List<String> known) throws CommandException {
     if (known.isEmpty()) {
       throw CommandException.usage("the program has no test; add one with `test NAME { .. }`");
     }
@@ -225,7 +260,6 @@ final class TestCommand implements Callable<Integer> {
             "the program has no test " + name + "; it has: " + String.join(", ", known));
       }
     }
-    return tests.stream().filter(test -> names.isEmpty() || names.contains(test.name())).toList();
   }
 
   private TestResult run(Placement placement, ScriptedTest test) {

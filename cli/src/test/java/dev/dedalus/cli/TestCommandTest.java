@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -148,5 +149,51 @@ class TestCommandTest {
                     + " or this test\n"),
         outcome.errors());
     assertEquals(2, outcome.status());
+  }
+
+  @Test
+  void aTestSetsParameters(@TempDir Path folder) throws IOException {
+    String tests =
+        """
+        test large(size = 3) { ask(1); pre(id) :- ask(_, id). post(id) :- told(_, id, 3). }
+        test given { ask(1); pre(id) :- ask(_, id). post(id) :- told(_, id, 2). }
+        """;
+    for (String kind : List.of("component", "service")) {
+      String text =
+          "program p(size: int = 1); request ask(id: int) -> told; reply told(id: int, n: int); "
+              + kind
+              + " s survives 0 { told@c(id, size) :~ ask(c, id). }";
+      String file = Files.writeString(folder.resolve("p.ded"), text + tests).toString();
+      Outcome both = Outcome.of("test", "--seed", "1", "-p", "size=2", file, "given", "large");
+      assertEquals(0, both.status(), both.out() + both.errors());
+      assertTrue(both.out().contains("given: ok") && both.out().contains("large: ok"), both.out());
+      assertEquals(1, Outcome.of("test", file, "given").status());
+      if (kind.equals("component")) {
+        assertEquals(
+            "large: ok, 1 run\n", Outcome.of("test", "--seed", "1", "--plan", file, "large").out());
+      }
+    }
+  }
+
+  @Test
+  void aRuleWithElseHasFiredIfOneOfItsCasesHas(@TempDir Path folder) throws IOException {
+    String text =
+        """
+        program p;
+        request ask(id: int) -> told;
+        reply told(id: int, n: int);
+        component s {
+          table last(n: int) keep max(n);
+          last(max(n))     :+ ask(_, -1), last(n else 0).
+          top(id, max(n))  :- ask(_, id), last(n else 0).
+          told@c(id, n)    :~ ask(c, id), top(id, n else 0).
+        }
+        test answers { clients 1 send 1 of ask(); }
+        """;
+    String out =
+        Outcome.of(
+                "test", "--seeds", "2", Files.writeString(folder.resolve("p.ded"), text).toString())
+            .out();
+    assertTrue(out.contains("1 rule never fired") && out.contains("line 6: last"), out);
   }
 }

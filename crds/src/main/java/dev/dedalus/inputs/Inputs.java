@@ -40,4 +40,9 @@ public record Inputs(
   public Inputs logged() {
     return new Inputs(name, program.logged(), workload, goals, profile);
   }
+
+  /** Returns these inputs with a program that has the same requests. */
+  public Inputs withProgram(CheckedProgram other) {
+    return new Inputs(name, other, workload, goals, profile);
+  }
 }

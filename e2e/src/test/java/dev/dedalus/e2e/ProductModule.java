@@ -16,7 +16,7 @@ enum ProductModule {
       "encoding syntax.grammar convert.grammar",
       "syntax library function",
       "semantics",
-      "semantics.notation semantics.replicated semantics.work",
+      "semantics.lint semantics.notation semantics.replicated semantics.work",
       "semantics.compat",
       "certificate.sharding semantics.check placement convert evaluate.ir",
       "evaluate analysis certificate courier",

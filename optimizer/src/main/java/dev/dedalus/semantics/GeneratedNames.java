@@ -27,6 +27,11 @@ public final class GeneratedNames {
   private static final String TOP = "'top";
   private static final String NEW = "'new";
 
+  /**
+   * Starts the name of the relation that unites the alternatives of an aggregate with {@code else}.
+   */
+  public static final String MATCHES = "self::matches::n";
+
   private GeneratedNames() {}
 
   /** Returns the variable that stands for a member of a record. */

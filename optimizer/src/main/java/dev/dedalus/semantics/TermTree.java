@@ -18,7 +18,7 @@ public final class TermTree {
   private TermTree() {}
 
   /** The terms right below. */
-  static List<Term> children(Term term) {
+  public static List<Term> children(Term term) {
     return switch (term) {
       case Term.Tuple tuple -> tuple.elements();
       case Term.Arithmetic arithmetic -> List.of(arithmetic.left(), arithmetic.right());

@@ -89,7 +89,8 @@ public enum DiagnosticCode {
   UNBOUNDED_RANGE("DED-0912", Severity.WARNING, "range of unbounded size"),
   SINGLE_USE("DED-0913", Severity.WARNING, "variable occurs only in a negation"),
   DISTINCT_VALUES("DED-0914", Severity.WARNING, "equal values count once"),
-  PARTIAL_COMMIT("DED-0915", Severity.WARNING, "request can commit a wrong result");
+  PARTIAL_COMMIT("DED-0915", Severity.WARNING, "request can commit a wrong result"),
+  SILENCED_SEND("DED-0916", Severity.WARNING, "one rule silences another");
 
   private final String code;
   private final Severity severity;

@@ -199,8 +199,17 @@ final class ScriptBuilder {
   }
 
   /** The test. */
-  Declaration.Test test(String name, Span span) {
+  Declaration.Test test(DedalusParser.TestHeadContext head, Span span) {
+    List<Declaration.Const> parameters =
+        head.setting().stream()
+            .map(one ->
+                new Declaration.Const(one.name().getText(), terms.term(one.term()), spans.of(one)))
+            .toList();
     return new Declaration.Test(
-        name, script, written, new TestProperties(timed, properties, model), span);
+        head.name().getText(),
+        script,
+        written,
+        new TestProperties(timed, properties, model, parameters),
+        span);
   }
 }

@@ -1,14 +1,22 @@
 package dev.dedalus.syntax;
 
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Tests as text: what happens, then the rules. */
 final class ScriptPrinter {
   private ScriptPrinter() {}
 
   static void print(Declaration.Test test, String indentation, StringBuilder out) {
-    out.append("test ").append(test.name()).append(" {\n");
+    out.append("test ").append(test.name());
     TestProperties properties = test.properties();
+    if (!properties.parameters().isEmpty()) {
+      out.append(
+          properties.parameters().stream()
+              .map(one -> one.name() + " = " + Printer.print(one.expression()))
+              .collect(Collectors.joining(", ", "(", ")")));
+    }
+    out.append(" {\n");
     if (properties.timed()) {
       out.append(indentation).append("  timed;\n");
     }

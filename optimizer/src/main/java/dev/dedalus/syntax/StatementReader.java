@@ -218,7 +218,7 @@ final class StatementReader {
       ended = true;
     }
     Span span = spans.between(tokens.get(start), before(tokens.index()));
-    return Optional.of(script.test(head.get().name().getText(), span));
+    return Optional.of(script.test(head.get(), span));
   }
 
   private void scriptStatement(ScriptBuilder script, int level) {

@@ -9,13 +9,24 @@ import java.util.Optional;
  * @param timed whether timers fire by their durations, instead of at any time
  * @param stated the properties in the order of the text; their rules are among the test's rules
  * @param model the {@code linearizable} block
+ * @param parameters the values that the test gives to parameters of the program
  */
-public record TestProperties(boolean timed, List<Property> stated, Optional<Model> model) {
+public record TestProperties(
+    boolean timed,
+    List<Property> stated,
+    Optional<Model> model,
+    List<Declaration.Const> parameters) {
   /** The properties of a test that checks only its final state. */
   public static final TestProperties NONE = new TestProperties(false, List.of(), Optional.empty());
 
   public TestProperties {
     stated = List.copyOf(stated);
+    parameters = List.copyOf(parameters);
+  }
+
+  /** Creates the properties of a test that sets no parameter. */
+  public TestProperties(boolean timed, List<Property> stated, Optional<Model> model) {
+    this(timed, stated, model, List.of());
   }
 
   /** A relation of the test, and when it must or must not have rows. */

@@ -2,6 +2,7 @@ package dev.dedalus.testing;
 
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
@@ -173,14 +174,20 @@ final class SearchTotals {
     return faults;
   }
 
-  /** A rule of a service has fired if any of its copies has, which all start at its place. */
+  /**
+   * A written rule has fired if any rule that was made of it has, such as one alternative of an
+   * {@code else}. All of them start at its place.
+   */
+  private Set<String> firedPlaces() {
+    return setup.placement.parts().stream()
+        .flatMap(part -> part.rules().stream())
+        .filter(rule -> sum.firedRules.contains(rule.id()))
+        .map(rule -> OneNodeRun.key(rule.shown()))
+        .collect(Collectors.toSet());
+  }
+
   private List<String> unfiredSourceRules(ReplicatedService service) {
-    Set<String> fired =
-        setup.placement.parts().stream()
-            .flatMap(part -> part.rules().stream())
-            .filter(rule -> sum.firedRules.contains(rule.id()))
-            .map(rule -> OneNodeRun.key(rule.shown()))
-            .collect(Collectors.toSet());
+    Set<String> fired = firedPlaces();
     return new ServiceModel(service)
         .changingRules().stream()
             .filter(rule -> !fired.contains(OneNodeRun.key(rule)))
@@ -189,6 +196,7 @@ final class SearchTotals {
   }
 
   private List<String> unfiredRules() {
+    Set<String> fired = firedPlaces();
     Set<String> unfired = new LinkedHashSet<>();
     Set<String> seenParts = new HashSet<>();
     for (PhysicalNode process : setup.processes) {
@@ -197,7 +205,9 @@ final class SearchTotals {
         setup.placement.part(process.part()).rules().stream()
             .filter(
                 rule -> !rule.implied() && rule.written().isPresent() && rule.generatingStep() == 0)
-            .filter(rule -> changing.contains(rule.id()) && !sum.firedRules.contains(rule.id()))
+            .filter(rule -> changing.contains(rule.id()))
+            .filter(rule -> !fired.contains(OneNodeRun.key(rule.shown())))
+            .filter(rule -> !rule.shown().head().relation().startsWith(GeneratedNames.MATCHES))
             .forEach(rule -> unfired.add(place(rule.shown())));
       }
     }

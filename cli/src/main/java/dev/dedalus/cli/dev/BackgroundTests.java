@@ -4,10 +4,14 @@ import dev.dedalus.cli.table.TestText;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.semantics.check.TestVariants;
+import dev.dedalus.testing.TestResult;
 import dev.dedalus.testing.TestRunner;
 import dev.dedalus.testing.service.GeneratedTest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executors;
@@ -73,25 +77,32 @@ final class BackgroundTests implements AutoCloseable {
         written.isEmpty() || GeneratedTest.alwaysRuns(program)
             ? GeneratedTest.addedTo(program, written)
             : written;
+    List<TestResult> results = new ArrayList<>();
+    tests.forEach(test -> results.add(run(program, test, own)));
+    for (CheckedProgram variant : TestVariants.of(program, new LibraryFiles())) {
+      results.add(run(variant, Checker.tests(variant).getFirst(), own));
+    }
     List<String> failures =
-        tests.stream()
-            .map(test ->
-                TestRunner.run(
-                    Placement.asWritten(program),
-                    test,
-                    1,
-                    SEEDS,
-                    _ -> {
-                      if (generation.get() != own) {
-                        throw new CancellationException();
-                      }
-                    }))
+        results.stream()
             .filter(result -> result.failure().isPresent())
             .map(result -> TestText.of(result, terminal.command() + " test", arguments, false))
             .toList();
     return new Report(
-        "tests: %d passed, %d failed".formatted(tests.size() - failures.size(), failures.size()),
+        "tests: %d passed, %d failed".formatted(results.size() - failures.size(), failures.size()),
         String.join("", failures));
+  }
+
+  private TestResult run(CheckedProgram program, ScriptedTest test, long own) {
+    return TestRunner.run(
+        Placement.asWritten(program),
+        test,
+        1,
+        SEEDS,
+        _ -> {
+          if (generation.get() != own) {
+            throw new CancellationException();
+          }
+        });
   }
 
   private synchronized void publish(long own, Report result) {

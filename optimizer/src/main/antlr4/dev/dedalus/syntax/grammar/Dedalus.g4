@@ -175,7 +175,11 @@ merge
 
 // The script in braces follows: happenings, faults, rules, and the statements below.
 testHead
-  : TEST name
+  : TEST name ( LEFT_PARENTHESIS setting ( COMMA setting )* RIGHT_PARENTHESIS )?
+  ;
+
+setting
+  : name BINDS term
   ;
 
 // dev.dedalus.syntax.StatementReader knows a fault by its second word, which is a name, and a named

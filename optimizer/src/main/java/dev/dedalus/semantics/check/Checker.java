@@ -82,12 +82,12 @@ public final class Checker {
    */
   public static CheckResult check(
       ParsedProgram source, Map<String, Value> parameters, IncludedTexts files) {
-    CheckResult checked = check(source, parameters, files, true);
+    CheckResult checked = TestVariants.check(check(source, parameters, files, true), files);
     return new CheckResult(
         checked.program(), checked.diagnostics().stream().map(Checker::asWritten).toList());
   }
 
-  private static CheckResult check(
+  static CheckResult check(
       ParsedProgram source, Map<String, Value> parameters, IncludedTexts files, boolean warns) {
     DiagnosticCollector report = new DiagnosticCollector();
     ParsedProgram whole = Inclusion.expand(source, files, report);
@@ -247,7 +247,7 @@ public final class Checker {
     return library.find(service.source().file(), file) instanceof IncludedTexts.Present;
   }
 
-  private static ConstantEvaluation constants(CheckedProgram program, DiagnosticCollector report) {
+  static ConstantEvaluation constants(CheckedProgram program, DiagnosticCollector report) {
     ConstantEvaluation constants = new ConstantEvaluation(FunctionRegistry.INSTALLED, report);
     new Parameters(
             program.source(),
@@ -316,7 +316,7 @@ public final class Checker {
 
   /**
    * Returns the tests of a checked program, in the order of its text. Those of an expansion are the
-   * tests of its service.
+   * tests of its service. Tests that set parameters belong to the {@link TestVariants} instead.
    */
   public static List<ScriptedTest> tests(CheckedProgram program) {
     return validTests(program.service().map(ServiceTests::observed).orElse(program));

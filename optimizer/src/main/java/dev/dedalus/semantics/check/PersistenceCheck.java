@@ -5,11 +5,15 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
+import dev.dedalus.syntax.Printer;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Checks that {@code new} and {@code forget} are applied only to persistent relations, whose only
@@ -72,9 +76,41 @@ final class PersistenceCheck {
         declared(name));
   }
 
+  /** Routes the rows of the {@code :+} rules through another relation, which keeps their timing. */
+  private String replacement(String name) {
+    String next = "next_" + name.substring(name.lastIndexOf(':') + 1);
+    while (program.relation(component.scope(), next).isPresent()) {
+      next += "_";
+    }
+    Set<String> heads = new LinkedHashSet<>();
+    int arity = 0;
+    for (CheckedRule checked : component.checkedRules()) {
+      Rule.Head head = checked.rule().head();
+      if (checked.rule().kind() == Rule.Kind.NEXT
+          && head.relation().equals(name)
+          && !checked.copiesItself()) {
+        arity = head.arguments().size();
+        heads.add(
+            "in line %d by `%s`"
+                .formatted(
+                    head.span().line(),
+                    Printer.print(BodyItem.Literal.of(next, head.arguments(), head.span()))));
+      }
+    }
+    String row =
+        IntStream.rangeClosed(1, arity)
+            .mapToObj(i -> "x" + i)
+            .collect(Collectors.joining(", ", "(", ")"));
+    return "replace the head of the `:+` rule %s, and add the rule `%s :- %s.`; the rows still appear in the next tick"
+        .formatted(String.join(" and ", heads), name + row, next + row);
+  }
+
   private String remedy(String name) {
+    if (carried.contains(name)) {
+      return replacement(name);
+    }
     if (component.scope().tableIndex().table(name).isPresent()) {
-      return "remove the table's `until` clause and any `:+` rules that derive it";
+      return "remove the table's `until` clause";
     }
     boolean local =
         program

@@ -57,6 +57,9 @@ final class TestChecks {
               "rename one of them",
               new Diagnostic.Related(first.span(), "first declared here"));
         }
+        if (!test.properties().parameters().isEmpty()) {
+          continue; // TestVariants checks it with its own values.
+        }
         List<ScriptEvent> script = new ScriptChecks(program, constants, report).check(test);
         Optional<CheckedProgram> observer =
             new OutcomeRules(program, constants, report).observer(test);

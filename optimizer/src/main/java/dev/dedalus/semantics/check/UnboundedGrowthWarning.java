@@ -5,6 +5,7 @@ import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TriggeredRelations;
+import dev.dedalus.semantics.lint.SerialColumns;
 import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
@@ -18,12 +19,17 @@ import java.util.stream.IntStream;
 /**
  * Warns about a relation that is retained unchanged ({@code r :+ r}) while arrivals add rows to it,
  * because it grows without bound. A relation with only node and boolean columns is bounded and
- * causes no warning.
+ * causes no warning. Neither does a register, which is how a program stores one row for each key,
+ * unless every request can bring a new key.
  */
 final class UnboundedGrowthWarning {
   private UnboundedGrowthWarning() {}
 
-  static void check(Component component, TriggeredRelations triggers, DiagnosticCollector report) {
+  static void check(
+      Component component,
+      TriggeredRelations triggers,
+      SerialColumns serial,
+      DiagnosticCollector report) {
     Map<String, List<CheckedRule>> rules =
         component.rules().stream()
             .collect(Collectors.groupingBy(rule -> rule.rule().head().relation()));
@@ -34,6 +40,12 @@ final class UnboundedGrowthWarning {
           && !isBounded(relation)) {
         carried(own)
             .filter(ignored -> grows(component, own, triggers))
+            .filter(_ ->
+                relation
+                    .table()
+                    .flatMap(Relation.Table::register)
+                    .map(register -> serial.isAnyOf(component, relation.name(), register.key()))
+                    .orElse(true))
             .ifPresent(place -> report(relation, place, report));
       }
     }

@@ -4,6 +4,8 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.TriggeredRelations;
+import dev.dedalus.semantics.lint.SendWarnings;
+import dev.dedalus.semantics.lint.SerialColumns;
 import dev.dedalus.syntax.Declaration;
 import java.util.HashMap;
 import java.util.List;
@@ -20,9 +22,10 @@ final class Warnings {
     }
     new UnusedRelations(program, report).check(written);
     TriggeredRelations triggers = TriggeredRelations.of(program);
+    SerialColumns serial = new SerialColumns(program);
     for (Component component : program.components()) {
-      UntriggeredSendWarning.check(component, triggers, report);
-      UnboundedGrowthWarning.check(component, triggers, report);
+      report.addAll(SendWarnings.of(program, component, triggers));
+      UnboundedGrowthWarning.check(component, triggers, serial, report);
       CountEqualityWarning.check(component, report);
       Declaration.Component declaration = written.get(component.name());
       if (declaration != null) {

@@ -1,6 +1,7 @@
 package dev.dedalus.semantics.notation;
 
 import dev.dedalus.semantics.BodyFlow;
+import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
@@ -108,7 +109,7 @@ final class Fallbacks {
       return;
     }
     BodyItem.Literal union =
-        BodyItem.Literal.of("self::matches::n" + out.size(), aggregated(rule), rule.span());
+        BodyItem.Literal.of(GeneratedNames.MATCHES + out.size(), aggregated(rule), rule.span());
     bodies.forEach(body -> out.add(new Declaration.RuleStatement(Rule.deriving(union, body))));
     out.add(Statements.with(statement, rule.with(rule.head(), List.of(union))));
   }

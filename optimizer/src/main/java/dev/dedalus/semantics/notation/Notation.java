@@ -286,7 +286,11 @@ public final class Notation {
         test.name(),
         script,
         Statements.rules(body(rules, tests, Declaration.Form.PROTOCOL)),
-        new TestProperties(stated.timed(), stated.stated(), model),
+        new TestProperties(
+            stated.timed(),
+            stated.stated(),
+            model,
+            stated.parameters().stream().map(one -> (Declaration.Const) global(one)).toList()),
         test.span());
   }
 

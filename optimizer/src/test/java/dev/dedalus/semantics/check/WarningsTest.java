@@ -4,13 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.syntax.Diagnostic;
+import dev.dedalus.syntax.DiagnosticCode;
 import dev.dedalus.syntax.IncludedText;
 import dev.dedalus.syntax.IncludedTexts;
 import dev.dedalus.syntax.Parser;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WarningsTest {
@@ -119,6 +123,80 @@ class WarningsTest {
   void anErrorCannotBeAllowed() {
     assertEquals(
         List.of("DED-0101"), codes("// allow DED-0101\nprogram p; component a { r(x) :- s(x). }"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | done@c(id) :~ open(c, id). done@c(id) :~ tick(), open(c, id).
+          true  | done@c(id) :~ open(c, id). done@d(i) :~ late(d, i).
+          true  | done@c(id) :~ open(c, id), id > 1. done@c(id) :~ put(c, id, _), id > 1, open(c, id).
+          true  | due() :- tick(). done@c(id) :~ open(c, id). done@c(id) :~ due(), open(c, id).
+          true  | due(c, id) :- open(c, id). due(c, id) :- late(c, id). done@c(id) :~ due(c, id).
+          false | done@c(id) :~ new open(c, id). done@c(id) :~ late(c, id).
+          false | done@c(id) :~ put(c, id, _). done@c(id) :~ late(c, id).
+          false | done@c(id) :~ open(c, id), id > 1. done@c(id) :~ late(c, id), id <= 1.
+          false | done@c(id) :~ open(c, id). done@c(id + 1) :~ late(c, id).
+          false | done@c(id) :~ open(c, id), !open(_, 0). done@c(id) :~ late(c, id), !open(c, 0).
+          """)
+  void warnsIfAStandingSendSilencesARetry(boolean warns, String rules) {
+    String open =
+        "table open(c: client, id: int); open(c, id) :- put(c, id, _). timer tick every 1s;"
+            + " timer late(c, id) 1s after open(c, id);";
+    List<String> codes = codes(server(open + rules));
+    assertTrue(codes.contains("DED-0904"), codes::toString);
+    assertEquals(warns, codes.contains("DED-0916"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          false | r(k, id) :- put(_, id, k).
+          false | command((id, k)) :- put(_, id, k). r(k, id) :- command((id, k)).
+          false | r((id + 1) % 8, k) :- put(_, id, k).
+          true  | r(id, k) :- put(_, id, k).
+          true  | command((id, k)) :- put(_, id, k). r(id, k) :- command(x), (id, k) = x.
+          true  | table n(s: int) init (0) keep max(s); n(s + 1) :+ put(_, _, _), n(s). r(s, k) :- put(_, _, k), n(s).
+          """)
+  void aRegisterGrowsOnlyIfItsKeysNeverRunOut(boolean warns, String rules) {
+    String register =
+        "table r(k: int, v: int) key (k) keep max(v); done@c(id) :~ put(c, id, k), r(k, _).";
+    assertEquals(warns ? List.of("DED-0904") : List.of(), codes(server(register + rules)));
+  }
+
+  @Test
+  void theReplacementForANextTickRuleIsValid() {
+    String text =
+        server(
+            "table seen(c: client, id: int); %s :+ put(c, id, _), !seen(c, id). %s"
+                + " done@c(id) :~ new seen(c, id). forget seen(c, i) :- put(c, id, _), i < id.");
+    String help =
+        diagnostics(text.formatted("seen{c, id}", ""), "").getFirst().help().orElseThrow();
+    Matcher quoted = Pattern.compile("line 1 by `(.*)`, and add the rule `(.*)`").matcher(help);
+    assertTrue(quoted.find(), help);
+    assertEquals(List.of(), codes(text.formatted(quoted.group(1), quoted.group(2))));
+  }
+
+  @Test
+  void onlySomeTestsCanSetParameters() {
+    StringBuilder text = new StringBuilder(server("done@c(id) :~ put(c, id, _)."));
+    for (int i = 0; i < TestVariants.VARIANTS_MAX; i++) {
+      text.append("test t%d(size = 2) { put(1, 1); }".formatted(i));
+    }
+    assertEquals(List.of(), codes(text.toString()));
+    assertEquals(
+        List.of(DiagnosticCode.TOO_LARGE.code()),
+        codes(text + "test last(size = 2) { put(1, 1); }"));
+  }
+
+  private static String server(String body) {
+    return "program p(size: int = 1); request put(id: int, k: int) -> done; reply done(id: int); component s { "
+        + body
+        + " }";
   }
 
   private static List<Integer> lines(Object... comments) {
