@@ -16,6 +16,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Starts a new component with one pod for each logical node. The same applies to a component that
@@ -27,11 +29,19 @@ import java.util.Set;
  * as the first ones exist. A migration needs no reservation, because the old pods hold their hosts.
  */
 final class HostReservation {
+  private final Predicate<String> runs;
   private final Set<String> first = new HashSet<>();
   private final Set<String> later = new HashSet<>();
   private final Set<String> present = new HashSet<>();
 
-  HostReservation(Collection<HasMetadata> desired, Collection<HasMetadata> actual) {
+  /**
+   * Decides which pods wait.
+   *
+   * @param runs whether the pod with this name is ready. It may have outlived its StatefulSet.
+   */
+  HostReservation(
+      Collection<HasMetadata> desired, Collection<HasMetadata> actual, Predicate<String> runs) {
+    this.runs = runs;
     Map<String, List<StatefulSet>> existing = byComponent(actual);
     byComponent(desired)
         .forEach((component, sets) -> reserve(sets, existing.getOrDefault(component, List.of())));
@@ -52,7 +62,16 @@ final class HostReservation {
                 all.contains(name(set))
                     && StatefulSetState.of(set).wanted() <= (names.contains(name(set)) ? 1 : 0));
     long placed = existing.stream().filter(set -> StatefulSetState.of(set).there() > 0).count();
-    if (names.size() > 1 && pods > names.size() && isNew && placed < names.size()) {
+    boolean wouldStopPod =
+        desired.stream()
+            .anyMatch(set ->
+                IntStream.range(1, StatefulSetState.of(set).wanted())
+                    .anyMatch(i -> runs.test(name(set) + "-" + i)));
+    if (names.size() > 1
+        && pods > names.size()
+        && isNew
+        && !wouldStopPod
+        && placed < names.size()) {
       desired.forEach(set -> (names.contains(name(set)) ? first : later).add(name(set)));
       existing.forEach(set -> present.add(name(set)));
     }

@@ -67,7 +67,8 @@ public final class ObjectApplier {
     List<HasMetadata> desired = workload.stream().map(DesiredObject::object).toList();
     Map<ObjectKey, DesiredObject> byKey = new HashMap<>();
     workload.forEach(one -> byKey.put(ObjectKey.of(one.object()), one));
-    HostReservation reservation = new HostReservation(desired, actual.values());
+    HostReservation reservation =
+        new HostReservation(desired, actual.values(), assessment.contacts()::containsKey);
     List<HasMetadata> possible = reservation.limit(desired);
     Rollout rollout = new Rollout(plan, sets(actual.values()), sets(possible), problems);
     rollout.addDownPods(assessment);

@@ -2,6 +2,7 @@ package dev.dedalus.operator.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.dedalus.operator.build.ObjectLabels;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -38,7 +39,7 @@ class HostReservationTest {
   }
 
   private static List<String> written(HasMetadata... actual) {
-    return new HostReservation(DESIRED, List.of(actual))
+    return new HostReservation(DESIRED, List.of(actual), _ -> false)
         .limit(DESIRED).stream()
             .map(set ->
                 set.getMetadata().getName() + "=" + ((StatefulSet) set).getSpec().getReplicas())
@@ -61,6 +62,13 @@ class HostReservationTest {
   }
 
   @Test
+  void podsThatOutlivedTheirStatefulSetsAreNotStopped() {
+    assertEquals(DESIRED, new HostReservation(DESIRED, List.of(), "a-1-2"::equals).limit(DESIRED));
+    assertNotEquals(
+        DESIRED, new HostReservation(DESIRED, List.of(), "a-1-0"::equals).limit(DESIRED));
+  }
+
+  @Test
   void aStartedComponentIsNeverReduced() {
     assertEquals(ALL, written(set("a", 0, 4, 0)));
     assertEquals(ALL, written(set("a", 0, 1, 0), set("b", 1, 2, 0)));
@@ -73,8 +81,9 @@ class HostReservationTest {
 
   @Test
   void componentsWithoutCompetitionStartAtOnce() {
-    assertFalse(new HostReservation(List.of(set("a", 0, 4, 0)), List.of()).isPending());
+    assertFalse(new HostReservation(List.of(set("a", 0, 4, 0)), List.of(), _ -> false).isPending());
     assertFalse(
-        new HostReservation(List.of(set("a", 0, 1, 0), set("a", 1, 1, 0)), List.of()).isPending());
+        new HostReservation(List.of(set("a", 0, 1, 0), set("a", 1, 1, 0)), List.of(), _ -> false)
+            .isPending());
   }
 }
