@@ -90,6 +90,7 @@ public enum DiagnosticCode {
   SINGLE_USE("DED-0913", Severity.WARNING, "variable occurs only in a negation"),
   DISTINCT_VALUES("DED-0914", Severity.WARNING, "equal values count once"),
   PARTIAL_COMMIT("DED-0915", Severity.WARNING, "request can commit a wrong result"),
+  SILENCED_SEND("DED-0916", Severity.WARNING, "one rule silences another"),
   EQUAL_EFFECTS("DED-0917", Severity.WARNING, "equal effects of different rows happen once");
 
   private final String code;
