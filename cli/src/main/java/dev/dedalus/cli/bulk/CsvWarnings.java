@@ -83,7 +83,8 @@ record CsvWarnings(InputFile file, CsvHeader header) {
           if (column < row.get().texts().size()
               && Objects.equals(row.get().parsed().get(column), "")) {
             return Optional.of(
-                "line %d has \"\" in column %d, which stands for the field's default; for empty text, end the column's title with %s"
+                ("line %d has \"\" in column %d, which stands for the field's default;"
+                        + " for empty text, end the column's title with %s")
                     .formatted(row.get().line(), column + 1, ExactColumns.MARK));
           }
         }

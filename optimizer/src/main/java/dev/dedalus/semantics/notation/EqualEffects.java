@@ -76,6 +76,8 @@ final class EqualEffects {
     learn(known, known.rule.head().arguments());
     sources.stream()
         .filter(item -> !isChangedRow(item, known.rule))
+        // CollapsedValues decides about the elements of an increment.
+        .filter(item -> sends(known.rule) || !(item instanceof BodyItem.Element))
         .filter(item -> !known.areKnown(known.key(item).values()))
         .findFirst()
         .ifPresent(item -> report(known, item));
@@ -146,6 +148,7 @@ final class EqualEffects {
                 : "two %s with equal values change the row of `%s` only once")
             .formatted(source, target),
         (sends(known.rule) ? "add " + key + " to the message, or " : "")
-            + "add up the values for each key first, with `sum`; if once is intended, derive the distinct values in a relation of their own");
+            + "add up the values for each key first, with `sum`;"
+            + " if once is intended, derive the distinct values in a relation of their own");
   }
 }
