@@ -3,6 +3,7 @@ package dev.dedalus.analysis;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Rule;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,6 +48,19 @@ public final class Independence {
   public static Optional<Violation> sharedArrival(
       List<CheckedRule> one, List<CheckedRule> other, EdbRelations edb) {
     return first(one, Set.of(), arrivals(other, edb), edb);
+  }
+
+  /** Like {@link #check}, but C1 may read the messages that C2 sends, and the given timers. */
+  public static Optional<Violation> apartFromChannels(
+      List<CheckedRule> one, List<CheckedRule> other, Set<String> timers, EdbRelations edb) {
+    Set<String> exclusive = arrivals(other, edb);
+
+    exclusive.removeAll(timers);
+    return first(
+        one,
+        heads(other.stream().filter(rule -> rule.rule().kind() != Rule.Kind.SEND).toList()),
+        exclusive,
+        edb);
   }
 
   private static Optional<Violation> first(

@@ -18,6 +18,7 @@ final class BothMonotoneCheck implements StepCheck {
   @Override
   public VerifiedStep check(PartView view, StatedStep step) throws UnprovenException {
     Halves halves = Halves.of(view, step);
+    halves.requireNoDurableRole();
     halves.requireOwnArrivals();
     CarriedRelations carried = new CarriedRelations(view);
     Set<String> forwarded = halves.forwarded();

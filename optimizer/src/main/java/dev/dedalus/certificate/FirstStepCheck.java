@@ -28,10 +28,12 @@ final class FirstStepCheck {
   private final Set<String> varying = new HashSet<>();
   private final Set<String> empty = new HashSet<>();
   private final boolean isAtGate;
+  private final boolean hasRoles;
   private boolean readsIncarnation;
 
   private FirstStepCheck(Placement placement, Component component, Part part) {
     this.part = part;
+    this.hasRoles = placement.hasRoles(part);
     this.isAtGate = placement.gateAt(part.name()).isPresent();
     for (CheckedRule rule : part.rules()) {
       String head = rule.rule().head().relation();
@@ -82,7 +84,7 @@ final class FirstStepCheck {
   }
 
   private int groupMembers() {
-    return kept.isEmpty() && lost.isEmpty() && !readsIncarnation && !isAtGate
+    return kept.isEmpty() && lost.isEmpty() && !readsIncarnation && !isAtGate && !hasRoles
         ? 0
         : part.partitions();
   }

@@ -71,11 +71,11 @@ record GateSpan(
     generated.putAll(channels);
     List<Gate> gates = new ArrayList<>(view.placement().gates());
     gates.add(new Gate(from, to, new TreeSet<>(channels.keySet()), delivery));
-    return new Placement(
-        view.placement().program(),
-        generated,
-        parts.stream().map(part -> part.name().equals(to) ? behind(part) : part).toList(),
-        gates);
+    return view.placement()
+        .with(
+            generated,
+            parts.stream().map(part -> part.name().equals(to) ? behind(part) : part).toList())
+        .withGates(gates);
   }
 
   private Part behind(Part part) {

@@ -1,9 +1,11 @@
 package dev.dedalus.certificate;
 
 import dev.dedalus.placement.Distribution;
+import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.Part;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
@@ -128,6 +130,36 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
   void requireReadsNothing(List<CheckedRule> one, List<CheckedRule> other)
       throws UnprovenException {
     requireUnread(one, heads(other), Set.of());
+  }
+
+  /** Requires that the halves share only these timers, and channels from one to the other. */
+  void requireOnlyChannels(Set<String> timers) throws UnprovenException {
+    Set<String> arriving = redirected();
+    arriving.removeAll(timers);
+    requireUnread(stays, unsent(moves), arriving);
+    requireUnread(moves, unsent(stays), Set.of());
+  }
+
+  private Set<String> unsent(List<CheckedRule> rules) {
+    Set<String> names = heads(rules);
+    names.removeIf(name -> view.is(name, Relation.Kind.CHANNEL));
+    return names;
+  }
+
+  /** Rejects a part with durable relations that sends to another part of a component with roles. */
+  void requireNoDurableRole() throws UnprovenException {
+    Part part = view.part();
+    if (view.placement().hasRoles(part) && !KeptRelations.of(view.placement(), part).isEmpty()) {
+      List<Part> others = new ArrayList<>(view.placement().partsOf(part.component()));
+      others.remove(part);
+      for (String head : heads(part.rules())) {
+        if (view.is(head, Relation.Kind.CHANNEL)
+            && others.stream().anyMatch(one -> one.reads(head))) {
+          throw UnprovenException.of(
+              "roles", "`" + head + "` could reach another role after a crash");
+        }
+      }
+    }
   }
 
   /** Requires that no arrival is read by both halves. */

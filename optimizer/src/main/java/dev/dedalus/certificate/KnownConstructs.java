@@ -50,6 +50,9 @@ final class KnownConstructs {
 
   static void requireNoClock(Placement placement, Part changed, StatedStep step)
       throws UnprovenException {
+    if (step.rewrite().equals("role-decoupling") && !changed.reads(Relation.BUDGET)) {
+      return; // Its own check covers the clock.
+    }
     // The proofs of these rewrites hold whichever inputs the remaining rules get in a tick.
     boolean toleratesSignals =
         switch (step.rewrite()) {

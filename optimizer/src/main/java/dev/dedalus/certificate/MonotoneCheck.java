@@ -15,6 +15,7 @@ final class MonotoneCheck implements StepCheck {
   @Override
   public VerifiedStep check(PartView view, StatedStep step) throws UnprovenException {
     Halves halves = Halves.of(view, step);
+    halves.requireNoDurableRole();
     halves.requireIndependence(halves.stays(), halves.moves());
     CarriedRelations carried = new CarriedRelations(view);
     Set<String> forwarded = halves.forwarded();

@@ -59,6 +59,6 @@ final class PartialCheck implements StepCheck {
         placement.gates().stream()
             .map(gate -> gate.to().equals(part) ? gate.sealing(sealed) : gate)
             .toList();
-    return new Placement(placement.program(), placement.generated(), placement.parts(), gates);
+    return placement.withGates(gates);
   }
 }

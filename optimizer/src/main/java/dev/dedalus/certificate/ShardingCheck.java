@@ -77,7 +77,13 @@ final class ShardingCheck {
       }
     }
     return new VerifiedStep(
-        new Placement(program, placement.generated(), parts, placement.gates(), step.shards()),
+        new Placement(
+            program,
+            placement.generated(),
+            parts,
+            placement.gates(),
+            step.shards(),
+            placement.roleComponents()),
         evidence);
   }
 

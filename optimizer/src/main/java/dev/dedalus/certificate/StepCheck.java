@@ -30,6 +30,7 @@ interface StepCheck {
       case "splitting" -> new SplittingCheck();
       case "inlining" -> new InliningCheck();
       case "mutually-independent-decoupling" -> new IndependentCheck();
+      case "role-decoupling" -> IndependentCheck::checkRoles;
       case "functional-decoupling" -> new FunctionalCheck();
       case "monotone-decoupling" -> new MonotoneCheck();
       case "both-monotone-decoupling" -> new BothMonotoneCheck();

@@ -9,19 +9,21 @@ import java.util.List;
  * Which parts of a logical node lose what they carry together (docs/internals/recovery.md): those
  * with a {@code :+} rule, those that can tell how often the node has started, and those at a gate,
  * which number what they hand over and remember what stands. Any other part is after a restart what
- * it was before, but for messages that it loses.
+ * it was before, but for messages that it loses. It joins the group only in a component with
+ * decoupled roles, where it could otherwise deliver a message that the node sent to itself before a
+ * crash.
  */
 public final class CarryingParts {
   private CarryingParts() {}
 
   /**
-   * The other physical nodes of a node's group; none if it carries nothing, or if it hosts shards.
+   * The other physical nodes of a node's group; none if it restarts alone, or if it hosts shards.
    */
   public static List<PhysicalNode> othersOf(Placement placement, PhysicalNode node) {
-    return placement.shards() == 1 && carries(placement, placement.part(node.part()))
+    return placement.shards() == 1 && isMember(placement, placement.part(node.part()))
         ? placement.nodes().stream()
             .filter(other -> other.logical().equals(node.logical()) && !other.equals(node))
-            .filter(other -> carries(placement, placement.part(other.part())))
+            .filter(other -> isMember(placement, placement.part(other.part())))
             .toList()
         : List.of();
   }
@@ -43,8 +45,12 @@ public final class CarryingParts {
         && placement.gateAt(part.name()).isEmpty()
         && (part.partitions() > 1
             || placement.partsOf(part.component()).stream()
-                .anyMatch(other -> !other.name().equals(part.name()) && carries(placement, other)))
+                .anyMatch(other -> !other.name().equals(part.name()) && isMember(placement, other)))
         && !KeptRelations.of(placement, part).isEmpty();
+  }
+
+  private static boolean isMember(Placement placement, Part part) {
+    return placement.hasRoles(part) || carries(placement, part);
   }
 
   private static boolean carries(Placement placement, Part part) {

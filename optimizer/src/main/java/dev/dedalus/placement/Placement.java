@@ -10,13 +10,15 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * A program split into parts. Every rule of the program stands in exactly one part, but for EDB
- * rules, which each part that reads them has; every arrival is read in at most one part of its
- * component.
+ * rules, which each part that reads them has; every arrival but a periodic timer is read in at most
+ * one part of its component.
  *
  * @param program as written
  * @param generated channels, and relations that rules derive, that rewrites added, by name
@@ -24,26 +26,30 @@ import java.util.TreeMap;
  * @param gates between parts; a part is at one of them at most
  * @param shards the number of copies of the program; above 1, each component is one part that is
  *     distributed {@link Distribution.ByShard}
+ * @param roleComponents the components whose roles are decoupled, so that all their parts restart
+ *     together
  */
 public record Placement(
     CheckedProgram program,
     SortedMap<String, Relation> generated,
     List<Part> parts,
     List<Gate> gates,
-    int shards) {
+    int shards,
+    Set<String> roleComponents) {
   public Placement {
     generated = Collections.unmodifiableSortedMap(new TreeMap<>(generated));
     parts = List.copyOf(parts);
     gates = List.copyOf(gates);
+    roleComponents = Collections.unmodifiableSortedSet(new TreeSet<>(roleComponents));
   }
 
-  /** Creates a placement with a single shard. */
+  /** Creates a placement with a single shard and no decoupled roles. */
   public Placement(
       CheckedProgram program,
       SortedMap<String, Relation> generated,
       List<Part> parts,
       List<Gate> gates) {
-    this(program, generated, parts, gates, 1);
+    this(program, generated, parts, gates, 1, Set.of());
   }
 
   /** The program as written: one part per component, one partition each. */
@@ -59,7 +65,26 @@ public record Placement(
 
   /** The same program and gates with other parts, and what rules of these need. */
   public Placement with(SortedMap<String, Relation> relations, List<Part> others) {
-    return new Placement(program, relations, others, gates, shards);
+    return new Placement(program, relations, others, gates, shards, roleComponents);
+  }
+
+  /** Returns this placement with other gates. */
+  public Placement withGates(List<Gate> others) {
+    return new Placement(program, generated, parts, others, shards, roleComponents);
+  }
+
+  /**
+   * Returns this placement with all present and future parts of a component in one restart group.
+   */
+  public Placement withRolesIn(String component) {
+    Set<String> components = new TreeSet<>(roleComponents);
+    components.add(component);
+    return new Placement(program, generated, parts, gates, shards, components);
+  }
+
+  /** Whether a step has decoupled roles of a part's component. */
+  public boolean hasRoles(Part part) {
+    return roleComponents.contains(part.component());
   }
 
   /**
@@ -76,7 +101,12 @@ public record Placement(
       throw new IllegalArgumentException("the placement cannot have " + count + " shards");
     }
     return new Placement(
-        program, generated, parts.stream().map(part -> byShard(part, 1)).toList(), gates, count);
+        program,
+        generated,
+        parts.stream().map(part -> byShard(part, 1)).toList(),
+        gates,
+        count,
+        roleComponents);
   }
 
   /**

@@ -56,6 +56,7 @@ final class BothMonotoneDecoupling implements Rewrite {
   public Verdict precondition(Placement placement, Step step) {
     try {
       Split split = Split.of(placement, step);
+      RoleDecoupling.requireNoLateMessage(split, step);
       Part part = split.part();
       Optional<Violation> shared =
           Independence.sharedArrival(split.stays(), split.moves(), split.edb());

@@ -13,9 +13,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Protects the components that read {@code self::clock} from all rewrites except those for shards.
- * The clock accompanies every arrival, so it joins all of them, and two processes would read two
- * clocks.
+ * Protects the components that read {@code self::clock} from all rewrites except those for shards
+ * and {@link RoleDecoupling}, which has its own condition. The clock accompanies every arrival, so
+ * it joins all of them, and two processes would read two clocks.
  *
  * <p>The {@link Relation#SIGNALS} are inputs of one process that can come in any tick, or never.
  * They also allow the rewrites after which the rules that stay behave as before for every input,
@@ -28,6 +28,7 @@ final class ClockReaders {
           "factoring",
           "naming",
           "mutually-independent-decoupling",
+          RoleDecoupling.NAME,
           "functional-decoupling",
           "monotone-decoupling");
 
@@ -69,7 +70,8 @@ final class ClockReaders {
     boolean isAllowed =
         isRelay(step)
             || (ALLOWED_BESIDE_SIGNALS.contains(step.rewrite()) && !part.reads(Relation.BUDGET));
-    return placement.readsClock(part) || !isAllowed;
+    return (placement.readsClock(part) && !step.rewrite().equals(RoleDecoupling.NAME))
+        || !isAllowed;
   }
 
   /** A relay leaves all rules in their process. */

@@ -69,6 +69,6 @@ final class GatedParts {
             .toList();
     List<Gate> gates = new ArrayList<>(placement.gates());
     gates.add(new Gate(movesBehind ? stays : into, behind, channels, delivery));
-    return new Placement(placement.program(), generated, parts, gates);
+    return placement.with(generated, parts).withGates(gates);
   }
 }

@@ -63,6 +63,7 @@ final class MonotoneDecoupling implements Rewrite {
   public Verdict precondition(Placement placement, Step step) {
     try {
       Split split = Split.of(placement, step);
+      RoleDecoupling.requireNoLateMessage(split, step);
       Optional<Violation> dependence =
           Independence.check(split.stays(), split.moves(), split.edb());
       if (dependence.isPresent()) {

@@ -56,7 +56,8 @@ final class MutuallyIndependentDecoupling implements Rewrite {
     }
   }
 
-  private static Optional<Violation> sharedMessage(Split split) {
+  /** Reports a message that both halves can send in a first step. */
+  static Optional<Violation> sharedMessage(Split split) {
     ArrivalFree arrivalFree = ArrivalFree.of(split.placement(), split.part());
     for (CheckedRule moved : split.moves()) {
       String head = moved.rule().head().relation();

@@ -139,6 +139,6 @@ final class PartialPartitioning implements Rewrite {
         placement.gates().stream()
             .map(gate -> gate.to().equals(part.name()) ? gate.sealing(sealed) : gate)
             .toList();
-    return new Placement(spread.program(), spread.generated(), spread.parts(), gates);
+    return spread.withGates(gates);
   }
 }

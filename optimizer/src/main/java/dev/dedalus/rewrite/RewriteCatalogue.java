@@ -17,6 +17,7 @@ public final class RewriteCatalogue {
           new Splitting(),
           new Inlining(),
           new MutuallyIndependentDecoupling(),
+          new RoleDecoupling(),
           new FunctionalDecoupling(),
           new MonotoneDecoupling(),
           new BothMonotoneDecoupling(),

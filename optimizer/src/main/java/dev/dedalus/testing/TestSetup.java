@@ -114,7 +114,8 @@ final class TestSetup {
     CheckedProgram program = given.program().logged();
     return given.shards() > 1
         ? Placement.asWritten(program)
-        : new Placement(program, given.generated(), given.parts(), given.gates());
+        : new Placement(
+            program, given.generated(), given.parts(), given.gates(), 1, given.roleComponents());
   }
 
   boolean isTimed() {

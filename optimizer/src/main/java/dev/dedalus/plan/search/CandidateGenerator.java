@@ -8,6 +8,7 @@ import dev.dedalus.plan.Replay;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.RewriteCatalogue;
+import dev.dedalus.rewrite.RoleDecoupling;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Request;
@@ -144,7 +145,21 @@ final class CandidateGenerator {
                 whole,
                 EnablingStep.broadcasts(order.before().placement(), whole),
                 refusals::add));
-    return measured(from, part, further.flatMap(next -> order.after(next).stream()));
+    return measured(
+        from,
+        part,
+        Stream.concat(further, roles(order.before(), whole))
+            .flatMap(next -> order.after(next).stream()));
+  }
+
+  /**
+   * Decouples roles. These candidates come last, so that a rewrite with a smaller restart group
+   * wins if it gives the same parts.
+   */
+  private Stream<Replay> roles(Replay from, Part part) {
+    return MoveCandidates.roles(from.placement(), part, this::isRelaying, limits.sets()).stream()
+        .flatMap(rules ->
+            decoupled(List.of(RoleDecoupling.NAME), from, part, rules, refusals::add).stream());
   }
 
   /** The states in which a gate makes an otherwise unpartitionable part partitionable. */
@@ -272,8 +287,17 @@ final class CandidateGenerator {
 
   private Optional<Replay> decoupled(
       Replay from, Part part, List<String> rules, Consumer<Refusal> refused) {
+    return decoupled(DECOUPLINGS, from, part, rules, refused);
+  }
+
+  private Optional<Replay> decoupled(
+      List<String> rewrites,
+      Replay from,
+      Part part,
+      List<String> rules,
+      Consumer<Refusal> refused) {
     String into = PartNames.invent(from.placement(), part, rules);
-    for (String rewrite : DECOUPLINGS) {
+    for (String rewrite : rewrites) {
       if (isAllowed(rewrite) && mayTry()) {
         task.cancellation().throwIfCancelled();
         tries++;

@@ -1,6 +1,7 @@
 package dev.dedalus.plan.search;
 
 import dev.dedalus.analysis.EdbRelations;
+import dev.dedalus.analysis.SharedInputs;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.RuleOrder;
@@ -49,12 +50,32 @@ public final class MoveCandidates {
     return List.copyOf(candidates.sets);
   }
 
-  private void propose() {
-    List<BitSet> pieces = graph.pieces();
+  /** Lists the sets that share only channels and periodic timers with the other rules. */
+  static List<List<String>> roles(
+      Placement placement, Part part, Predicate<CheckedRule> fixed, int most) {
+    EdbRelations edb = EdbRelations.of(placement, part);
+    MoveCandidates candidates = new MoveCandidates(new RuleGraph(edb.idbRules(), edb), fixed, most);
+    List<String> timers = placement.unkeyedTimers(part);
+    candidates.addPieces(List.of());
+    candidates.addPieces(
+        timers.stream()
+            .filter(timer -> SharedInputs.checkTimers(edb, Set.of(timer)).isEmpty())
+            .toList());
+    // The refusals of these sets tell the author which timer ties two roles together.
+    candidates.addPieces(timers);
+    return List.copyOf(candidates.sets);
+  }
+
+  private void addPieces(List<String> shareable) {
+    List<BitSet> pieces = graph.pieces(shareable);
     if (pieces.size() > 2) {
       addUnions(pieces);
     }
     pieces.forEach(this::add);
+  }
+
+  private void propose() {
+    addPieces(List.of());
     for (int rule = 0; rule < graph.size(); rule++) {
       if (graph.sends(rule)) {
         BitSet single = new BitSet();

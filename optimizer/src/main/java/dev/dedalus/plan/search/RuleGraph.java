@@ -104,21 +104,27 @@ final class RuleGraph {
     return closed(from, previous::get);
   }
 
-  /** The rules that hang together: by what one derives, or by what both read. */
-  List<BitSet> pieces() {
+  /**
+   * The rules that hang together: by what one derives, or by what both read unless it is shareable.
+   */
+  List<BitSet> pieces(List<String> shareable) {
     List<BitSet> pieces = new ArrayList<>();
     BitSet seen = new BitSet();
     for (int rule = 0; rule < size(); rule = seen.nextClearBit(rule)) {
-      pieces.add(piece(rule));
+      pieces.add(piece(rule, shareable));
       seen.or(pieces.getLast());
     }
     return pieces;
   }
 
-  private BitSet piece(int rule) {
+  private BitSet piece(int rule, List<String> shareable) {
     BitSet from = new BitSet();
     from.set(rule);
-    List<BitSet> readers = List.copyOf(reading.values());
+    List<BitSet> readers =
+        reading.keySet().stream()
+            .filter(name -> !shareable.contains(name))
+            .map(this::reading)
+            .toList();
     return closed(
         from,
         member -> {
