@@ -1,5 +1,6 @@
 package dev.dedalus.cost;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,12 @@ public record Loads(SortedMap<String, PartLoad> parts, PartLoad router, Measurem
   public static Loads of(Measurement measured, MachineProfile profile) {
     SortedMap<String, PartLoad> parts = new TreeMap<>();
     for (Map.Entry<String, List<NodeWork>> part : measured.instances().entrySet()) {
-      parts.put(part.getKey(), load(part.getValue(), profile));
+      List<NodeWork> charged = new ArrayList<>();
+      for (NodeWork work : part.getValue()) {
+        charged.add(
+            TimerWork.charge(measured.timers(), part.getKey(), charged.size(), work, profile));
+      }
+      parts.put(part.getKey(), load(charged, profile));
     }
     PartLoad router = load(List.of(measured.router()), profile.ofRouters());
     return new Loads(parts, router, measured);

@@ -13,16 +13,19 @@ import java.util.TreeMap;
  * @param derived how many facts a request makes rules derive, by part and the rule's id, on all
  *     instances together
  * @param router what a request makes all routers do together
+ * @param timers the work of periodic timers, which {@link Loads} adds
  */
 public record Measurement(
     SortedMap<String, List<NodeWork>> instances,
     SortedMap<String, SortedMap<String, Double>> messages,
     SortedMap<String, SortedMap<String, Double>> derived,
-    NodeWork router) {
+    NodeWork router,
+    List<TimerWork> timers) {
   /** Stands for clients among senders. */
   public static final String CLIENT = "client";
 
   public Measurement {
+    timers = List.copyOf(timers);
     instances = Collections.unmodifiableSortedMap(new TreeMap<>(instances));
     messages = Collections.unmodifiableSortedMap(new TreeMap<>(messages));
     derived = Collections.unmodifiableSortedMap(new TreeMap<>(derived));

@@ -30,10 +30,9 @@ public final class Meter {
   private final SortedMap<String, SortedMap<String, Double>> derived = new TreeMap<>();
   private NodeWork router = NodeWork.NONE;
 
-  private Meter(
-      Placement placement, Traffic traffic, Runnable beforeStep, NetworkListener listener) {
+  private Meter(Placement placement, Traffic traffic, Cardinalities counts) {
     this.placement = placement;
-    this.counts = TrafficRun.count(placement, traffic, beforeStep, listener);
+    this.counts = counts;
     this.bytes = new RowBytes(traffic.meanPayloadBytes());
   }
 
@@ -55,7 +54,17 @@ public final class Meter {
    */
   public static Measurement measure(
       Placement placement, Traffic traffic, Runnable beforeStep, NetworkListener listener) {
-    return new Meter(unpartitioned(placement), traffic, beforeStep, listener).measure();
+    Placement whole = unpartitioned(placement);
+    TrafficRun.Counts run = TrafficRun.count(whole, traffic, beforeStep, listener);
+    List<TimerWork> timers = new ArrayList<>();
+    run.timers()
+        .forEach((period, firing) ->
+            timers.add(
+                new TimerWork(
+                    period,
+                    run.requests().perRequest(run.firings()),
+                    new Meter(whole, traffic, firing).measure(List.of()).instances())));
+    return new Meter(whole, traffic, run.requests()).measure(timers);
   }
 
   private static Placement unpartitioned(Placement placement) {
@@ -66,7 +75,7 @@ public final class Meter {
     return placement.with(placement.generated(), parts);
   }
 
-  private Measurement measure() {
+  private Measurement measure(List<TimerWork> timers) {
     SortedMap<String, List<NodeWork>> instances = new TreeMap<>();
     for (PhysicalNode node : placement.nodes()) {
       instances.computeIfAbsent(node.part(), part -> new ArrayList<>()).add(work(node));
@@ -76,7 +85,7 @@ public final class Meter {
       double answered = Math.min(1, router.received());
       router = NodeWork.of(router.received() + 1, router.sent() + answered, router.bytes());
     }
-    return new Measurement(instances, messages, derived, router);
+    return new Measurement(instances, messages, derived, router, timers);
   }
 
   private NodeWork work(PhysicalNode node) {

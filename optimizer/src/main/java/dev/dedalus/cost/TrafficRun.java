@@ -20,7 +20,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 
 /**
  * A placement under traffic, counted. Requests come in waves of a few sessions, each wave when
@@ -58,6 +60,15 @@ final class TrafficRun {
   private long courierMillis;
   private int sent;
   private int repliesSeen;
+  private int fired;
+
+  /**
+   * The result of a run.
+   *
+   * @param firings how often all periodic timers have fired during the counted requests
+   * @param timers the counts of one more firing, by period in milliseconds
+   */
+  record Counts(Cardinalities requests, int firings, SortedMap<Long, Cardinalities> timers) {}
 
   private TrafficRun(Placement placement, Traffic traffic, NetworkListener listener) {
     this.program = placement.program();
@@ -95,7 +106,7 @@ final class TrafficRun {
    * @throws dev.dedalus.evaluate.StepException if a step meets a limit
    * @throws IllegalArgumentException if the program has no such request
    */
-  static Cardinalities count(
+  static Counts count(
       Placement placement, Traffic traffic, Runnable beforeStep, NetworkListener listener) {
     TrafficRun run = new TrafficRun(placement, traffic, listener);
     boolean more = run.network.run(beforeStep);
@@ -107,6 +118,7 @@ final class TrafficRun {
     }
     if (more) {
       run.network.resetCounts();
+      run.fired = 0;
     }
     for (int wave = 0; wave < WAVES && more; wave++) {
       more = run.wave(WAVE, 1, beforeStep) && run.arrivals() < ARRIVALS_ENOUGH;
@@ -114,7 +126,13 @@ final class TrafficRun {
     if (more && defersWork(placement)) {
       var _ = run.wave(1, 1, beforeStep);
     }
-    return run.network.cardinalities();
+    Cardinalities requests = run.network.cardinalities();
+    return new Counts(
+        requests,
+        run.fired,
+        run.network.isQuiet()
+            ? TimerRun.count(placement, run.network, beforeStep)
+            : new TreeMap<>());
   }
 
   /**
@@ -140,6 +158,7 @@ final class TrafficRun {
     }
     boolean quiet = network.runInTurns(beforeStep);
     for (int i = 0; i < firings && quiet && answered() < wanted; i++) {
+      fired++;
       network.armTimers(1);
       quiet = network.runInTurns(beforeStep);
     }

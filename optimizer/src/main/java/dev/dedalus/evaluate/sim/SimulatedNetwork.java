@@ -384,7 +384,7 @@ public final class SimulatedNetwork {
   }
 
   /** Whether no running node has a message or an armed timer waiting. */
-  boolean isQuiet() {
+  public boolean isQuiet() {
     return order.stream().noneMatch(outages::isBusy);
   }
 

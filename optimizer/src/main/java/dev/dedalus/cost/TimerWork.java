@@ -1,0 +1,51 @@
+package dev.dedalus.cost;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+
+/**
+ * The work of the periodic timers with one period. It takes a fixed share of a core, whatever the
+ * rate of requests.
+ *
+ * @param firingsPerRequest how often the simulation has fired the timers to get its requests
+ *     answered
+ * @param instances by part, the work that one firing causes on each logical instance
+ */
+public record TimerWork(
+    long periodMillis, double firingsPerRequest, SortedMap<String, List<NodeWork>> instances) {
+  /** Smaller corrections are below the model's accuracy. */
+  private static final double NOTICEABLE = 0.01;
+
+  /** A node that cannot keep up fires late, and still takes some requests. */
+  private static final double SHARE_MAX = 0.9;
+
+  private static final double MICROS_PER_MILLI = 1_000;
+
+  /**
+   * Returns the work of a request on a saturated node, with its share of the timers at their real
+   * periods.
+   */
+  static NodeWork charge(
+      List<TimerWork> timers,
+      String part,
+      int instance,
+      NodeWork measured,
+      MachineProfile profile) {
+    NodeWork own = measured;
+    double share = 0;
+    for (TimerWork timer : timers) {
+      NodeWork firing = Objects.requireNonNull(timer.instances.get(part)).get(instance);
+      own = own.minus(firing.times(timer.firingsPerRequest));
+      share += micros(firing, profile) / (MICROS_PER_MILLI * timer.periodMillis);
+    }
+    NodeWork charged = own.times(1 / (1 - Math.min(share, SHARE_MAX)));
+    double before = micros(measured, profile);
+    return Math.abs(micros(charged, profile) - before) > NOTICEABLE * before ? charged : measured;
+  }
+
+  /** On a busy node, a firing shares its step and its socket operations with requests. */
+  private static double micros(NodeWork work, MachineProfile profile) {
+    return CostTerm.micros(work.in(0), profile);
+  }
+}
