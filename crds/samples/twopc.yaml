@@ -6,6 +6,8 @@ spec:
   program: {library: twopc}
   parameters: {participants: 3}
   workload:
+    # The coordinator can be partitioned only by session, which needs many binary clients.
+    clients: 48
     requests:
       - {name: deposit, share: 0.4, payloadBytes: 8}
       - {name: transfer, share: 0.4, payloadBytes: 8}

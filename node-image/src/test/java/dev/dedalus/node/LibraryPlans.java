@@ -39,14 +39,20 @@ public final class LibraryPlans {
 
   /** Returns the plan for a number of pods, without shards. */
   public static Plan planned(String name, int pods) {
-    return planned(program(name), pods);
+    // The coordinator of twopc has no other key than the client.
+    return planned(
+        program(name), pods, name.equals("twopc") ? OptionalInt.of(128) : OptionalInt.empty());
   }
 
   static Plan planned(CheckedProgram program, int pods) {
+    return planned(program, pods, OptionalInt.empty());
+  }
+
+  private static Plan planned(CheckedProgram program, int pods, OptionalInt clients) {
     PlanResult result =
         Planner.plan(
             program,
-            Workload.equalShares(program),
+            new Workload(Workload.equalShares(program).requests(), clients),
             goals(OptionalInt.of(pods)),
             QUICK_DISKS,
             CancellationToken.NONE);

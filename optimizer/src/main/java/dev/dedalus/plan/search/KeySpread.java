@@ -21,6 +21,9 @@ final class KeySpread implements NetworkListener {
   /** The share of arrivals with one value of a key from which on partitions do not help. */
   private static final double DULL = 0.5;
 
+  /** The share that one value may have if a longer key is available. */
+  private static final double EVEN = 0.1;
+
   private final Set<String> parts;
   private final Map<String, List<Fact>> arrived = new HashMap<>();
 
@@ -41,6 +44,15 @@ final class KeySpread implements NetworkListener {
 
   /** Whether partitions share the work if a part is partitioned this way. */
   boolean isShared(String part, Distribution way) {
+    return isWithin(DULL, part, way);
+  }
+
+  /** Whether a key has so many values that a longer one would divide the work no better. */
+  boolean isEven(String part, Distribution way) {
+    return isWithin(EVEN, part, way);
+  }
+
+  private boolean isWithin(double shareMax, String part, Distribution way) {
     if (!(way instanceof Distribution.ByKey by)) {
       return true;
     }
@@ -54,6 +66,6 @@ final class KeySpread implements NetworkListener {
         most = Math.max(most, counts.merge(key.of(arrival.row()), 1, Integer::sum));
       }
     }
-    return most <= DULL * all;
+    return most <= shareMax * all;
   }
 }

@@ -10,13 +10,17 @@ import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Replay;
+import dev.dedalus.plan.Route;
+import dev.dedalus.plan.Routes;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.rewrite.RewriteResult;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.Relation;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -33,6 +37,7 @@ final class PartSplits {
       List.of(BY_KEY, BEHIND_GATE, "any-partitioning");
   private static final int PROBED_PARTITIONS = 2;
   private static final int OTHER_KEYS_MAX = 16;
+  private static final int ALIGNED_ROUTES_MAX = 8;
 
   private final PlanningProblem task;
   private final Replay replay;
@@ -133,7 +138,55 @@ final class PartSplits {
         best = next.isBetterThan(best, GoalBounds.of(task.goals())) ? next : best;
       }
     }
+    return withSharedKeys(best, flow, loads);
+  }
+
+  /**
+   * Aligns one route after another, the busiest first. Several may be needed to spare a connection.
+   */
+  private Choice withSharedKeys(Choice rival, KeyFlow flow, Loads loads) {
+    Placement placement = replay.placement();
+    SharedKeys keys = new SharedKeys(placement, flow);
+    SortedMap<String, Way> shared = new TreeMap<>(ways);
+    Choice best = rival;
+    for (Route route : busiestRoutes(loads)) {
+      Map<String, Key> wanted =
+          keys.aligning(
+              route,
+              Objects.requireNonNull(shared.get(route.from())).distribution(),
+              Objects.requireNonNull(shared.get(route.to())).distribution());
+      if (!wanted.isEmpty()) {
+        shared.replaceAll((part, way) ->
+            withKeys(part, way, keys.shortened(placement.part(part), way.distribution(), wanted))
+                .filter(other -> spread.isEven(part, other.distribution()))
+                .orElse(way));
+        Choice next = choice(shared, flow, loads);
+        best = next.isBetterThan(best, GoalBounds.of(task.goals())) ? next : best;
+      }
+    }
     return best;
+  }
+
+  private List<Route> busiestRoutes(Loads loads) {
+    return Routes.of(replay.placement()).stream()
+        .filter(route -> ways.containsKey(route.from()) && ways.containsKey(route.to()))
+        .sorted(
+            Comparator.comparingDouble(
+                route -> -loads.measured().messages(route.from(), route.relation())))
+        .limit(ALIGNED_ROUTES_MAX)
+        .toList();
+  }
+
+  private static Refusal unknownClients(Step step) {
+    return new Refusal(
+        step.rewrite(),
+        step.component(),
+        List.of(),
+        "clients",
+        "",
+        0,
+        "the only key is the client, and all requests may come from one session; set spec.workload.clients if there are many",
+        false);
   }
 
   /**
@@ -150,7 +203,7 @@ final class PartSplits {
       Key key = keys.get(keyed);
       if (key != null) {
         fixed.put(keyed, key.names(relation));
-      } else if (relation.isArrival()) {
+      } else if (relation.isArrival() && relation.kind() != Relation.Kind.TIMER) {
         return Optional.empty();
       }
     }
@@ -216,6 +269,12 @@ final class PartSplits {
     task.cancellation().throwIfCancelled();
     Step step = Step.partitioning(rewrite, part.name(), keys, PROBED_PARTITIONS);
     return switch (RewriteCatalogue.apply(replay.placement(), step, replay.steps().size() + 1)) {
+      case RewriteResult.Applied(var next, var _)
+          when task.workload().clients().isEmpty()
+              && RequestKey.isByClient(next, next.part(part.name())) -> {
+        refusals.accept(unknownClients(step));
+        yield Optional.empty();
+      }
       case RewriteResult.Applied(var next, var applied) ->
           Optional.of(new Way(applied.step(), next.part(part.name()).distribution()));
       case RewriteResult.Refused(var refusal) -> {

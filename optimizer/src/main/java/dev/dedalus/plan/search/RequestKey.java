@@ -1,7 +1,10 @@
 package dev.dedalus.plan.search;
 
 import dev.dedalus.placement.Computation;
+import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Key;
+import dev.dedalus.placement.Part;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
@@ -11,6 +14,7 @@ import dev.dedalus.value.Value;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -67,17 +71,47 @@ enum RequestKey {
         });
   }
 
+  /** Whether the client alone selects the partition of some arrival. */
+  static boolean isByClient(Placement placement, Part part) {
+    return part.distribution() instanceof Distribution.ByKey(var keys)
+        && keys.entrySet().stream()
+            .anyMatch(keyed -> {
+              Relation relation =
+                  placement.relation(part.component(), keyed.getKey()).orElseThrow();
+              return relation.isArrival() && like(keyed.getValue(), relation) == CLIENT;
+            });
+  }
+
+  private static boolean dependsOnlyOnClients(Computation term, Relation relation) {
+    return typeOf(term, relation)
+        .map(type -> type == Type.Basic.CLIENT)
+        .orElseGet(() ->
+            term.operands().stream().allMatch(operand -> dependsOnlyOnClients(operand, relation)));
+  }
+
+  /** The type of a column, or of an element of a column. */
+  private static Optional<Type> typeOf(Computation term, Relation relation) {
+    return switch (term) {
+      case Computation.Input(int column) -> Optional.of(relation.columns().get(column).type());
+      case Computation.Element(var of, int index) ->
+          typeOf(of, relation)
+              .map(type -> type instanceof Type.Tuple tuple ? tuple.elements().get(index) : type);
+      default -> Optional.empty();
+    };
+  }
+
   /** Returns the kind that treats bursts like a key of a relation does. */
   static RequestKey like(Key key, Relation relation) {
     List<Computation> terms = key.terms();
+    if (!terms.isEmpty() && terms.stream().allMatch(term -> dependsOnlyOnClients(term, relation))) {
+      return CLIENT;
+    }
     if (terms.isEmpty()
         || !(terms.getFirst() instanceof Computation.Input(int first))
         || relation.columns().get(first).type() != Type.Basic.CLIENT) {
       return REQUEST;
     }
-    if (terms.size() == 1) {
-      return CLIENT;
-    }
+
     return terms.getLast() instanceof Computation.Arithmetic block
             && key.equals(BLOCK.key(terms.getFirst(), block.left()))
         ? BLOCK

@@ -17,6 +17,9 @@ import dev.dedalus.plan.Workload;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -107,5 +110,49 @@ class PartitionLocalityTest {
     assertEquals(OptionalInt.of(120), PlanJson.read(stated).workload().clients());
     assertEquals(List.of("workload.clients"), RecentFeatures.ofPlan(stated));
     assertFalse(usual.contains("\"clients\""), "released nodes reject the key");
+  }
+
+  @Test
+  void aPartWhoseOnlyKeyIsTheClientNeedsTheirNumber() {
+    CheckedProgram program =
+        Programs.checked(
+                """
+                program sessions;
+                request next(id: int) -> number;
+                reply number(id: int, n: int);
+                component counter {
+                  table last(c: client, n: int) key (c) keep max(n);
+                  turn(c, id, index(; c)) :- next(c, id).
+                  last(c, n + i + 1)      :+ turn(c, _, i), last(c, n else 0).
+                  number@c(id, n + i)     :~ turn(c, id, i), last(c, n else 0).
+                }
+                """)
+            .logged();
+    Workload unknown = Workload.equalShares(program);
+    Plan whole = planned(program, unknown);
+    assertEquals(1, whole.placement().part("counter").partitions());
+    assertTrue(whole.refusals().stream().anyMatch(one -> one.condition().equals("clients")));
+    Workload many = new Workload(unknown.requests(), OptionalInt.of(64));
+    assertTrue(planned(program, many).placement().part("counter").partitions() > 1);
+  }
+
+  @Test
+  void aSharedKeyBeatsTheLongest() throws IOException {
+    CheckedProgram craq = Programs.checked(Files.readString(Path.of("corpus/craq.ded"))).logged();
+    Plan plan =
+        planned(
+            craq,
+            new Workload(
+                List.of(
+                    new Workload.RequestLoad("write", 1, 16),
+                    new Workload.RequestLoad("read", 4, 16))));
+    assertEquals(List.of("key"), plan.steps().getFirst().step().keys().get("write"));
+    assertTrue(
+        plan.predicted().throughputPerSecond()
+            >= 4 * Planner.base(plan).predicted().throughputPerSecond());
+  }
+
+  private static Plan planned(CheckedProgram program, Workload workload) {
+    return ((PlanResult.Planned) Planner.plan(program, workload, Aims.pods(40))).plan();
   }
 }

@@ -37,7 +37,9 @@ final class SamplePlans {
     PlanResult result =
         Planner.plan(
             program,
-            Workload.equalShares(program),
+            new Workload(
+                Workload.equalShares(program).requests(),
+                name.equals("twopc") ? OptionalInt.of(48) : OptionalInt.empty()),
             goals(OptionalInt.of(pods)),
             QUICK_DISKS,
             CancellationToken.NONE);
