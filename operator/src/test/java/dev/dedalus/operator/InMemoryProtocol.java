@@ -51,8 +51,7 @@ public final class InMemoryProtocol {
   private final AsyncPlanner planner =
       new AsyncPlanner(
           searches::add, SETTINGS.planningBudget(), new PlanningMetrics(new SimpleMeterRegistry()));
-  private final PlanStore store =
-      new PlanStore(this::write, name -> Optional.ofNullable(configMaps.get(name)), SETTINGS);
+  private OperatorSettings settings = SETTINGS;
   private final ProtocolResource protocol;
   private List<HasMetadata> objects = List.of();
   private double throughput;
@@ -71,8 +70,19 @@ public final class InMemoryProtocol {
   /** Validates and decides, without running a search that this starts. */
   public ReconcileAction decideOnce() {
     Fetched fetched = fetch();
-    return new PlanSelector(planner, PlanCache::plan, store, SETTINGS, 1)
+    return new PlanSelector(planner, PlanCache::plan, store(), settings, 1)
         .select(fetched, validate(fetched));
+  }
+
+  /** Changes the operator's node image, as an upgrade of its chart would. */
+  public void setNodeImage(String image) {
+    settings =
+        new OperatorSettings(
+            image, SETTINGS.operatorImage(), SETTINGS.planningBudget(), SETTINGS.platform(), false);
+  }
+
+  private PlanStore store() {
+    return new PlanStore(this::write, name -> Optional.ofNullable(configMaps.get(name)), settings);
   }
 
   /** Sets the throughput that the autoscaler has chosen. */
@@ -102,7 +112,7 @@ public final class InMemoryProtocol {
     ReconcileAction action = decide();
     ReconcileAction.Apply apply =
         assertInstanceOf(ReconcileAction.Apply.class, action, action.verdict()::toString);
-    objects = DesiredObjects.of(store.blueprint(protocol, apply.plan().getSpec(), apply.spec()));
+    objects = DesiredObjects.of(store().blueprint(protocol, apply.plan().getSpec(), apply.spec()));
     objects.forEach(object -> object.getMetadata().setUid(ObjectKey.of(object).toString()));
     protocol.setStatus(status(apply));
     return apply;

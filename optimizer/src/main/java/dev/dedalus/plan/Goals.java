@@ -1,6 +1,7 @@
 package dev.dedalus.plan;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.SortedSet;
@@ -99,6 +100,13 @@ public record Goals(
     return copy.build();
   }
 
+  /** Returns these goals with further rewrites disabled. */
+  public Goals disabling(List<String> rewrites) {
+    Copy copy = new Copy();
+    copy.disabled.addAll(rewrites);
+    return copy.build();
+  }
+
   /** Returns these goals without the limits on pods and cores. */
   public Goals withoutBudget() {
     Copy copy = new Copy();
@@ -123,6 +131,7 @@ public record Goals(
     int routersMin = routersMin();
     int routersMax = routersMax();
     ShardBounds shards = shards();
+    final SortedSet<String> disabled = new TreeSet<>(disabled());
 
     Goals build() {
       return new Goals(

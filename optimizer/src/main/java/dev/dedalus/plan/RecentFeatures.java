@@ -2,6 +2,7 @@ package dev.dedalus.plan;
 
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.function.GenericFunction;
+import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
@@ -26,6 +27,9 @@ import java.util.TreeSet;
 public final class RecentFeatures {
   private static final String REPLICATION = "lib/raft, on which replicated components run";
 
+  /** The rewrites that no node image up to release 5 can replay. */
+  public static final List<String> REWRITES = List.of("role-decoupling", "watermark-partitioning");
+
   private final SortedSet<String> found = new TreeSet<>();
 
   private final DeclaredTypes types;
@@ -34,7 +38,7 @@ public final class RecentFeatures {
     this.types = types;
   }
 
-  /** Returns the features of a plan's program, followed by those of its workload. */
+  /** Returns the features of a plan's program, followed by those of its workload and steps. */
   public static List<String> ofPlan(String text) throws PlanFormatException {
     JsonCursor plan = JsonCursor.parse(text);
     List<String> features = new ArrayList<>(of(PlanReader.program(plan)));
@@ -42,6 +46,11 @@ public final class RecentFeatures {
     if (workload.isPresent() && workload.get().optional("clients").isPresent()) {
       features.add("workload.clients");
     }
+    StepsJson.read(plan.field("steps")).stream()
+        .map(Step::rewrite)
+        .filter(REWRITES::contains)
+        .distinct()
+        .forEach(features::add);
     return features;
   }
 

@@ -1,7 +1,11 @@
 package dev.dedalus.operator.plan;
 
+import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.operator.build.Platform;
+import dev.dedalus.plan.RecentFeatures;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 
 /**
  * The installation's settings that affect plans and the objects built from them.
@@ -17,4 +21,27 @@ public record OperatorSettings(
     String operatorImage,
     Duration planningBudget,
     Platform platform,
-    boolean refusesOpenProtocols) {}
+    boolean refusesOpenProtocols) {
+  private static final Set<String> RELEASED_TAGS = Set.of("0.1.0-SNAPSHOT", "0.4.0", "0.5.0");
+
+  /**
+   * Returns the rewrites that the node image lacks, if its tag names an earlier release than the
+   * operator's.
+   */
+  public List<String> unsupportedRewrites() {
+    String tag = tag(nodeImage);
+    return RELEASED_TAGS.contains(tag) && !tag.equals(tag(operatorImage))
+        ? RecentFeatures.REWRITES
+        : List.of();
+  }
+
+  /** Whether the node image has all rewrites of a plan, as far as its tag tells. */
+  boolean canReplay(PlanContent plan) {
+    return unsupportedRewrites().stream()
+        .noneMatch(rewrite -> plan.steps().stream().anyMatch(step -> step.startsWith(rewrite)));
+  }
+
+  private static String tag(String image) {
+    return image.replaceFirst("@.*", "").replaceFirst(".*:", "");
+  }
+}
