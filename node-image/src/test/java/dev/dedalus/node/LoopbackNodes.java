@@ -102,7 +102,7 @@ final class LoopbackNodes {
 
           @Override
           public void awaitAcceptance(StorageStatus lost) {
-            throw new AssertionError(lost.message());
+            if (!lossesAccepted) { throw new AssertionError(lost.message()); }
           }
         };
     StorageRole role = StorageRole.of(placement, node, 1);

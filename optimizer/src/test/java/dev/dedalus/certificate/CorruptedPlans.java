@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.certificate.Certificate.Fails;
 import dev.dedalus.certificate.Certificate.Holds;
+import dev.dedalus.testing.Tested;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +33,7 @@ final class CorruptedPlans {
       new TreeMap<>(
           Map.ofEntries(
               entry("voting", SoundPlans::voting),
+              entry("roles", () -> Tested.resource("two-roles-plan.json")),
               entry("store", SoundPlans::store),
               entry("orders", SoundPlans::orders),
               entry("distances", SoundPlans::distances),

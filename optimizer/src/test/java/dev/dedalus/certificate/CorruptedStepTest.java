@@ -36,6 +36,7 @@ class CorruptedStepTest {
           "inlining",
           "projection",
           "mutually-independent-decoupling",
+          "role-decoupling",
           "functional-decoupling",
           "monotone-decoupling",
           "both-monotone-decoupling",

@@ -206,12 +206,12 @@ final class CrashExplorer {
     }
   }
 
-  /** Of what waits, that which parts of the same logical node forwarded that crash, too. */
+  /** Of what waits, that which parts of the same logical node sent that crash, too. */
   private Map<Fact, Integer> sentBy(Set<String> lost, Bag<Fact> waiting) {
     Map<Fact, Integer> sent = new HashMap<>(waiting.counts());
     sent.keySet()
         .removeIf(fact ->
-            !placement.generated().containsKey(fact.relation())
+            nodes.stream().noneMatch(node -> sends(node, fact.relation()))
                 || nodes.stream()
                     .filter(node -> !lost.contains(node.name()))
                     .anyMatch(node -> sends(node, fact.relation())));

@@ -6,6 +6,7 @@ import dev.dedalus.plan.GeneratedChannels;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.RewriteCatalogue;
+import dev.dedalus.rewrite.RoleDecoupling;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
@@ -50,6 +51,9 @@ public record ExplainedStep(
     }
     List<String> words = new ArrayList<>(List.of(step.rewrite(), "of", step.component()));
     step.into().ifPresent(into -> words.addAll(List.of("into", into)));
+    if (step.rewrite().equals(RoleDecoupling.NAME)) {
+      words.add("(all parts of a node restart together)");
+    }
     if (step.partitions() != 1) {
       words.addAll(List.of("into", String.valueOf(step.partitions()), "partitions"));
     }
