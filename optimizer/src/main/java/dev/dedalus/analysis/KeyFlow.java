@@ -7,6 +7,7 @@ import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,9 @@ import java.util.TreeMap;
  */
 public final class KeyFlow {
   private final Placement placement;
-  private final Map<String, RuleValues> valuesByRule = new HashMap<>();
+
+  /** Not by id: implied rules such as {@code new seen} have equal ids in several components. */
+  private final IdentityHashMap<CheckedRule, RuleValues> valuesByRule = new IdentityHashMap<>();
 
   public KeyFlow(Placement placement) {
     this.placement = placement;
@@ -80,8 +83,7 @@ public final class KeyFlow {
       }
       RuleValues values =
           valuesByRule.computeIfAbsent(
-              rule.id(),
-              _ -> FunctionalDependencies.NONE.values(placement, part.component(), rule));
+              rule, _ -> FunctionalDependencies.NONE.values(placement, part.component(), rule));
       Optional<Key> ofHead = values.translate(key, values.columns(literal), values.head());
       if (ofHead.isPresent()) {
         return ofHead;

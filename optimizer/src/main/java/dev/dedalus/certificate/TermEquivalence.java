@@ -8,24 +8,34 @@ import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 
 /**
  * Determines which terms of a rule are equal whenever it fires: variables and values related by
- * {@code x = y} or {@code x == y}, terms built alike from equal terms, and variables and their
- * definitions ({@code h = hash(k)}, {@code hash(k, h)} or a stated dependency).
+ * {@code x = y} or {@code x == y}, terms built alike from equal terms, the elements of equal
+ * tuples, and variables and their definitions ({@code h = hash(k)}, {@code hash(k, h)} or a stated
+ * dependency).
  */
 final class TermEquivalence {
-  private static final int DEPTH_MAX = 12;
+  /** A distinct subterm. Its operands are the numbers of other nodes. */
+  private record Node(Object symbol, List<Integer> operands) {}
 
-  /** Union-find links from a variable name or a {@link Value} towards its representative. */
-  private final Map<Object, Object> towards = new HashMap<>();
+  /** The symbol of a variable. */
+  private record Unknown(String name) {}
 
-  private final Map<Object, List<Term>> definitions = new HashMap<>();
+  private final Map<Node, Integer> nodes = new LinkedHashMap<>();
+
+  /** The equivalence class of each node, by the node's number. */
+  private final List<Integer> classes = new ArrayList<>();
+
   private final IdentityHashMap<BodyItem.Literal, List<Term>> columns = new IdentityHashMap<>();
   private int hidden;
 
@@ -53,7 +63,12 @@ final class TermEquivalence {
   private List<Term> named(List<Term> terms) {
     List<Term> named = new ArrayList<>();
     for (Term term : terms) {
-      named.add(term instanceof Term.Wildcard ? unnamed() : term);
+      named.add(
+          switch (term) {
+            case Term.Wildcard _ -> unnamed();
+            case Term.Tuple tuple -> new Term.Tuple(named(tuple.elements()), tuple.span());
+            default -> term;
+          });
     }
     return named;
   }
@@ -84,146 +99,99 @@ final class TermEquivalence {
     }
   }
 
-  /** Records that two terms are equal. */
+  /** Records that two terms, which both have a value whenever the rule fires, are equal. */
   void unite(Term left, Term right) {
-    if (!isLeaf(left) && !isLeaf(right)) {
-      Term between = unnamed();
-      unite(between, left);
-      unite(between, right);
-    } else if (isLeaf(left) && isLeaf(right)) {
-      Object one = root(leaf(left));
-      Object other = root(leaf(right));
-      boolean fixed = one instanceof Value;
-      if (!one.equals(other) && !(fixed && other instanceof Value)) {
-        Object from = fixed ? other : one;
-        Object to = fixed ? one : other;
-        towards.put(from, to);
-        definitions.computeIfAbsent(to, root -> new ArrayList<>()).addAll(definitionsOf(from));
-      }
-    } else {
-      Term leaf = isLeaf(left) ? left : right;
-      definitions
-          .computeIfAbsent(root(leaf(leaf)), root -> new ArrayList<>())
-          .add(isLeaf(left) ? right : left);
-    }
-  }
-
-  private List<Term> definitionsOf(Object root) {
-    return definitions.getOrDefault(root, List.of());
-  }
-
-  private Object root(Object leaf) {
-    Object at = leaf;
-    while (towards.containsKey(at)) {
-      at = towards.getOrDefault(at, at);
-    }
-    return at;
-  }
-
-  private static boolean isLeaf(Term term) {
-    return switch (term) {
-      case Term.Variable _ -> true;
-      case Term.Named _ -> true;
-      case Term.Constant _ -> true;
-      case Term.Wildcard _ -> false;
-      case Term.Tuple _ -> false;
-      case Term.Arithmetic _ -> false;
-      case Term.Extremum _ -> false;
-      case Term.Call _ -> false;
-      case Term.Aggregate _ -> false;
-      case Term.Sugar sugar -> throw sugar.unchecked();
-    };
-  }
-
-  private static Object leaf(Term term) {
-    return switch (term) {
-      case Term.Variable variable -> variable.name();
-      case Term.Named named -> named.value();
-      case Term.Constant constant -> constant.value();
-      default -> throw new IllegalArgumentException("no leaf: " + term);
-    };
+    merge(node(left), node(right));
   }
 
   /** Whether two terms are provably equal. Wildcards and aggregates never are. */
   boolean same(Term one, Term other) {
-    return same(one, other, 0);
-  }
-
-  private boolean same(Term one, Term other, int depth) {
-    if (isLeaf(one) && isLeaf(other) && root(leaf(one)).equals(root(leaf(other)))) {
-      return true;
-    }
-    return depth < DEPTH_MAX
-        && (alike(one, other, depth + 1)
-            || meanings(one).stream().anyMatch(term -> same(term, other, depth + 1))
-            || meanings(other).stream().anyMatch(term -> same(one, term, depth + 1)));
-  }
-
-  /** The terms that define a variable. */
-  private List<Term> meanings(Term term) {
-    return isLeaf(term) ? definitionsOf(root(leaf(term))) : List.of();
-  }
-
-  private boolean alike(Term one, Term other, int depth) {
-    if (one instanceof Term.Tuple a && other instanceof Term.Tuple b) {
-      return same(a.elements(), b.elements(), depth);
-    }
-    if (one instanceof Term.Arithmetic a && other instanceof Term.Arithmetic b) {
-      return a.operator() == b.operator()
-          && same(a.left(), b.left(), depth)
-          && same(a.right(), b.right(), depth);
-    }
-    if (one instanceof Term.Extremum a && other instanceof Term.Extremum b) {
-      return a.max() == b.max()
-          && same(a.left(), b.left(), depth)
-          && same(a.right(), b.right(), depth);
-    }
-    return one instanceof Term.Call a
-        && other instanceof Term.Call b
-        && a.function().equals(b.function())
-        && same(a.arguments(), b.arguments(), depth);
-  }
-
-  private boolean same(List<Term> one, List<Term> other, int depth) {
-    boolean same = one.size() == other.size();
-    for (int i = 0; same && i < one.size(); i++) {
-      same = same(one.get(i), other.get(i), depth);
-    }
-    return same;
+    return same(List.of(one), List.of(other));
   }
 
   /** Whether two lists of terms are provably equal element by element. */
   boolean same(List<Term> one, List<Term> other) {
-    return same(one, other, 0);
+    List<Integer> left = nodes(one);
+    List<Integer> right = nodes(other);
+    saturate();
+    return classesOf(left).equals(classesOf(right));
   }
 
   /** Whether each term is one of the other terms, or can be computed from them. */
   boolean contained(List<Term> terms, List<Term> others) {
-    return terms.stream().allMatch(term -> follows(term, others, 0));
+    List<Integer> wanted = nodes(terms);
+    List<Integer> given = nodes(others);
+    saturate();
+    Set<Integer> known = new HashSet<>(classesOf(given));
+    for (int before = -1; before < known.size(); ) {
+      before = known.size();
+      nodes.forEach((node, number) -> {
+        if (!(node.symbol() instanceof Unknown) && known.containsAll(classesOf(node.operands()))) {
+          known.add(classes.get(number));
+        }
+      });
+    }
+    return known.containsAll(classesOf(wanted));
   }
 
-  private boolean follows(Term term, List<Term> others, int depth) {
-    return others.stream().anyMatch(other -> same(term, other))
-        || (depth < DEPTH_MAX
-            && switch (term) {
-              case Term.Named _ -> true;
-              case Term.Constant _ -> true;
-              case Term.Variable _ ->
-                  root(leaf(term)) instanceof Value
-                      || meanings(term).stream().anyMatch(one -> follows(one, others, depth + 1));
-              case Term.Tuple tuple -> follow(tuple.elements(), others, depth);
-              case Term.Arithmetic both ->
-                  follow(List.of(both.left(), both.right()), others, depth);
-              case Term.Extremum both -> follow(List.of(both.left(), both.right()), others, depth);
-              case Term.Call call -> follow(call.arguments(), others, depth);
-              case Term.Wildcard _ -> false;
-              case Term.Aggregate _ -> false;
-              case Term.Sugar sugar -> throw sugar.unchecked();
-            });
+  private List<Integer> nodes(List<Term> terms) {
+    return terms.stream().map(this::node).toList();
   }
 
-  private boolean follow(List<Term> terms, List<Term> others, int depth) {
-    return terms.stream().allMatch(term -> follows(term, others, depth + 1));
+  private int node(Term term) {
+    return switch (term) {
+      case Term.Variable variable -> node(new Unknown(variable.name()), List.of());
+      case Term.Named named -> node(named.value(), List.of());
+      case Term.Constant constant -> node(constant.value(), List.of());
+      case Term.Wildcard _, Term.Aggregate _ -> node(unnamed());
+      case Term.Tuple tuple -> tuple(nodes(tuple.elements()));
+      case Term.Arithmetic both -> node(both.operator(), nodes(List.of(both.left(), both.right())));
+      case Term.Extremum both ->
+          node(both.max() ? "'max" : "'min", nodes(List.of(both.left(), both.right())));
+      case Term.Call call -> node(call.function(), nodes(call.arguments()));
+      case Term.Sugar sugar -> throw sugar.unchecked();
+    };
+  }
+
+  private int node(Object symbol, List<Integer> operands) {
+    return nodes.computeIfAbsent(
+        new Node(symbol, operands),
+        _ -> {
+          classes.add(classes.size());
+          return classes.getLast();
+        });
+  }
+
+  /** Adds a tuple with its selectors, so that equal tuples have equal elements. */
+  private int tuple(List<Integer> elements) {
+    int tuple = node("'tuple", elements);
+    for (int i = 0; i < elements.size(); i++) {
+      merge(node(selector(i), List.of(tuple)), elements.get(i));
+    }
+    return tuple;
+  }
+
+  private List<Integer> classesOf(List<Integer> numbers) {
+    return numbers.stream().map(classes::get).toList();
+  }
+
+  private void merge(int one, int other) {
+    Collections.replaceAll(classes, classes.get(one), classes.get(other));
+  }
+
+  /** Merges the nodes that apply one symbol to equal operands, until there are no more. */
+  private void saturate() {
+    for (List<Integer> before = List.of(); !before.equals(classes); ) {
+      before = List.copyOf(classes);
+      Map<Node, Integer> first = new HashMap<>();
+      nodes.forEach((node, number) -> {
+        Integer twin =
+            first.putIfAbsent(new Node(node.symbol(), classesOf(node.operands())), number);
+        if (twin != null) {
+          merge(number, twin);
+        }
+      });
+    }
   }
 
   /** Applies a computation to the terms in the columns of a relation. */
@@ -240,20 +208,13 @@ final class TermEquivalence {
     };
   }
 
-  /**
-   * An element of a tuple: the rule's own term if the rule destructures the tuple, or else a
-   * synthetic call.
-   */
-  private Term element(Term tuple, int index) {
-    if (tuple instanceof Term.Tuple(var elements, var _)) {
-      return elements.get(index);
-    }
-    for (Term meaning : meanings(tuple)) {
-      if (meaning instanceof Term.Tuple(var elements, var _)) {
-        return elements.get(index);
-      }
-    }
-    return new Term.Call("'" + index, List.of(tuple), Span.NONE);
+  private static Term element(Term tuple, int index) {
+    return new Term.Call(selector(index), List.of(tuple), Span.NONE);
+  }
+
+  /** The function that selects an element of a tuple. No program can write its name. */
+  private static String selector(int index) {
+    return "'" + index;
   }
 
   private List<Term> terms(List<Computation> computations, List<Term> columns) {
