@@ -120,6 +120,7 @@ final class ProgramLoader {
     }
     PlanningOutcome planning = plan(reading, inputs.get(), choice);
     report(planning.findings());
+    planning.plan().ifPresent(plan -> StoredPlan.warn(plan, terminal));
     Inputs read = inputs.get();
     return planning
         .plan()

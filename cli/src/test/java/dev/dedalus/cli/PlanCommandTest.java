@@ -4,11 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.PlanJson;
+import dev.dedalus.rewrite.Refusal;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 @Order(1)
 class PlanCommandTest {
@@ -34,6 +39,19 @@ class PlanCommandTest {
     Outcome explained = Outcome.of("explain", "--base", file);
     assertEquals(1, explained.status());
     assertTrue(explained.errors().contains("cannot explain the costs"), explained.errors());
+  }
+
+  @Test
+  void warnsOfTheInternalErrorsOfAPlan(@TempDir Path directory) throws Exception {
+    Refusal error =
+        new Refusal(
+            "search", "", List.of(), Refusal.INTERNAL_ERROR, "", 0, "internal error: x", false);
+    Plan plan = PlanJson.read(done("plan", "--base", SMALL)).withRefusals(List.of(error));
+    Path file = Files.writeString(directory.resolve("plan.json"), PlanJson.write(plan));
+    Outcome explained = Outcome.of("explain", file.toString());
+    assertEquals(0, explained.status());
+    assertEquals("warning: " + plan.internalErrors().getFirst() + "\n", explained.errors());
+    assertTrue(explained.out().contains("The planner has dropped"), explained.out());
   }
 
   @Test

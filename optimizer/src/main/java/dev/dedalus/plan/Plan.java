@@ -4,6 +4,7 @@ import dev.dedalus.analysis.FirstStepLoss;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Refusal;
+import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.List;
 import java.util.Optional;
@@ -48,6 +49,24 @@ public record Plan(
         placement,
         others,
         predicted);
+  }
+
+  /** Returns this plan with other refusals, which do not affect its hash. */
+  public Plan withRefusals(List<Refusal> others) {
+    return new Plan(
+        hash, programText, goals, workload, steps, others, placement, routers, predicted);
+  }
+
+  /** Describes the candidates that the planner has dropped because of its own errors. */
+  public List<String> internalErrors() {
+    return refusals.stream()
+        .filter(refusal -> refusal.condition().equals(Refusal.INTERNAL_ERROR))
+        .map(refusal ->
+            ("the planner dropped a candidate (%s) after an %s. The plan is correct, but may be slower"
+                    + " than necessary. Please report this to the project's maintainers, with the program")
+                .formatted(
+                    Step.on(refusal.rewrite(), refusal.component()).title(), refusal.message()))
+        .toList();
   }
 
   /** As {@link #hash}, but without the routers: plans with the same run the same nodes. */

@@ -26,6 +26,9 @@ public record Refusal(
     String message,
     boolean wouldHelp)
     implements Verdict {
+  /** The condition of a candidate that the planner has dropped because of its own error. */
+  public static final String INTERNAL_ERROR = "internal-error";
+
   public Refusal {
     rules = List.copyOf(rules);
   }

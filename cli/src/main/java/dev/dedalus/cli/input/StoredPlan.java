@@ -17,9 +17,10 @@ public final class StoredPlan {
 
   private StoredPlan() {}
 
-  /** Prints the warning of a plan that would be refused as a new one. */
+  /** Warns of a plan that would be refused as a new one, and of the planner's internal errors. */
   public static void warn(Plan plan, Terminal terminal) {
     plan.warning().ifPresent(warning -> terminal.errors().println("warning: " + warning));
+    plan.internalErrors().forEach(error -> terminal.errors().println("warning: " + error));
   }
 
   /** What a plan was made for. */

@@ -35,6 +35,10 @@ public enum EventReason {
       Type.WARNING,
       "The active plan is from an earlier release, and has [unsafe first"
           + " steps](../operate/upgrades.md#unsafe-first-steps). Each operator process reports it once."),
+  PlannerError(
+      Type.WARNING,
+      "The planner has [dropped a candidate](../internals/planner.md#internal-errors) after an"
+          + " internal error. The active plan is correct, but may be slower than necessary."),
   DataDiscarded(
       Type.WARNING,
       "A committed plan change has discarded state. `status.lastDataLoss` retains the"

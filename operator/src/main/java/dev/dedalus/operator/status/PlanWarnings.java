@@ -6,6 +6,8 @@ import dev.dedalus.crds.resource.PlanSpec.PlannedPart;
 import dev.dedalus.crds.status.EventReason;
 import dev.dedalus.operator.apply.ProtocolEvent;
 import dev.dedalus.operator.fetch.Fetched;
+import dev.dedalus.plan.Plan;
+import dev.dedalus.rewrite.Refusal;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
 import java.util.Collection;
@@ -15,8 +17,9 @@ import java.util.SequencedSet;
 import org.jboss.logging.Logger;
 
 /**
- * Warns of an active plan that would be refused as a new one. Reading a plan compiles its program,
- * so an operator process reads each plan only once. Any thread may call this.
+ * Warns of an active plan that would be refused as a new one, or whose search had internal errors.
+ * Reading a plan compiles its program, so an operator process reads each plan only once. Any thread
+ * may call this.
  */
 public final class PlanWarnings {
   /** Beyond this number, the plan that was reconciled longest ago is read and reported again. */
@@ -30,23 +33,35 @@ public final class PlanWarnings {
   public Optional<ProtocolEvent> report(Fetched fetched, Collection<ConfigMap> maps) {
     return fetched
         .activePlan()
-        .filter(plan -> splitsDurableNode(plan.getSpec().plan()))
-        .map(plan -> plan.getMetadata().getName())
-        .flatMap(name ->
-            maps.stream().filter(map -> map.getMetadata().getName().equals(name)).findFirst())
-        .flatMap(this::report);
+        .flatMap(plan ->
+            maps.stream()
+                .filter(map -> map.getMetadata().getName().equals(plan.getMetadata().getName()))
+                .findFirst()
+                .flatMap(map -> report(map, splitsDurableNode(plan.getSpec().plan()))));
   }
 
-  Optional<ProtocolEvent> report(ConfigMap map) {
+  Optional<ProtocolEvent> report(ConfigMap map, boolean mayBeUnsafe) {
     if (!remember(map.getMetadata().getUid())) {
       return Optional.empty();
     }
     try {
-      Optional<String> warning = new PackedPlan(map).read().warning();
-      warning.ifPresent(text ->
+      PackedPlan packed = new PackedPlan(map);
+      if (!mayBeUnsafe && !packed.text().contains(Refusal.INTERNAL_ERROR)) {
+        return Optional.empty();
+      }
+      Plan plan = packed.read();
+      Optional<ProtocolEvent> event =
+          plan.warning()
+              .map(text -> new ProtocolEvent(EventReason.PlanUnsafe, text))
+              .or(() ->
+                  plan.internalErrors().stream()
+                      .findFirst()
+                      .map(text -> new ProtocolEvent(EventReason.PlannerError, text)));
+      event.ifPresent(found ->
           LOG.warnf(
-              "%s/%s: %s", map.getMetadata().getNamespace(), map.getMetadata().getName(), text));
-      return warning.map(text -> new ProtocolEvent(EventReason.PlanUnsafe, text));
+              "%s/%s: %s",
+              map.getMetadata().getNamespace(), map.getMetadata().getName(), found.message()));
+      return event;
     } catch (IOException unreadable) {
       LOG.debugf(unreadable, "cannot check the plan %s", map.getMetadata().getName());
       return Optional.empty();

@@ -1,6 +1,7 @@
 package dev.dedalus.plan.search;
 
 import dev.dedalus.cost.Loads;
+import dev.dedalus.evaluate.StepException;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.GateDurabilityCheck;
 import dev.dedalus.plan.Plan;
@@ -184,7 +185,8 @@ final class CandidateGenerator {
     Replay replay = from;
     for (int i = 0; i < steps.size() && mayTry(); i++) {
       tries++;
-      if (replay.then(steps.get(i).step()) instanceof Replay.Followed(Replay next)) {
+      if (task.dropped().then(replay, steps.get(i).step())
+          instanceof Replay.Followed(Replay next)) {
         replay = next;
       }
     }
@@ -200,10 +202,21 @@ final class CandidateGenerator {
     List<SearchState> found = new ArrayList<>();
     for (Replay next : promising.of(different)) {
       if (mayMeasure()) {
-        found.add(structure(next));
+        candidate(next).ifPresent(found::add);
       }
     }
     return found;
+  }
+
+  /**
+   * Simulates a candidate. Returns empty if that fails, although the unoptimized program passed.
+   */
+  private Optional<SearchState> candidate(Replay replay) {
+    try {
+      return task.dropped().attempt(replay.steps().getLast().step(), () -> structure(replay));
+    } catch (StepException overBudget) {
+      return Optional.empty();
+    }
   }
 
   private Stream<List<String>> sets(Replay replay, Part part) {
@@ -219,7 +232,7 @@ final class CandidateGenerator {
             return Stream.empty();
           }
           tries++;
-          return switch (from.then(preparation.step())) {
+          return switch (task.dropped().then(from, preparation.step())) {
             case Replay.Followed(Replay next) when preparation.moves().isEmpty() ->
                 Stream.of(next).filter(after -> helpsAlone(preparation, from, after, part.name()));
             case Replay.Followed(Replay next) ->
@@ -250,7 +263,8 @@ final class CandidateGenerator {
         .flatMap(rewrite -> {
           task.cancellation().throwIfCancelled();
           tries++;
-          return switch (from.then(Step.moving(rewrite, part.name(), rules, into))) {
+          return switch (task.dropped()
+              .then(from, Step.moving(rewrite, part.name(), rules, into))) {
             case Replay.Followed(Replay next) ->
                 Stream.of(next)
                     .filter(after ->
@@ -277,7 +291,7 @@ final class CandidateGenerator {
       if (isAllowed(rewrite) && mayTry()) {
         task.cancellation().throwIfCancelled();
         tries++;
-        switch (from.then(Step.moving(rewrite, part.name(), rules, into))) {
+        switch (task.dropped().then(from, Step.moving(rewrite, part.name(), rules, into))) {
           case Replay.Followed(Replay next) -> {
             return Optional.of(next);
           }

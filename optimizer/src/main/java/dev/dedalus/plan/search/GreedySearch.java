@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * Searches greedily by decoupling the busiest part in the most helpful way until no change or small
@@ -124,13 +125,13 @@ final class GreedySearch {
     }
     List<SearchState> moved = new ArrayList<>();
     for (Part part : worthChanging(current.of(), sizing)) {
-      List<SearchState> neighbours = generator.neighbours(current.of(), part);
+      List<SearchState> neighbours = orNone(() -> generator.neighbours(current.of(), part));
       moved.addAll(neighbours);
       Predicate<Score> enough = score -> score.improvesOn(current);
       Optional<Score> best =
           best(neighbours, enough)
-              .or(() -> best(generator.normalised(current.of(), part), enough))
-              .or(() -> best(generator.gated(current.of(), part), enough));
+              .or(() -> best(orNone(() -> generator.normalised(current.of(), part)), enough))
+              .or(() -> best(orNone(() -> generator.gated(current.of(), part)), enough));
       if (best.isPresent()) {
         return best;
       }
@@ -154,6 +155,10 @@ final class GreedySearch {
         .filter(part ->
             bottlenecks.contains(part) || sizing.partitions(structure.parts().indexOf(part)) > 1)
         .toList();
+  }
+
+  private List<SearchState> orNone(Supplier<List<SearchState>> candidates) {
+    return task.dropped().attempt(candidates).orElse(List.of());
   }
 
   private Optional<Score> best(List<SearchState> neighbours, Predicate<Score> allowed) {
@@ -194,8 +199,9 @@ final class GreedySearch {
       List<Step> steps = new ArrayList<>(score.of().replay().plainSteps());
       steps.remove(i);
       score =
-          generator
-              .follow(steps)
+          task.dropped()
+              .attempt(() -> generator.follow(steps))
+              .flatMap(shorter -> shorter)
               .flatMap(this::score)
               .filter(shorter -> !best.isWorthMoreThan(shorter))
               .orElse(score);

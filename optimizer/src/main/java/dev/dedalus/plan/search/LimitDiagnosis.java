@@ -79,6 +79,9 @@ public final class LimitDiagnosis {
     if (plan.warning().isPresent()) {
       return "The planner now refuses a step of this plan. Plan the program again.";
     }
+    if (!plan.internalErrors().isEmpty()) {
+      return "The planner has dropped a candidate after an internal error, which may be the cause.";
+    }
     Goals goals = plan.goals();
     double promised = GoalBounds.UTILISATION * plan.predicted().throughputPerSecond();
     if (promised >= goals.throughputPerSecond().orElse(Double.POSITIVE_INFINITY)) {

@@ -11,8 +11,6 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.rewrite.Refusal;
-import dev.dedalus.rewrite.RewriteCatalogue;
-import dev.dedalus.rewrite.RewriteResult;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.Relation;
 import java.util.List;
@@ -215,10 +213,13 @@ final class PartSplits {
       Part part, String rewrite, SortedMap<String, List<String>> keys, Consumer<Refusal> refusals) {
     task.cancellation().throwIfCancelled();
     Step step = Step.partitioning(rewrite, part.name(), keys, PROBED_PARTITIONS);
-    return switch (RewriteCatalogue.apply(replay.placement(), step, replay.steps().size() + 1)) {
-      case RewriteResult.Applied(var next, var applied) ->
-          Optional.of(new Way(applied.step(), next.part(part.name()).distribution()));
-      case RewriteResult.Refused(var refusal) -> {
+    return switch (task.dropped().then(replay, step)) {
+      case Replay.Followed(Replay next) ->
+          Optional.of(
+              new Way(
+                  next.steps().getLast().step(),
+                  next.placement().part(part.name()).distribution()));
+      case Replay.Stopped(int _, Refusal refusal) -> {
         refusals.accept(refusal);
         yield Optional.empty();
       }

@@ -1,8 +1,10 @@
 package dev.dedalus.plan.search;
 
+import dev.dedalus.certificate.CertificateChecker;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Prediction;
 import dev.dedalus.plan.Replay;
@@ -58,15 +60,31 @@ public final class Planner {
     if (Replay.of(program, task.requiredSteps()) instanceof Replay.Stopped stopped) {
       return tooFewShards(goals, stopped.refusal().message());
     }
-    return GoalBounds.isAny(goals) ? search(task) : new PlanResult.Planned(task.base());
+    return GoalBounds.isAny(goals) ? certified(task) : new PlanResult.Planned(task.base());
   }
 
-  private static PlanResult search(PlanningProblem task) {
+  private static PlanResult certified(PlanningProblem task) {
+    PlanResult result =
+        new CertifiedSearch(
+                task.dropped(),
+                () -> search(task),
+                plan -> CertificateChecker.check(PlanJson.write(plan)))
+            .run();
+    // Only tests enable assertions. They must not overlook an error that users see as a warning.
+    assert task.dropped().errors().isEmpty() : task.dropped().errors();
+    return result;
+  }
+
+  static PlanResult search(PlanningProblem task) {
     if (task.goals().shards().min() > 1) {
       return new ShardSearch(task).required();
     }
     PlanResult unsharded = new PlanSearch(task, SearchLimits.STANDARD).run();
-    return ShardSearch.isAllowed(task) ? new ShardSearch(task).orUnsharded(unsharded) : unsharded;
+    return ShardSearch.isAllowed(task)
+        ? task.dropped()
+            .attempt(Step.sharding(2), () -> new ShardSearch(task).orUnsharded(unsharded))
+            .orElse(unsharded)
+        : unsharded;
   }
 
   /**

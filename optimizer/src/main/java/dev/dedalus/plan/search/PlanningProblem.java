@@ -18,13 +18,23 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.replicated.ExpansionProof;
 import java.util.List;
 
-/** The inputs of one planning run, and the values that follow from them alone. */
+/** The inputs of one planning run, the values that follow from them, and its failed candidates. */
 public record PlanningProblem(
     CheckedProgram program,
     Workload workload,
     Goals goals,
     MachineProfile profile,
-    CancellationToken cancellation) {
+    CancellationToken cancellation,
+    DroppedCandidates dropped) {
+  public PlanningProblem(
+      CheckedProgram program,
+      Workload workload,
+      Goals goals,
+      MachineProfile profile,
+      CancellationToken cancellation) {
+    this(program, workload, goals, profile, cancellation, new DroppedCandidates());
+  }
+
   public PlanningProblem(
       CheckedProgram program, Workload workload, Goals goals, CancellationToken cancellation) {
     this(program, workload, goals, MachineProfile.SHIPPED, cancellation);

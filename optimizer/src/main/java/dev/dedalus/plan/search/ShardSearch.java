@@ -35,7 +35,8 @@ final class ShardSearch {
     return goals.entry() == Goals.Entry.ROUTERS
         && !goals.disabled().contains(ShardingRewrite.NAME)
         && !goals.disabled().contains(ShardPartitioning.NAME)
-        && Replay.start(task.program()).then(Step.sharding(2)) instanceof Replay.Followed;
+        && task.dropped().then(Replay.start(task.program()), Step.sharding(2))
+            instanceof Replay.Followed;
   }
 
   /** Plans for stored data that already has several shards. */
