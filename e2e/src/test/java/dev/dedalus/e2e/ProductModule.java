@@ -18,7 +18,7 @@ enum ProductModule {
       "semantics",
       "semantics.notation semantics.replicated semantics.work",
       "semantics.compat",
-      "certificate.sharding semantics.check placement convert evaluate.ir",
+      "certificate.sharding certificate.watermark semantics.check placement convert evaluate.ir",
       "evaluate analysis certificate courier",
       "evaluate.sim rewrite",
       "trace",

@@ -50,7 +50,8 @@ public final class ForgetBounds {
         continue;
       }
       for (CheckedRule rule : reader.rules()) {
-        Set<String> into = reader.equals(part) && permits(rule, edb) ? bounds : others;
+        Set<String> into =
+            reader.name().equals(part.name()) && permits(rule, edb) ? bounds : others;
         rule.literals().stream().map(BodyItem.Literal::relation).forEach(into::add);
       }
     }

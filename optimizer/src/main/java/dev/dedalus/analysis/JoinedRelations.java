@@ -72,7 +72,7 @@ final class JoinedRelations {
               Violation.of(literal.negated() ? "S4" : "key", rule, literal, message)));
     }
     Rule.Head head = rule.rule().head();
-    if (rule.rule().kind() != Rule.Kind.SEND) {
+    if (KeyAgreement.hasKeyedHead(rule)) {
       String message = rule.id() + " derives `" + head.relation() + "` without a common key";
       atoms.add(
           new Atom(

@@ -4,10 +4,12 @@ import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Printer;
 import dev.dedalus.syntax.Rule;
+import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,6 +42,10 @@ import java.util.TreeSet;
  * </ul>
  */
 public final class KeyAgreement {
+  /** The head of a rule of which only the body must agree. */
+  static final Rule.Head NO_HEAD =
+      Rule.Head.of(BodyItem.Literal.of(GeneratedNames.MARK, List.of(), Span.NONE));
+
   private final Placement placement;
   private final Part part;
   private final FunctionalDependencies dependencies;
@@ -75,6 +81,11 @@ public final class KeyAgreement {
         .flatMap(Optional::stream)
         .findFirst()
         .or(() -> agreement.sentTwice());
+  }
+
+  /** Whether a rule's result must belong to the partition that evaluates the rule. */
+  static boolean hasKeyedHead(CheckedRule rule) {
+    return rule.rule().kind() != Rule.Kind.SEND && !rule.rule().head().equals(NO_HEAD);
   }
 
   private boolean isToldEveryPartition(CheckedRule rule) {
@@ -116,8 +127,7 @@ public final class KeyAgreement {
   private Optional<Violation> head(RuleValues values, BodyItem.Literal anchor, List<Integer> key) {
     CheckedRule rule = values.rule();
     Rule.Head head = rule.rule().head();
-    if (rule.rule().kind() != Rule.Kind.SEND
-        && !values.areEqual(key, key(values, head.relation(), values.head()))) {
+    if (hasKeyedHead(rule) && !values.areEqual(key, key(values, head.relation(), values.head()))) {
       String message =
           "the head of " + rule.id() + " has a different key than `" + anchor.relation() + "`";
       return Optional.of(Violation.ofHead("key", rule, message));

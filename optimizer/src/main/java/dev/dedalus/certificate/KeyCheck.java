@@ -1,5 +1,7 @@
 package dev.dedalus.certificate;
 
+import dev.dedalus.certificate.watermark.WatermarkCheck;
+import dev.dedalus.certificate.watermark.WatermarkException;
 import dev.dedalus.placement.Computation;
 import dev.dedalus.placement.ComputationText;
 import dev.dedalus.placement.Distribution;
@@ -34,6 +36,9 @@ final class KeyCheck implements StepCheck {
 
   private final Set<String> sealed;
 
+  /** The local watermarks, which have no key. */
+  private final Set<String> local;
+
   /** Creates the check for a part that sends all its messages itself. */
   KeyCheck() {
     this(Set.of());
@@ -41,7 +46,44 @@ final class KeyCheck implements StepCheck {
 
   /** Creates the check for a part with sealed channels, whose sending rules need no key. */
   KeyCheck(Set<String> sealed) {
+    this(sealed, Set.of());
+  }
+
+  private KeyCheck(Set<String> sealed, Set<String> local) {
     this.sealed = sealed;
+    this.local = local;
+  }
+
+  /** Checks a partitioning with local watermarks, in which all else must agree on the keys. */
+  static VerifiedStep withWatermarks(PartView whole, StatedStep step) throws UnprovenException {
+    try {
+      WatermarkCheck watermarks =
+          new WatermarkCheck(whole.placement(), whole.part(), step.keys().keySet());
+      PartView view = new PartView(whole.placement(), watermarks.remaining());
+      KeyCheck check = new KeyCheck(Set.of(), watermarks.names());
+      VerifiedStep keyed = check.check(view, step);
+      SortedMap<String, Key> keys = check.keys(view, step);
+      List<RuleKey> feeds = new ArrayList<>();
+      for (CheckedRule rule : view.part().rules()) {
+        if (watermarks.names().contains(rule.rule().head().relation())) {
+          feeds.add(RuleKey.of(view, rule, keys, StatedDependencies.of(view, List.of())));
+        }
+      }
+      watermarks.requireProgress(
+          view::isConstant,
+          (rule, term) ->
+              feeds.stream()
+                  .anyMatch(feed ->
+                      feed.rule().equals(rule)
+                          && feed.values().contained(List.of(term), feed.key())));
+      SortedMap<String, List<String>> evidence = new TreeMap<>(keyed.evidence());
+      evidence.put("watermarks", List.copyOf(watermarks.names()));
+      evidence.put("guards", watermarks.guards());
+      Part guarded = keyed.placement().part(step.component()).withRules(watermarks.guarded());
+      return new VerifiedStep(StepCheck.replace(whole, guarded), evidence);
+    } catch (WatermarkException unproven) {
+      throw UnprovenException.of(unproven.condition(), String.valueOf(unproven.getMessage()));
+    }
   }
 
   @Override
@@ -63,7 +105,10 @@ final class KeyCheck implements StepCheck {
     StartingFacts facts = new StartingFacts(view);
     for (CheckedRule rule : rules) {
       RuleKey key = RuleKey.of(view, rule, keys, dependencies);
-      key.requireAgreement();
+      key.requireBodyAgreement();
+      if (!local.contains(rule.rule().head().relation())) {
+        key.requireHeadAgreement();
+      }
       if (rule.rule().kind() == Rule.Kind.SEND && facts.mayFire(rule)) {
         key.requireSameColumns(key);
         starting.add(key);
@@ -91,8 +136,7 @@ final class KeyCheck implements StepCheck {
         evidence);
   }
 
-  private static SortedMap<String, Key> keys(PartView view, StatedStep step)
-      throws UnprovenException {
+  private SortedMap<String, Key> keys(PartView view, StatedStep step) throws UnprovenException {
     if (!keyed(view).containsAll(step.keys().keySet())) {
       throw UnprovenException.of(
           "step",
@@ -165,7 +209,7 @@ final class KeyCheck implements StepCheck {
    * The relations that can have a key: the changing relations that the part reads or derives
    * locally.
    */
-  private static Set<String> keyed(PartView view) {
+  private Set<String> keyed(PartView view) {
     Set<String> names = new TreeSet<>();
     for (CheckedRule rule : view.rules()) {
       view.changing(rule).stream().map(BodyItem.Literal::relation).forEach(names::add);
@@ -173,6 +217,7 @@ final class KeyCheck implements StepCheck {
         names.add(rule.rule().head().relation());
       }
     }
+    names.removeAll(local);
     return names;
   }
 }

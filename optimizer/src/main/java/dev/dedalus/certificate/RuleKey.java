@@ -47,11 +47,8 @@ record RuleKey(
     return key.terms().stream().map(term -> values.term(term, columns)).toList();
   }
 
-  /**
-   * Requires that all changing literals, including negated ones, have the rule's key. So must the
-   * head, unless it is a message.
-   */
-  void requireAgreement() throws UnprovenException {
+  /** Requires that all changing literals, including negated ones, have the rule's key. */
+  void requireBodyAgreement() throws UnprovenException {
     boolean fixed = false;
     for (BodyItem.Literal literal : view.changing(rule)) {
       boolean fixing = !fixed && !literal.negated();
@@ -62,6 +59,10 @@ record RuleKey(
             literal.negated() ? "S4" : "key", literal, rule.id() + " joins facts of several keys");
       }
     }
+  }
+
+  /** Requires that the head has the rule's key, unless it is a message. */
+  void requireHeadAgreement() throws UnprovenException {
     Rule.Head head = rule.rule().head();
     if (rule.rule().kind() != Rule.Kind.SEND
         && !values.same(key, terms(values, keys, head.relation(), head.arguments()))) {

@@ -36,6 +36,7 @@ interface StepCheck {
       case "state-machine-decoupling" -> new StateMachineCheck();
       case "asymmetric-decoupling" -> new AsymmetricCheck();
       case "co-hash-partitioning" -> new KeyCheck();
+      case "watermark-partitioning" -> KeyCheck::withWatermarks;
       case "partial-partitioning" -> new PartialCheck();
       case "any-partitioning" -> new StatelessCheck();
       default -> throw UnprovenException.of("step", "there is no rewrite \"" + rewrite + "\"");

@@ -23,6 +23,7 @@ public final class RewriteCatalogue {
           new StateMachineDecoupling(),
           new AsymmetricDecoupling(),
           new CoHashPartitioning(),
+          new WatermarkPartitioning(),
           new PartialPartitioning(),
           new AnyPartitioning(),
           new ShardingRewrite(),

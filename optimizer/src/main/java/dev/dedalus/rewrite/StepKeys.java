@@ -100,8 +100,13 @@ final class StepKeys {
 
   /** Returns the placement with the part partitioned by the step's keys. */
   static Placement spread(Placement placement, Part part, Step step) throws RefusedException {
-    SortedMap<String, Key> keys = keys(placement, part, step, () -> FunctionalDependencies.NONE);
-    return Partitions.of(placement, part, step, new Distribution.ByKey(keys));
+    return Partitions.of(placement, part, step, distribution(placement, part, step));
+  }
+
+  /** Parses the keys of a completed step. */
+  static Distribution.ByKey distribution(Placement placement, Part part, Step step)
+      throws RefusedException {
+    return new Distribution.ByKey(keys(placement, part, step, () -> FunctionalDependencies.NONE));
   }
 
   /** The dependencies that the rules need in order to agree on the keys, which may be none. */

@@ -3,6 +3,7 @@ package dev.dedalus.plan.search;
 import dev.dedalus.analysis.FunctionalDependencies;
 import dev.dedalus.analysis.KeyFlow;
 import dev.dedalus.analysis.KeyInference;
+import dev.dedalus.analysis.Watermarks;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Gate;
@@ -28,9 +29,10 @@ import java.util.stream.Stream;
 /** How the parts of a placement can be partitioned so that partitions share the work. */
 final class PartSplits {
   private static final String BY_KEY = "co-hash-partitioning";
+  private static final String WATERMARKS = "watermark-partitioning";
   private static final String BEHIND_GATE = "partial-partitioning";
   private static final List<String> PARTITIONINGS =
-      List.of(BY_KEY, BEHIND_GATE, "any-partitioning");
+      List.of(BY_KEY, WATERMARKS, BEHIND_GATE, "any-partitioning");
   private static final int PROBED_PARTITIONS = 2;
   private static final int OTHER_KEYS_MAX = 16;
 
@@ -96,7 +98,10 @@ final class PartSplits {
     for (Map.Entry<String, Way> way : List.copyOf(ways.entrySet())) {
       String part = way.getKey();
       if (!spread.isShared(part, way.getValue().distribution())) {
-        others(placement.part(part), way.getValue().step().rewrite())
+        Stream.of(way.getValue().step().rewrite(), WATERMARKS)
+            .distinct()
+            .filter(rewrite -> isCandidate(placement.part(part), rewrite))
+            .flatMap(rewrite -> others(placement.part(part), rewrite))
             .filter(other -> spread.isShared(part, other.distribution()))
             .findFirst()
             .ifPresentOrElse(
@@ -189,8 +194,7 @@ final class PartSplits {
 
   private Optional<Way> first(Part part, Consumer<Refusal> refusals) {
     for (String rewrite : PARTITIONINGS) {
-      boolean gated = replay.placement().acknowledgedGateTo(part.name()).isPresent();
-      if (allowed.test(part.name(), rewrite) && gated == rewrite.equals(BEHIND_GATE)) {
+      if (isCandidate(part, rewrite)) {
         Optional<Way> way = way(part, rewrite, new TreeMap<>(), refusals);
         if (way.isPresent()) {
           return way;
@@ -200,9 +204,22 @@ final class PartSplits {
     return Optional.empty();
   }
 
+  private boolean isCandidate(Part part, String rewrite) {
+    boolean gated = replay.placement().acknowledgedGateTo(part.name()).isPresent();
+    return allowed.test(part.name(), rewrite)
+        && gated == rewrite.equals(BEHIND_GATE)
+        && !(rewrite.equals(WATERMARKS)
+            && Watermarks.readByForget(replay.placement(), part).exclusive().isEmpty());
+  }
+
   private Stream<Way> others(Part part, String rewrite) {
     Placement placement = replay.placement();
-    return KeyInference.others(placement, part, () -> FunctionalDependencies.of(placement)).stream()
+    Part keyed =
+        rewrite.equals(WATERMARKS)
+            ? Watermarks.readByForget(placement, part).eligible().remainder()
+            : part;
+    return KeyInference.others(placement, keyed, () -> FunctionalDependencies.of(placement))
+        .stream()
         .limit(OTHER_KEYS_MAX)
         .flatMap(key -> {
           SortedMap<String, List<String>> keys = new TreeMap<>();
