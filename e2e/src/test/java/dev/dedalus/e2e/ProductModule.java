@@ -18,7 +18,7 @@ enum ProductModule {
       "semantics",
       "semantics.lint semantics.notation semantics.replicated semantics.work",
       "semantics.compat",
-      "certificate.sharding semantics.check placement convert evaluate.ir",
+      "certificate.sharding certificate.watermark semantics.check placement convert evaluate.ir",
       "evaluate analysis certificate.roles courier",
       "certificate",
       "evaluate.sim rewrite",

@@ -8,6 +8,7 @@ import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,9 @@ import java.util.TreeMap;
  */
 public final class KeyFlow {
   private final Placement placement;
-  private final Map<String, RuleValues> valuesByRule = new HashMap<>();
+
+  /** Not by id: implied rules such as {@code new seen} have equal ids in several components. */
+  private final IdentityHashMap<CheckedRule, RuleValues> valuesByRule = new IdentityHashMap<>();
 
   public KeyFlow(Placement placement) {
     this.placement = placement;
@@ -158,6 +161,6 @@ public final class KeyFlow {
 
   private RuleValues values(Part part, CheckedRule rule) {
     return valuesByRule.computeIfAbsent(
-        rule.id(), _ -> FunctionalDependencies.NONE.values(placement, part.component(), rule));
+        rule, _ -> FunctionalDependencies.NONE.values(placement, part.component(), rule));
   }
 }
