@@ -102,7 +102,9 @@ final class LoopbackNodes {
 
           @Override
           public void awaitAcceptance(StorageStatus lost) {
-            if (!lossesAccepted) { throw new AssertionError(lost.message()); }
+            if (!lossesAccepted) {
+              throw new AssertionError(lost.message());
+            }
           }
         };
     StorageRole role = StorageRole.of(placement, node, 1);

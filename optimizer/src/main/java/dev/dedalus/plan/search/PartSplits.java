@@ -284,9 +284,13 @@ final class PartSplits {
     task.cancellation().throwIfCancelled();
     Step step = Step.partitioning(rewrite, part.name(), keys, PROBED_PARTITIONS);
     return switch (task.dropped().then(replay, step)) {
-      case Replay.Followed(Replay next) when task.workload().clients().isEmpty() && RequestKey.isByClient(next.placement(), next.placement().part(part.name())) -> {
-refusals.accept(unknownClients(step)); yield Optional.empty(); }
-case Replay.Followed(Replay next) ->
+      case Replay.Followed(Replay next)
+          when task.workload().clients().isEmpty()
+              && RequestKey.isByClient(next.placement(), next.placement().part(part.name())) -> {
+        refusals.accept(unknownClients(step));
+        yield Optional.empty();
+      }
+      case Replay.Followed(Replay next) ->
           Optional.of(
               new Way(
                   next.steps().getLast().step(),
