@@ -9,6 +9,7 @@ import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.ShardBounds;
+import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.ShardPartitioning;
 import dev.dedalus.rewrite.ShardingRewrite;
 import dev.dedalus.semantics.replicated.ExpansionProof;
@@ -163,6 +164,14 @@ public final class LimitDiagnosis {
                 state.parts().stream().map(Part::name).filter(part -> !isSplittable(state, part)))
             .filter(part -> isBottleneck(plan, part))
             .toList();
+    for (Refusal refusal : structure.map(SearchState::whole).orElse(List.of())) {
+      if (refusal.condition().equals(PartSplits.UNKNOWN_CLIENTS)
+          && whole.contains(refusal.component())) {
+        return "Set workload.clients, so that "
+            + refusal.component()
+            + " can be partitioned by client.";
+      }
+    }
     if (!whole.isEmpty()) {
       return "No allowed rewrite can partition " + String.join(" or ", whole) + ".";
     }

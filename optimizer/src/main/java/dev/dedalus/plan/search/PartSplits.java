@@ -30,6 +30,9 @@ import java.util.stream.Stream;
 
 /** How the parts of a placement can be partitioned so that partitions share the work. */
 final class PartSplits {
+  /** The condition of a refusal to partition by client. */
+  static final String UNKNOWN_CLIENTS = "clients";
+
   private static final String BY_KEY = "co-hash-partitioning";
   private static final String WATERMARKS = "watermark-partitioning";
   private static final String BEHIND_GATE = "partial-partitioning";
@@ -185,7 +188,7 @@ final class PartSplits {
         step.rewrite(),
         step.component(),
         List.of(),
-        "clients",
+        UNKNOWN_CLIENTS,
         "",
         0,
         "the only key is the client, and all requests may come from one session; set spec.workload.clients if there are many",

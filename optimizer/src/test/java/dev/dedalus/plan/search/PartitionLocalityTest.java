@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.plan.Aims;
 import dev.dedalus.plan.Goals;
@@ -131,7 +132,9 @@ class PartitionLocalityTest {
     Workload unknown = Workload.equalShares(program);
     Plan whole = planned(program, unknown);
     assertEquals(1, whole.placement().part("counter").partitions());
-    assertTrue(whole.refusals().stream().anyMatch(one -> one.condition().equals("clients")));
+    assertEquals(
+        "Set workload.clients, so that counter can be partitioned by client.",
+        LimitDiagnosis.remedy(whole, MachineProfile.SHIPPED));
     Workload many = new Workload(unknown.requests(), OptionalInt.of(64));
     assertTrue(planned(program, many).placement().part("counter").partitions() > 1);
   }
