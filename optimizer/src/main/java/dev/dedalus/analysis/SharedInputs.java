@@ -45,7 +45,8 @@ public final class SharedInputs {
                 "clock",
                 rule,
                 rule.id()
-                    + " depends on the clock in the steps of every role; join the clock with a request, a message or a timer"));
+                    + " depends on the clock in the steps of every role; join the clock with"
+                    + " a request, a message or a timer"));
   }
 
   /** The rules that depend on an input, and can fire if only shared inputs arrive. */

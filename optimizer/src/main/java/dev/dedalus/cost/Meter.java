@@ -58,13 +58,37 @@ public final class Meter {
     TrafficRun.Counts run = TrafficRun.count(whole, traffic, beforeStep, listener);
     List<TimerWork> timers = new ArrayList<>();
     run.timers()
-        .forEach((period, firing) ->
-            timers.add(
-                new TimerWork(
-                    period,
-                    run.requests().perRequest(run.firings()),
-                    new Meter(whole, traffic, firing).measure(List.of()).instances())));
+        .forEach((period, firing) -> {
+          SortedMap<String, List<TimerWork.OfNode>> instances = new TreeMap<>();
+          for (PhysicalNode node : whole.nodes()) {
+            NodeWork idle = new Meter(whole, traffic, firing).work(node);
+            instances
+                .computeIfAbsent(node.part(), _ -> new ArrayList<>())
+                .add(new TimerWork.OfNode(idle, simulated(whole, traffic, run, node, idle)));
+          }
+          timers.add(new TimerWork(period, instances));
+        });
     return new Meter(whole, traffic, run.requests()).measure(timers);
+  }
+
+  /**
+   * Returns how much of each counted firing would also have been done without requests, per
+   * request. An early firing can do less than the idle one, because tables grow.
+   */
+  private static List<NodeWork> simulated(
+      Placement whole, Traffic traffic, TrafficRun.Counts run, PhysicalNode node, NodeWork idle) {
+    List<NodeWork> shares = new ArrayList<>();
+    for (TrafficRun.Firing firing : run.firings()) {
+      NodeWork before = new Meter(whole, traffic, firing.before()).work(node);
+      NodeWork done =
+          new Meter(whole, traffic, firing.after())
+              .work(node)
+              .minus(before)
+              .times((double) firing.after().requests());
+      NodeWork forRequests = done.minus(idle);
+      shares.add(done.minus(forRequests).times(run.requests().perRequest(1)));
+    }
+    return shares;
   }
 
   private static Placement unpartitioned(Placement placement) {

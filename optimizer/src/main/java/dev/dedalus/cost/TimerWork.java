@@ -8,12 +8,17 @@ import java.util.SortedMap;
  * The work of the periodic timers with one period. It takes a fixed share of a core, whatever the
  * rate of requests.
  *
- * @param firingsPerRequest how often the simulation has fired the timers to get its requests
- *     answered
- * @param instances by part, the work that one firing causes on each logical instance
+ * @param instances by part, the work of each logical instance
  */
-public record TimerWork(
-    long periodMillis, double firingsPerRequest, SortedMap<String, List<NodeWork>> instances) {
+public record TimerWork(long periodMillis, SortedMap<String, List<OfNode>> instances) {
+  /**
+   * The work of one node.
+   *
+   * @param firing what one firing causes
+   * @param simulated what each of the simulation's own firings has added to the work of a request
+   */
+  public record OfNode(NodeWork firing, List<NodeWork> simulated) {}
+
   /** Smaller corrections are below the model's accuracy. */
   private static final double NOTICEABLE = 0.01;
 
@@ -35,9 +40,11 @@ public record TimerWork(
     NodeWork own = measured;
     double share = 0;
     for (TimerWork timer : timers) {
-      NodeWork firing = Objects.requireNonNull(timer.instances.get(part)).get(instance);
-      own = own.minus(firing.times(timer.firingsPerRequest));
-      share += micros(firing, profile) / (MICROS_PER_MILLI * timer.periodMillis);
+      OfNode work = Objects.requireNonNull(timer.instances.get(part)).get(instance);
+      for (NodeWork counted : work.simulated()) {
+        own = own.minus(counted);
+      }
+      share += micros(work.firing(), profile) / (MICROS_PER_MILLI * timer.periodMillis);
     }
     NodeWork charged = own.times(1 / (1 - Math.min(share, SHARE_MAX)));
     double before = micros(measured, profile);

@@ -16,6 +16,7 @@ import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.NodeValue;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -60,15 +61,19 @@ final class TrafficRun {
   private long courierMillis;
   private int sent;
   private int repliesSeen;
-  private int fired;
+  private final List<Firing> fired = new ArrayList<>();
+
+  /** The counts before and after all periodic timers have fired for unanswered requests. */
+  record Firing(Cardinalities before, Cardinalities after) {}
 
   /**
    * The result of a run.
    *
-   * @param firings how often all periodic timers have fired during the counted requests
+   * @param firings those during the counted requests
    * @param timers the counts of one more firing, by period in milliseconds
    */
-  record Counts(Cardinalities requests, int firings, SortedMap<Long, Cardinalities> timers) {}
+  record Counts(
+      Cardinalities requests, List<Firing> firings, SortedMap<Long, Cardinalities> timers) {}
 
   private TrafficRun(Placement placement, Traffic traffic, NetworkListener listener) {
     this.program = placement.program();
@@ -118,7 +123,7 @@ final class TrafficRun {
     }
     if (more) {
       run.network.resetCounts();
-      run.fired = 0;
+      run.fired.clear();
     }
     for (int wave = 0; wave < WAVES && more; wave++) {
       more = run.wave(WAVE, 1, beforeStep) && run.arrivals() < ARRIVALS_ENOUGH;
@@ -158,9 +163,10 @@ final class TrafficRun {
     }
     boolean quiet = network.runInTurns(beforeStep);
     for (int i = 0; i < firings && quiet && answered() < wanted; i++) {
-      fired++;
+      Cardinalities before = network.cardinalities();
       network.armTimers(1);
       quiet = network.runInTurns(beforeStep);
+      fired.add(new Firing(before, network.cardinalities()));
     }
     courierMillis += 1_000;
     for (int round = 0; round < COURIER_ROUNDS && quiet && courier.isPresent(); round++) {

@@ -32,6 +32,14 @@ class TimerWorkTest {
   }
 
   @Test
+  void aScanOfAGrowingTableDoesNotHideTheWorkOfRequests() {
+    String rules =
+        "table all(c: client, id: int); all(c, id) :- get(c, id). got@c(id) :~ get(c, id), id % 2 == 0.";
+    String scan = " beat@p(id * 100 + n) :~ tick(), all(_, id), n in 1..50, sink(p).";
+    assertEquals(micros(rules, "10s", 1), micros(rules + scan, "10s", 1), 0.02);
+  }
+
+  @Test
   void timersLeaveATenthOfTheCore() {
     assertEquals(10 * micros(AT_ONCE, "10s", 1), micros(AT_ONCE, "1ms", 5000), 1e-9);
   }

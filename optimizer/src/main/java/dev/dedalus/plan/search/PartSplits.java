@@ -191,7 +191,8 @@ final class PartSplits {
         UNKNOWN_CLIENTS,
         "",
         0,
-        "the only key is the client, and all requests may come from one session; set spec.workload.clients if there are many",
+        "the only key is the client, and all requests may come from one session;"
+            + " set spec.workload.clients if there are many",
         false);
   }
 
