@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.SequencedMap;
 
 /** A multiset that never changes; iterated in the order in which things came. */
-final class Bag<T> {
+public final class Bag<T> {
   private final SequencedMap<T, Integer> counts;
   private final int hash;
 
@@ -17,12 +17,12 @@ final class Bag<T> {
   }
 
   /** Nothing. */
-  static <T> Bag<T> empty() {
+  public static <T> Bag<T> empty() {
     return new Bag<>(new LinkedHashMap<>());
   }
 
   /** Each thing with how often it is there, at least once. */
-  SequencedMap<T, Integer> counts() {
+  public SequencedMap<T, Integer> counts() {
     return counts;
   }
 
@@ -31,7 +31,7 @@ final class Bag<T> {
   }
 
   /** The same with more, each once more. */
-  Bag<T> with(Collection<T> more) {
+  public Bag<T> with(Collection<T> more) {
     if (more.isEmpty()) {
       return this;
     }
@@ -41,7 +41,7 @@ final class Bag<T> {
   }
 
   /** The same without some of it. */
-  Bag<T> without(Map<T, Integer> taken) {
+  public Bag<T> without(Map<T, Integer> taken) {
     SequencedMap<T, Integer> rest = new LinkedHashMap<>(counts);
     taken.forEach((one, count) -> rest.merge(one, -count, Integer::sum));
     rest.values().removeIf(count -> count == 0);

@@ -7,7 +7,7 @@ import dev.dedalus.rewrite.Step;
 import java.util.Optional;
 
 /** Rewrites without their preconditions. */
-final class CarelessRewrites {
+public final class CarelessRewrites {
   private CarelessRewrites() {}
 
   /** The refused condition of a step, {@code rewrite: condition}; empty if it is admissible. */
@@ -20,7 +20,7 @@ final class CarelessRewrites {
   }
 
   /** A step taken whatever its precondition says; empty where the rewrite cannot do it at all. */
-  static Optional<Placement> apply(Placement placement, Step step) {
+  public static Optional<Placement> apply(Placement placement, Step step) {
     try {
       return Optional.of(
           RewriteCatalogue.find(step.rewrite()).orElseThrow().rewrite(placement, step, 1));

@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
  * incarnation}, {@code keeps}. Each gives rows of a client and a number, of which others are made;
  * all belong to one of two groups, and seldom to both, so that there is something to decouple.
  */
-final class ConstructProgramText {
+public final class ConstructProgramText {
   private static final int CONSTRUCTS = 13;
 
   private final SplittableRandom random;
@@ -32,7 +32,7 @@ final class ConstructProgramText {
   }
 
   /** The program of a seed. */
-  static String of(long seed) {
+  public static String of(long seed) {
     return new ConstructProgramText(new SplittableRandom(seed), true).text();
   }
 
