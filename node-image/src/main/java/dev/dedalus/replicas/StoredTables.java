@@ -1,14 +1,17 @@
 package dev.dedalus.replicas;
 
 import dev.dedalus.admin.transfer.ShardHost;
+import dev.dedalus.placement.LocalWatermarks;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.query.DistinctRows;
+import dev.dedalus.query.HighestRows;
 import dev.dedalus.query.Query;
 import dev.dedalus.query.QueryTable;
 import dev.dedalus.query.TableSource;
 import dev.dedalus.replication.ReplicatedLog;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.transfer.StoredState;
 import dev.dedalus.value.Row;
@@ -22,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -96,11 +100,23 @@ public final class StoredTables implements TableSource {
 
   @Override
   public void read(QueryTable table, Sink rows) throws IOException {
+    Optional<Relation.Register> watermark =
+        LocalWatermarks.find(placement, table.component(), table.stored());
+    if (watermark.isPresent()) {
+      HighestRows highest = new HighestRows(table, watermark.get(), Query.BYTES_MAX);
+      readCopies(table, highest);
+      highest.writeTo(rows);
+    } else {
+      readCopies(table, mayRepeat(table) ? new DistinctRows(rows, Query.BYTES_MAX) : rows);
+    }
+  }
+
+  private void readCopies(QueryTable table, Sink sink) throws IOException {
     Map<Integer, NodeValue> chosen = new HashMap<>();
     for (int shard = 0; shard < placement.shards() && table.log().isPresent(); shard++) {
       chosen.put(shard, mostAdvanced(table.log().get(), shard));
     }
-    Sink sink = mayRepeat(table) ? new DistinctRows(rows, Query.BYTES_MAX) : rows;
+
     for (Map.Entry<String, ShardHost> host : hosts(table.component())) {
       NodeValue node = host.getValue().logical();
       IntPredicate isChosen = shard -> chosen.getOrDefault(shard, node).equals(node);

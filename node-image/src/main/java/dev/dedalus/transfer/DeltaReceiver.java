@@ -296,7 +296,8 @@ public final class DeltaReceiver implements Closeable {
 
   /**
    * Applies the latest pass. A row is deleted only if no source node still has it. Where sources
-   * share rows, all deletions come first, so that a key never has two rows.
+   * share rows, all deletions come first, so that a key never has two rows, except in a local
+   * watermark.
    */
   private void merge(DurableRowSink to) throws IOException, MalformedFrameException {
     boolean deletesFirst = !shared.isEmpty();

@@ -22,7 +22,9 @@ import java.util.stream.Collectors;
 /**
  * Decides which durable rows of a logical node belong to one of its physical nodes. The plan may
  * differ from the one that wrote the rows. The durable state of a logical node is the union over
- * its parts, and each row goes to the parts and partitions that own it in the new plan.
+ * its parts, and each row goes to the parts and partitions that own it in the new plan. A local
+ * watermark has no key, so each partition gets all its rows, and retains the highest in its first
+ * step.
  *
  * <p>A shard takes rows only from its own ancestor, because the logs of different shards are not
  * comparable. It takes all of them, except that a {@code sharded by} table is divided by key. A row

@@ -9,6 +9,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.storage.NodeStorage;
 import dev.dedalus.storage.StorageEnvironment;
 import dev.dedalus.storage.StorageRole;
+import dev.dedalus.transfer.DeltaReceiver;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.transport.address.AddressBook.Address;
@@ -152,11 +153,21 @@ final class LoopbackNodes {
 
   /** Starts a node, which does not know the others yet. */
   NodeProcess start(Placement placement, PhysicalNode node, long epoch) throws Exception {
+    return start(placement, node, epoch, Optional.empty());
+  }
+
+  /**
+   * The same, but the target of a migration blocks until its release. Several can do so at once.
+   */
+  NodeProcess start(
+      Placement placement, PhysicalNode node, long epoch, Optional<DeltaReceiver> deltas)
+      throws Exception {
     Log log = line -> System.err.println(node.name() + ": " + line);
     Optional<NodeWal> wal = Optional.empty();
     long start = epoch;
     if (data.isPresent() && WalSchema.isLogged(placement, node)) {
       wal = Optional.of(openWal(placement, node, log));
+      deltas.ifPresent(wal.get()::follow);
       start = wal.get().begin(tracksLosses ? System.currentTimeMillis() : epoch);
     }
     Epoch life = tracksLosses ? Epoch.starting(start, new SecureRandom()) : new Epoch(start, 1);
@@ -172,8 +183,10 @@ final class LoopbackNodes {
             tls(placement, node.name()),
             Optional.of(new DeploymentId("test")));
     NodeProcess process = NodeProcess.start(settings, wal, log);
-    opened.add(process);
-    nodes.put(node.name(), process);
+    synchronized (this) {
+      opened.add(process);
+      nodes.put(node.name(), process);
+    }
     addresses.put(node.name(), new Address("127.0.0.1", process.port()));
     return process;
   }

@@ -2,14 +2,18 @@ package dev.dedalus.plan;
 
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Gate;
+import dev.dedalus.placement.LocalWatermarks;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Printer;
+import dev.dedalus.syntax.Rule;
+import dev.dedalus.syntax.Term;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -105,17 +109,37 @@ public final class PlanText {
         out.append(";\n");
       }
     }
+    boolean hasGuards = !LocalWatermarks.of(placement, part).isEmpty();
     for (Declaration declaration : component.body()) {
-      if (isNeeded(declaration, part)) {
+      if (isNeeded(declaration, part)
+          && !(hasGuards && declaration instanceof Declaration.Forget)) {
         out.append("  ").append(Printer.print(declaration)).append('\n');
       }
     }
     for (CheckedRule rule : part.rules()) {
       if (!rule.implied()) {
         out.append("  ").append(Printer.print(rule.shown())).append(".\n");
+      } else if (hasGuards && rule.rule().kind() == Rule.Kind.FORGET) {
+        out.append("  ").append(Printer.print(declaration(rule.shown()))).append('\n');
       }
     }
     out.append("}\n");
+  }
+
+  /** Undoes the checker's translation, which reads the rows first and names each {@code _}. */
+  private static Declaration declaration(Rule forget) {
+    List<Term> columns =
+        TermTree.map(
+            forget.head().arguments(),
+            leaf ->
+                leaf instanceof Term.Variable one && one.name().contains("#")
+                    ? new Term.Wildcard(one.span())
+                    : leaf);
+    return new Declaration.Forget(
+        forget.head().relation(),
+        columns,
+        forget.body().subList(1, forget.body().size()),
+        forget.span());
   }
 
   private String partitions(Part part) {
@@ -145,6 +169,7 @@ public final class PlanText {
         .filter(name -> isToldAll(part, name))
         .distinct()
         .forEach(name -> keys.add(name + " to all"));
+    LocalWatermarks.of(placement, part).keySet().forEach(name -> keys.add(name + " local"));
     return keys;
   }
 

@@ -5,6 +5,7 @@ import dev.dedalus.evaluate.NodeState;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepResult;
 import dev.dedalus.evaluate.sim.ShardedNetwork;
+import dev.dedalus.placement.LocalWatermarks;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
@@ -102,7 +103,8 @@ final class Observer {
         Collection<Row> rows =
             relation.kind() == Relation.Kind.FACT
                 ? component.facts().getOrDefault(relation.name(), List.of())
-                : rows(network, node, relation);
+                : LocalWatermarks.merge(
+                    placement, component.name(), relation, rows(network, node, relation));
         for (Row row : rows) {
           List<Value> values = new ArrayList<>(List.of(node));
           values.addAll(row.values());

@@ -3,6 +3,7 @@ package dev.dedalus.testing;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.NodeState;
 import dev.dedalus.evaluate.sim.ShardedNetwork;
+import dev.dedalus.placement.LocalWatermarks;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.ObservedRelations;
@@ -161,7 +162,7 @@ final class PropertyMonitor {
       }
     }
     Set<Fact> facts = new HashSet<>();
-    for (Row row : rows) {
+    for (Row row : LocalWatermarks.merge(setup.placement, node.component(), relation, rows)) {
       if (shard.count() == 1
           || !ShardedNetwork.isForeign(
               setup.program, shard, node.component(), new Fact(relation.name(), row))) {

@@ -38,7 +38,12 @@ public record ExplainedStep(
       for (String id : step.rules()) {
         rule(before, step.component(), id).ifPresent(text -> rules.put(id, text));
       }
-      steps.add(new ExplainedStep(number, step, sentence(before, step), rules));
+      List<String> words = new ArrayList<>(sentence(before, step));
+      List<String> watermarks = applied.evidence().claims().get("watermarks");
+      if (watermarks != null) {
+        words.add("(each with its own " + String.join(", ", watermarks) + ")");
+      }
+      steps.add(new ExplainedStep(number, step, words, rules));
       before = after(before, step, number);
     }
     return steps;

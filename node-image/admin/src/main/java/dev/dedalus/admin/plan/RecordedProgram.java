@@ -1,5 +1,6 @@
 package dev.dedalus.admin.plan;
 
+import dev.dedalus.placement.LocalWatermarks;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Conversion;
 import dev.dedalus.plan.DurableSchema;
@@ -52,7 +53,30 @@ public record RecordedProgram(String planText) {
       throw new IOException(refusal.get());
     }
     Conversion conversion = SchemaChange.between(before, after).conversion();
+    for (String changed : conversion.discard()) {
+      if (after.relations().containsKey(changed) && localWatermarks().contains(changed)) {
+        throw new IOException(
+            "the declaration of "
+                + changed
+                + " has changed, but the backup has rows of it from each partition, which only"
+                + " the original `key` and `keep` can merge; restore with the backup's declaration");
+      }
+    }
     return new Conversion(Set.of(), conversion.tables(), conversion.cloned());
+  }
+
+  private List<String> localWatermarks() throws IOException {
+    try {
+      Placement placement = PlanJson.read(planText).placement();
+      return placement.parts().stream()
+          .flatMap(part ->
+              LocalWatermarks.of(placement, part).keySet().stream()
+                  .map(name -> DurableSchema.name(part.component(), name)))
+          .toList();
+    } catch (PlanFormatException invalid) {
+      throw new IOException(
+          "the plan of the backup cannot be read: " + invalid.getMessage(), invalid);
+    }
   }
 
   /** Returns the change to the next program, or empty if the recorded one does not compile. */
