@@ -101,8 +101,7 @@ public final class WatermarkProgress {
     feeds.stream()
         .filter(this::isUnconditional)
         .forEach(feed -> raising.add(anchor(feed).relation()));
-    List<String> retained =
-        KeptRelations.carried(watermarks.part().rules())
+    List<String> retained = KeptRelations.carried(watermarks.part().rules().stream().filter(rule -> rule.implied() || rule.reads(head(rule))).toList())
             .flatMap(name -> Stream.of(name, GeneratedNames.top(name)))
             .toList();
     Predicate<String> raisesNow = name -> raising.contains(name) && !retained.contains(name);

@@ -44,6 +44,7 @@ final class CorruptedPlans {
               entry("bank", SoundPlans::bank),
               entry("buckets", SoundPlans::buckets),
               entry("eras", SoundPlans::eras),
+              entry("pages", SoundPlans::pages),
               entry("calendars", SoundPlans::calendars),
               entry("audits", SoundPlans::audits)));
 

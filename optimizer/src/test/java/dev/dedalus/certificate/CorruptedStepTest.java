@@ -44,6 +44,7 @@ class CorruptedStepTest {
           "partial-partitioning",
           "co-hash-partitioning",
           "any-partitioning",
+          "watermark-partitioning",
           "wishful-thinking");
 
   @ParameterizedTest

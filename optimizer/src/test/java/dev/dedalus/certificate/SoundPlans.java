@@ -404,6 +404,28 @@ final class SoundPlans {
         moving("mutually-independent-decoupling", "source", List.of("r3"), "teller"));
   }
 
+  /** A local watermark for each sender, with a guard, beside a broadcast bound. */
+  static String pages() {
+    return plan(
+        """
+        program pages;
+        request put(id: int, s: int, k: int) -> done;
+        reply done(id: int);
+        channel trim(below: int) may repeat;
+        component unit {
+          table page(s: int, k: int);
+          table highest(s: int, k: int) keep max(k);
+          page(s, k) :- put(_, _, s, k).
+          highest(s, k) :- put(_, _, s, k).
+          done@c(id) :~ put(c, id, _, _).
+          trim@me(k) :~ put(_, _, 0, k), self(me).
+          forget page(s, k) :- highest(s, h), k < h - 100.
+          forget page(_, k) :- trim(m), k < m.
+        }
+        """,
+        Step.partitioning("watermark-partitioning", "unit", keys("page=k"), 3));
+  }
+
   /** The plan of admissible steps. */
   static String plan(String text, Step... steps) {
     var parsed = Parser.parse("test.ded", text);
