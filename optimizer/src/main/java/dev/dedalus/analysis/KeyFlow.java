@@ -33,7 +33,7 @@ public final class KeyFlow {
   /**
    * Extends the keys of some arrivals to the relations that rules derive from them.
    *
-   * @return the keys of all arrivals that they reach, including the given ones
+   * @return the keys of all channels that they reach, including the given ones
    */
   public SortedMap<String, Key> follow(Map<String, Key> seeds) {
     SortedMap<String, Key> arrivals = new TreeMap<>(seeds);
@@ -50,10 +50,8 @@ public final class KeyFlow {
           if (key.isPresent()) {
             grown = true;
             known.put(head, key.get());
-            if (placement
-                .relation(part.component(), head)
-                .filter(Relation::isArrival)
-                .isPresent()) {
+            // The name of a timer is local to its component.
+            if (isMessage(part, head)) {
               arrivals.put(head, key.get());
             }
           }
