@@ -3,6 +3,7 @@ package dev.dedalus.equivalence.protocols;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -23,7 +24,7 @@ record Layout(List<Integer> order, int packed) {
   static Layout any(SplittableRandom random) {
     List<Integer> order = new ArrayList<>(PLAIN.order);
     Collections.shuffle(order, random);
-    return new Layout(order, random.nextInt(3) == 0 ? random.nextInt(2, 5) : 0);
+    return new Layout(order, random.nextBoolean() ? random.nextInt(2, 5) : 0);
   }
 
   /**
@@ -47,18 +48,21 @@ record Layout(List<Integer> order, int packed) {
         .collect(Collectors.joining(", "));
   }
 
-  /** Returns body items that bind the fields of the tuple, in one pattern or in two. */
-  String unpack(SplittableRandom random) {
-    if (packed == 0) {
-      return "";
-    }
-    List<Boolean> halves = NAMES.stream().map(_ -> random.nextBoolean()).toList();
-    return order.stream()
-        .limit(packed)
-        .map(halves::get)
-        .distinct()
-        .map(half ->
-            PLAIN.order.stream().map(i -> halves.get(i).equals(half) ? NAMES.get(i) : "_").toList())
+  /**
+   * Returns body items that bind those fields of the tuple that a rule uses, in one or two
+   * patterns.
+   */
+  String unpack(String rule, SplittableRandom random) {
+    List<String> words = List.of(rule.split("\\W+", -1));
+    int patterns = random.nextInt(4) == 0 ? 2 : 1;
+    Map<Integer, List<String>> bound =
+        order.stream()
+            .limit(packed)
+            .map(NAMES::get)
+            .filter(words::contains)
+            .collect(Collectors.groupingBy(_ -> random.nextInt(patterns)));
+    return bound.values().stream()
+        .map(some -> NAMES.stream().map(name -> some.contains(name) ? name : "_").toList())
         .map(fields -> ", " + columns(fields).getFirst() + " = t")
         .collect(Collectors.joining());
   }

@@ -147,14 +147,13 @@ final class ProtocolText {
             .replace("PEERS", "" + peer.instances)
             .replace("PEER", peer.name)
             .replace("HERE", here.name)
-            .replace(" SHARDED", sharded ? " sharded by k" : "")
-            .replace(" UNPACK", layout.unpack(random));
+            .replace(" SHARDED", sharded ? " sharded by k" : "");
     for (String line : text.lines().filter(one -> !one.isBlank()).toList()) {
       Host host = line.matches("(request|channel) .*") ? top : line.startsWith(">") ? peer : here;
       Function<String, Event> resolve =
           word -> names.computeIfAbsent(word, _ -> declare(word, host, layout));
       String named =
-          NAME.matcher(line.replaceFirst("^> ", ""))
+          NAME.matcher(line.replaceFirst("^> ", "").replace(" UNPACK", layout.unpack(line, random)))
               .replaceAll(word -> resolve.apply(word.group()).name());
       host.lines.add(
           EVENT.matcher(named).replaceAll(use -> literal(resolve.apply(use.group(1)), use)));

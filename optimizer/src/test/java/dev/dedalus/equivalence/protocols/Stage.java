@@ -14,6 +14,8 @@ import java.util.stream.Stream;
  *   <li>{@code $name} is a new name in the component, and {@code &name} a new global name.
  *   <li>A capitalized name ends in the four columns of an event, in a random {@link Layout}.
  *   <li>{@code [[a || b]]} is a random choice.
+ *   <li>{@code UNPACK} binds the fields that a rule needs from a tuple, and {@code SHARDED} is
+ *       {@code sharded by k} or nothing.
  *   <li>A line that starts with {@code >} belongs to the component {@code PEER}, which has {@code
  *       PEERS} instances and may be the same as {@code HERE}.
  * </ul>
@@ -220,9 +222,10 @@ enum Stage {
       timer $Late(*) 500ms after $Open(*);
       $Open(c, id, k, v) :- $In(c, id, k, v).
       &Ask@p(me, c, id, k, v) :~ $In(c, id, k, v), PEER(p), self(me).
-      &Ask@p(me, *) :~ $Late(*), [[$Open(*), || ]] PEER(p), self(me).
+      &Ask@p(me, *) :~ $Late(*), [[$Open(*), || ]] PEER(p), self(me) [[ || , v > 0]] UNPACK.
       > &Ack@p(*) :~ &Ask(p, *).
       $Out(c, id, k, v) :- &Ack(*), $Open(*) UNPACK.
+      [[ || done@c(id, 0, -5) :~ &Ack(*), $Open(*) UNPACK.]]
       [[ || done@c(id, k, -3) :~ &Ack(c, id, k, v), !$Open(c, id, k, v).]]
       """),
   /** Resends all open requests with a timer that the component's roles share. */
@@ -249,7 +252,7 @@ enum Stage {
       table $Chosen(:);
       &Ask@p(me, c, id, k, v) :~ $In(c, id, k, v), PEER(p), self(me).
       > &Vote@p(me, *) :~ &Ask(p, *), self(me).
-      $Votes(p, *) :- &Vote(p, *).
+      $Votes(p, *) :- &Vote(p, *) [[ || , v != 3 || , k >= 0]] UNPACK.
       $Tally(count(p), *) :- $Votes(p, *).
       $Chosen(*) :- $Tally(n, *), n [[>= || >= || ==]] PEERS.
       $Out(c, id, k, v) :- new $Chosen(*) UNPACK.
