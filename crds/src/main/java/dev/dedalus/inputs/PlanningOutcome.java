@@ -223,9 +223,8 @@ public record PlanningOutcome(
         "",
         "the planner cannot estimate costs, because a node failed in its simulation: "
             + limit.getMessage(),
-        "the simulation sends up to 128 requests at once, with random integers from 0 to 999, and"
-            + " they share one limit; bound the work of a request, or use `--base` to run the program"
-            + " without an estimate");
+        "the simulation sends requests with random integers from 0 to 999; bound the work of a"
+            + " request, or use `--base` to run the program without an estimate");
   }
 
   private static Finding failing(ReadResult reading, FunctionException failure) {

@@ -14,13 +14,15 @@ import java.util.TreeMap;
  *     instances together
  * @param router what a request makes all routers do together
  * @param timers the work of periodic timers, which {@link Loads} adds
+ * @param truncated whether the simulation has reached its limits, so that the counts are too low
  */
 public record Measurement(
     SortedMap<String, List<NodeWork>> instances,
     SortedMap<String, SortedMap<String, Double>> messages,
     SortedMap<String, SortedMap<String, Double>> derived,
     NodeWork router,
-    List<TimerWork> timers) {
+    List<TimerWork> timers,
+    boolean truncated) {
   /** Stands for clients among senders. */
   public static final String CLIENT = "client";
 

@@ -50,7 +50,7 @@ public final class Meter {
    * The same.
    *
    * @param beforeStep runs before every step of a node; what it throws ends the measurement
-   * @param listener hears what nodes do meanwhile
+   * @param listener hears of finished steps and lost messages
    */
   public static Measurement measure(
       Placement placement, Traffic traffic, Runnable beforeStep, NetworkListener listener) {
@@ -63,8 +63,8 @@ public final class Meter {
                 new TimerWork(
                     period,
                     run.requests().perRequest(run.firings()),
-                    new Meter(whole, traffic, firing).measure(List.of()).instances())));
-    return new Meter(whole, traffic, run.requests()).measure(timers);
+                    new Meter(whole, traffic, firing).measure(List.of(), false).instances())));
+    return new Meter(whole, traffic, run.requests()).measure(timers, run.truncated());
   }
 
   private static Placement unpartitioned(Placement placement) {
@@ -75,7 +75,7 @@ public final class Meter {
     return placement.with(placement.generated(), parts);
   }
 
-  private Measurement measure(List<TimerWork> timers) {
+  private Measurement measure(List<TimerWork> timers, boolean truncated) {
     SortedMap<String, List<NodeWork>> instances = new TreeMap<>();
     for (PhysicalNode node : placement.nodes()) {
       instances.computeIfAbsent(node.part(), part -> new ArrayList<>()).add(work(node));
@@ -85,7 +85,7 @@ public final class Meter {
       double answered = Math.min(1, router.received());
       router = NodeWork.of(router.received() + 1, router.sent() + answered, router.bytes());
     }
-    return new Measurement(instances, messages, derived, router, timers);
+    return new Measurement(instances, messages, derived, router, timers, truncated);
   }
 
   private NodeWork work(PhysicalNode node) {

@@ -51,7 +51,7 @@ final class TimerRun {
   private static boolean settle(SimulatedNetwork network, Runnable beforeStep) {
     try {
       return network.runInTurns(beforeStep);
-    } catch (StepException | FunctionException _) {
+    } catch (StepException | FunctionException | SimulationBudget.ExhaustedException _) {
       // The requests have been measured, which is enough for a plan.
       return false;
     }

@@ -2,6 +2,8 @@ package dev.dedalus.cost;
 
 import dev.dedalus.courier.Courier;
 import dev.dedalus.evaluate.Message;
+import dev.dedalus.evaluate.StepException;
+import dev.dedalus.evaluate.StepLimits;
 import dev.dedalus.evaluate.sim.Cardinalities;
 import dev.dedalus.evaluate.sim.NetworkListener;
 import dev.dedalus.evaluate.sim.ShardedNetwork;
@@ -23,6 +25,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 
 /**
  * A placement under traffic, counted. Requests come in waves of a few sessions, each wave when
@@ -36,6 +39,12 @@ final class TrafficRun {
   static final int WAVE = 128;
   private static final int FIRST_WAVE = 16;
   private static final int FIRST_FIRINGS_MAX = 8;
+
+  /** The requests that run one at a time if whole waves exceed the budget. */
+  private static final int SINGLE_REQUESTS = 8;
+
+  /** A step with this many arrivals from a single request shows that messages multiply. */
+  private static final int MULTIPLIED_ARRIVALS = 16;
 
   /** Rounds of heartbeats, after which reads can bypass the log, for example. */
   private static final int SETTLING_FIRINGS = 3;
@@ -51,6 +60,8 @@ final class TrafficRun {
 
   private final CheckedProgram program;
   private final Traffic traffic;
+  private final Placement placement;
+  private final SimulationBudget budget;
   private final SimulatedNetwork network;
   private final RequestFields fields = new RequestFields(new SplittableRandom(SEED));
   private final double[] behind;
@@ -61,16 +72,25 @@ final class TrafficRun {
   private int sent;
   private int repliesSeen;
   private int fired;
+  private boolean inBackground;
 
   /**
    * The result of a run.
    *
    * @param firings how often all periodic timers have fired during the counted requests
    * @param timers the counts of one more firing, by period in milliseconds
+   * @param truncated whether the budget has ended the run in the middle of a request
    */
-  record Counts(Cardinalities requests, int firings, SortedMap<Long, Cardinalities> timers) {}
+  record Counts(
+      Cardinalities requests,
+      int firings,
+      SortedMap<Long, Cardinalities> timers,
+      boolean truncated) {}
 
-  private TrafficRun(Placement placement, Traffic traffic, NetworkListener listener) {
+  private TrafficRun(
+      Placement placement, Traffic traffic, NetworkListener listener, long stepBytes) {
+    this.placement = placement;
+    this.budget = new SimulationBudget(listener);
     this.program = placement.program();
     this.traffic = traffic;
     this.network =
@@ -78,9 +98,9 @@ final class TrafficRun {
             placement,
             SimulationSettings.of(SEED)
                 .withoutWaiting()
-                .withFixedBudget()
+                .withFixedBudget(stepBytes)
                 .withMaxEvents(EVENTS_PER_WAVE),
-            listener);
+            budget);
     this.courier =
         Optional.of(program)
             .filter(Courier::isNeededBy)
@@ -102,37 +122,83 @@ final class TrafficRun {
    * nodes learn of each other, nor the heartbeats that follow it. Later timers fire only where
    * requests are not answered otherwise, and no row stands so long that a keyed timer fires.
    *
+   * <p>If that exceeds the {@link SimulationBudget} or the limits of a step, a new run sends single
+   * requests.
+   *
    * @param beforeStep runs before every step; what it throws ends the run
-   * @throws dev.dedalus.evaluate.StepException if a step meets a limit
+   * @throws dev.dedalus.evaluate.StepException if a single request makes a step exceed a limit
    * @throws IllegalArgumentException if the program has no such request
    */
   static Counts count(
       Placement placement, Traffic traffic, Runnable beforeStep, NetworkListener listener) {
-    TrafficRun run = new TrafficRun(placement, traffic, listener);
-    boolean more = run.network.run(beforeStep);
-    run.network.resetCounts();
-    more = more && run.wave(FIRST_WAVE, FIRST_FIRINGS_MAX, beforeStep);
+    LongFunction<TrafficRun> start =
+        stepBytes -> new TrafficRun(placement, traffic, listener, stepBytes);
+    try {
+      return start.apply(SimulationBudget.BYTES_MAX).waves(WAVES, WAVE, beforeStep);
+    } catch (SimulationBudget.ExhaustedException | StepException _) {
+      return countSingly(start, beforeStep);
+    }
+  }
+
+  private static Counts countSingly(LongFunction<TrafficRun> start, Runnable beforeStep) {
+    try {
+      return start.apply(SimulationBudget.BYTES_MAX).singly(beforeStep);
+    } catch (StepException failure) {
+      if (failure.limit() != StepException.Limit.MEMORY) {
+        throw failure;
+      }
+      // This step cannot be divided, so it gets as much of the heap as it would on a node.
+      return start.apply(StepLimits.STANDARD.heapBytes()).singly(beforeStep);
+    }
+  }
+
+  private Counts singly(Runnable beforeStep) {
+    try {
+      return waves(SINGLE_REQUESTS, 1, beforeStep);
+    } catch (SimulationBudget.ExhaustedException _) {
+      return truncated();
+    } catch (StepException failure) {
+      if (inBackground || budget.lastArrivals() >= MULTIPLIED_ARRIVALS) {
+        return truncated();
+      }
+      throw failure;
+    }
+  }
+
+  private Counts truncated() {
+    return new Counts(network.cardinalities(), fired, new TreeMap<>(), true);
+  }
+
+  private Counts waves(int waves, int size, Runnable cancellation) {
+    Runnable beforeStep =
+        () -> {
+          cancellation.run();
+          budget.check();
+        };
+    boolean more = network.run(beforeStep);
+    network.resetCounts();
+    more = more && wave(Math.min(size, FIRST_WAVE), FIRST_FIRINGS_MAX, beforeStep);
     for (int round = 0; round < SETTLING_FIRINGS && more; round++) {
-      run.network.armTimers(1);
-      more = run.network.runInTurns(beforeStep);
+      network.armTimers(1);
+      more = network.runInTurns(beforeStep);
     }
     if (more) {
-      run.network.resetCounts();
-      run.fired = 0;
+      budget.check();
+      network.resetCounts();
+      fired = 0;
     }
-    for (int wave = 0; wave < WAVES && more; wave++) {
-      more = run.wave(WAVE, 1, beforeStep) && run.arrivals() < ARRIVALS_ENOUGH;
+    for (int wave = 0; wave < waves && more; wave++) {
+      more = wave(size, 1, beforeStep) && arrivals() < ARRIVALS_ENOUGH;
     }
     if (more && defersWork(placement)) {
-      var _ = run.wave(1, 1, beforeStep);
+      var _ = wave(1, 1, beforeStep);
     }
-    Cardinalities requests = run.network.cardinalities();
+    Cardinalities requests = network.cardinalities();
     return new Counts(
         requests,
-        run.fired,
-        run.network.isQuiet()
-            ? TimerRun.count(placement, run.network, beforeStep)
-            : new TreeMap<>());
+        fired,
+        network.isQuiet() ? TimerRun.count(placement, network, beforeStep) : new TreeMap<>(),
+        false);
   }
 
   /**
@@ -163,11 +229,13 @@ final class TrafficRun {
       quiet = network.runInTurns(beforeStep);
     }
     courierMillis += 1_000;
+    inBackground = true;
     for (int round = 0; round < COURIER_ROUNDS && quiet && courier.isPresent(); round++) {
       readReplies();
       courier.get().advance();
       quiet = network.runInTurns(beforeStep);
     }
+    inBackground = false;
     return quiet;
   }
 
@@ -230,6 +298,8 @@ final class TrafficRun {
       throw new IllegalArgumentException("no relation " + request.relation());
     }
     List<Value> columns = fields.draw(request, relation, id, chosen.payloadBytes());
+    budget.addMessage(columns);
+    budget.check();
     int instances = program.component(request.component()).instances();
     switch (request.target()) {
       case ANY -> {

@@ -62,6 +62,11 @@ final class Derivations {
     }
   }
 
+  /** Counts the values of a row that a join has derived. */
+  void countValues(Row row) {
+    meter.addValues(row);
+  }
+
   /** Counts the retraction of a derivation. */
   void retract(int rule) {
     if (rule >= 0) {

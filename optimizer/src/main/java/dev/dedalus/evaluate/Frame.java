@@ -34,6 +34,7 @@ final class Frame {
   void derive(Instruction.Emit rule, Row row) {
     if (sign > 0) {
       derivations.count(rule.rule(), rule.head());
+      derivations.countValues(row);
     } else {
       derivations.retract(rule.rule());
     }

@@ -1,7 +1,9 @@
 package dev.dedalus.evaluate;
 
 import dev.dedalus.evaluate.ir.Catalog;
+import dev.dedalus.value.Row;
 import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Enforces a {@link StepAllowance} in the reference evaluator. It counts a row as gained when the
@@ -24,6 +26,7 @@ final class LimitMeter {
 
   private final long[] tickOfGain;
   private StepAllowance allowance = StepAllowance.ANY;
+  private @Nullable LargeValues values;
   private long tick;
   private long derivationsOfTick;
   private long rangeValues;
@@ -39,6 +42,7 @@ final class LimitMeter {
 
   void startStep(StepAllowance ofStep) {
     allowance = ofStep;
+    values = ofStep.isFixed() ? new LargeValues() : null;
     rowsOfStep = 0;
     bytesOfStep = 0;
   }
@@ -68,6 +72,13 @@ final class LimitMeter {
     bytesOfStep += ROW_BYTES;
     if (++rowsOfStep > allowance.unwatchedRows() && bytesOfStep > allowance.heapBytes()) {
       throw errors.memory(relation(store));
+    }
+  }
+
+  /** Counts the values of a derived row against a fixed budget. */
+  void addValues(Row row) {
+    if (values != null) {
+      bytesOfStep += values.add(row.values());
     }
   }
 

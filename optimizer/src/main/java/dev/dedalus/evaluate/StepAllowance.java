@@ -48,6 +48,12 @@ public record StepAllowance(
     return derivations != UNLIMITED;
   }
 
+  /** Returns this allowance with a limit on memory that applies from the first row on. */
+  StepAllowance withinHeap(long bytes) {
+    return new StepAllowance(
+        ticks, rows, rangeValues, derivations, 0, bytes, work, arrivals, request);
+  }
+
   /** Multiplies two numbers that are not negative, up to {@link #UNLIMITED}. */
   static long product(long a, long b) {
     return b > 0 && a > UNLIMITED / b ? UNLIMITED : a * b;

@@ -239,6 +239,9 @@ public final class StepFunction {
           state.recoveredRows() > 0
               ? limits.forRecovery(state.recoveredRows())
               : limits.forStep(count + batch.entries().size(), engine.storedRows());
+      if (started && limits.fixed()) {
+        allowance = allowance.withinHeap(limits.heapBytes());
+      }
       StepCounts counts = engine.step(input, batch, allowance, signals, forgets, listener);
       NodeState next = NodeState.of(engine);
       if (moved) {

@@ -69,6 +69,14 @@ public record Plan(
         .toList();
   }
 
+  /** Says why the prediction may be too high, if the cost simulation was truncated. */
+  public Optional<String> truncation() {
+    return refusals.stream()
+        .filter(refusal -> refusal.condition().equals(Refusal.SIMULATION_LIMIT))
+        .map(Refusal::message)
+        .findFirst();
+  }
+
   /** As {@link #hash}, but without the routers: plans with the same run the same nodes. */
   public String nodesHash() {
     return PlanHash.ofNodes(this);

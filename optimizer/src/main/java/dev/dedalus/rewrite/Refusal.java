@@ -29,6 +29,9 @@ public record Refusal(
   /** The condition of a candidate that the planner has dropped because of its own error. */
   public static final String INTERNAL_ERROR = "internal-error";
 
+  /** The condition that reports a truncated cost simulation. */
+  public static final String SIMULATION_LIMIT = "simulation-limit";
+
   public Refusal {
     rules = List.copyOf(rules);
   }

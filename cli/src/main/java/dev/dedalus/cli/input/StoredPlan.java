@@ -9,6 +9,7 @@ import dev.dedalus.plan.PlanJson;
 import dev.dedalus.syntax.SourceText;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** A plan that was written to a file ({@code dedalus plan}, {@code kubectl dedalus explain}). */
 public final class StoredPlan {
@@ -17,10 +18,11 @@ public final class StoredPlan {
 
   private StoredPlan() {}
 
-  /** Warns of a plan that would be refused as a new one, and of the planner's internal errors. */
+  /** Warns of a plan that would be refused as a new one, and of an incomplete search. */
   public static void warn(Plan plan, Terminal terminal) {
-    plan.warning().ifPresent(warning -> terminal.errors().println("warning: " + warning));
-    plan.internalErrors().forEach(error -> terminal.errors().println("warning: " + error));
+    Stream.of(plan.warning().stream(), plan.truncation().stream(), plan.internalErrors().stream())
+        .flatMap(warnings -> warnings)
+        .forEach(warning -> terminal.errors().println("warning: " + warning));
   }
 
   /** What a plan was made for. */

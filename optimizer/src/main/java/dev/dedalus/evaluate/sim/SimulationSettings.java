@@ -67,8 +67,8 @@ public record SimulationSettings(
   }
 
   /** The same with a fixed budget for each step, however many arrivals it has. */
-  public SimulationSettings withFixedBudget() {
-    StepSettings fixed = steps.withLimits(steps.limits().asFixedBudget());
+  public SimulationSettings withFixedBudget(long heapBytes) {
+    StepSettings fixed = steps.withLimits(steps.limits().asFixedBudget().withHeapBytes(heapBytes));
     Copy copy = new Copy();
     copy.steps = fixed;
     return copy.build();

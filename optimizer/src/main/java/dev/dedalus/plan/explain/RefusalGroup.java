@@ -1,6 +1,7 @@
 package dev.dedalus.plan.explain;
 
 import dev.dedalus.rewrite.Refusal;
+import dev.dedalus.rewrite.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -73,6 +74,6 @@ public record RefusalGroup(String component, String attempt, String reason, bool
                   + (sets.size() - 1)
                   + " other sets of rules";
         };
-    return String.join(" or ", rewrites) + " of " + same.getFirst().component() + rules;
+    return Step.on(String.join(" or ", rewrites), same.getFirst().component()).title() + rules;
   }
 }

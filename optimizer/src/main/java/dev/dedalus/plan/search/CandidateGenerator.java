@@ -69,7 +69,7 @@ final class CandidateGenerator {
   }
 
   private boolean mayMeasure() {
-    return measured() < limits.measured();
+    return measured() < limits.measured() && task.dropped().truncation().isEmpty();
   }
 
   private boolean isAllowed(String rewrite) {
@@ -228,7 +228,9 @@ final class CandidateGenerator {
    */
   private Optional<SearchState> candidate(Replay replay) {
     try {
-      return task.dropped().attempt(replay.steps().getLast().step(), () -> structure(replay));
+      return task.dropped()
+          .attempt(replay.steps().getLast().step(), () -> structure(replay))
+          .filter(state -> !state.loads().measured().truncated());
     } catch (StepException overBudget) {
       return Optional.empty();
     }

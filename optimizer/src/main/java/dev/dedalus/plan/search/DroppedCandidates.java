@@ -19,17 +19,20 @@ import java.util.stream.Stream;
 /**
  * The candidates that one planning run has given up because of an internal error: an exception, or
  * a step that the certificate checker rejects. The search continues without them, and the plan
- * reports them ({@link Plan#internalErrors}).
+ * reports them ({@link Plan#internalErrors}). All further candidates are dropped once a simulation
+ * has been truncated, because their costs could not be compared.
  */
 public final class DroppedCandidates {
   /** The limit on reported errors. One bug usually affects many candidates. */
   static final int REPORTED_MAX = 5;
 
   private static final int CAUSE_CHARACTERS_MAX = 400;
+  private static final Step SEARCH = Step.on("search", "");
 
   private final SequencedMap<String, Refusal> errorsByCause = new LinkedHashMap<>();
   private final Set<Shape> rejected = new HashSet<>();
   private boolean rejectsAll;
+  private boolean truncated;
 
   /** A step without its numbers, which the search chooses later. */
   private record Shape(
@@ -67,7 +70,7 @@ public final class DroppedCandidates {
 
   /** Runs work that concerns no single step. Returns empty after an internal error. */
   <T> Optional<T> attempt(Supplier<T> work) {
-    return attempt(Step.on("search", ""), work);
+    return attempt(SEARCH, work);
   }
 
   /** Refuses a step from now on, and returns whether it was allowed until now. */
@@ -79,6 +82,22 @@ public final class DroppedCandidates {
   /** Refuses all steps from now on. */
   void rejectAll() {
     rejectsAll = true;
+  }
+
+  /** Records that a simulation has been truncated. */
+  void stopSimulating() {
+    truncated = true;
+  }
+
+  /** Returns the reason why no more candidates are simulated, if there is one. */
+  Optional<Refusal> truncation() {
+    return Optional.of(
+            refusal(
+                SEARCH,
+                Refusal.SIMULATION_LIMIT,
+                "the cost simulation stopped at its limit on messages or memory, so the predicted"
+                    + " throughput may be too high. Check that every loop of messages ends"))
+        .filter(_ -> truncated);
   }
 
   /** Returns the first errors, one for each cause. */

@@ -83,6 +83,9 @@ public final class LimitDiagnosis {
     if (!plan.internalErrors().isEmpty()) {
       return "The planner has dropped a candidate after an internal error, which may be the cause.";
     }
+    if (plan.truncation().isPresent()) {
+      return "The search has ended early, because the cost simulation reached its limit.";
+    }
     Goals goals = plan.goals();
     double promised = GoalBounds.UTILISATION * plan.predicted().throughputPerSecond();
     if (promised >= goals.throughputPerSecond().orElse(Double.POSITIVE_INFINITY)) {

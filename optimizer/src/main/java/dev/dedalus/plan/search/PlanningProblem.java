@@ -2,6 +2,7 @@ package dev.dedalus.plan.search;
 
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.cost.Measurement;
 import dev.dedalus.cost.Meter;
 import dev.dedalus.evaluate.sim.NetworkListener;
 import dev.dedalus.placement.Placement;
@@ -17,6 +18,7 @@ import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.replicated.ExpansionProof;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The inputs of one planning run, the values that follow from them, and its failed candidates. */
 public record PlanningProblem(
@@ -47,9 +49,12 @@ public record PlanningProblem(
 
   /** Computes the loads, and reports the events of the simulation to a listener. */
   Loads loads(Placement placement, NetworkListener listener) {
-    return Loads.of(
-        Meter.measure(placement, workload.traffic(), cancellation::throwIfCancelled, listener),
-        profile);
+    Measurement measured =
+        Meter.measure(placement, workload.traffic(), cancellation::throwIfCancelled, listener);
+    if (measured.truncated()) {
+      dropped.stopSimulating();
+    }
+    return Loads.of(measured, profile);
   }
 
   /** Simulates a placement and predicts its throughput. */
@@ -115,7 +120,10 @@ public record PlanningProblem(
         goals,
         workload,
         replay.steps(),
-        refusals,
+        Stream.concat(dropped.truncation().stream(), refusals.stream())
+            .distinct()
+            .limit(Refusals.MOST)
+            .toList(),
         placement,
         routers,
         predicted);
