@@ -47,7 +47,8 @@ public final class ObstacleSearch {
   static final int RULES_MAX = 120;
 
   private static final int TESTED_RULES_MAX = 8_000;
-  private static final List<String> PARTITIONINGS = List.of("co-hash-partitioning");
+  private static final List<String> PARTITIONINGS =
+      List.of("co-hash-partitioning", "watermark-partitioning");
 
   private final PlanningProblem task;
   private final Placement placement;

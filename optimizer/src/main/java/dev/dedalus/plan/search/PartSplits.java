@@ -98,13 +98,11 @@ final class PartSplits {
     }
     spread = new KeySpread(ways.keySet());
     Loads loads = task.loads(placement, spread);
+    ways.replaceAll((part, way) -> withLocalWatermarks(placement.part(part), way));
     for (Map.Entry<String, Way> way : List.copyOf(ways.entrySet())) {
       String part = way.getKey();
       if (!spread.isShared(part, way.getValue().distribution())) {
-        Stream.of(way.getValue().step().rewrite(), WATERMARKS)
-            .distinct()
-            .filter(rewrite -> isCandidate(placement.part(part), rewrite))
-            .flatMap(rewrite -> others(placement.part(part), rewrite))
+        others(placement.part(part), way.getValue().step().rewrite())
             .filter(other -> spread.isShared(part, other.distribution()))
             .findFirst()
             .ifPresentOrElse(
@@ -253,6 +251,16 @@ final class PartSplits {
       }
     }
     return Optional.empty();
+  }
+
+  /** Replaces a key with few values, such as the sender, if only a watermark has forced it. */
+  private Way withLocalWatermarks(Part part, Way way) {
+    return !isCandidate(part, WATERMARKS) || spread.isEven(part.name(), way.distribution())
+        ? way
+        : others(part, WATERMARKS)
+            .filter(other -> spread.isEven(part.name(), other.distribution()))
+            .findFirst()
+            .orElse(way);
   }
 
   private boolean isCandidate(Part part, String rewrite) {
