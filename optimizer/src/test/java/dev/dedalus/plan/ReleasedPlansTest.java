@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * (docs/operate/upgrades.md). These files never change; each later format gets files of its own.
  *
  * <p>Commit 7808e64b wrote {@code replicated-seats.json}, a sharded replicated service, and {@code
- * syntax-4.json}, whose program has the other syntax that release 3 lacked.
+ * syntax-4.json}, whose program has the other syntax that release 3 lacked. {@code watermarks.json}
+ * has the step that commit 69d50bbf added.
  */
 class ReleasedPlansTest {
   private static final Path FOLDER = Path.of("src/test/resources/dev/dedalus/plan/released");
