@@ -52,12 +52,15 @@ final class RisingBounds {
         if (read.negated()) {
           return refuse(
               read,
-              "tests whether the watermark is absent, which it can be in one partition alone; remove the `!` or `else`");
+              "tests whether the watermark is absent, which it can be in one partition "
+                  + "alone; remove the `!` or `else`");
         }
         if (!bind(read, register)) {
           return refuse(
               read,
-              "matches a row of the watermark, which differs between partitions; read its value into a new variable, and write `_` for the other columns outside its key");
+              "matches a row of the watermark, which differs between partitions; read its"
+                  + " value into a new variable, and write `_` for the other columns outside "
+                  + "its key");
         }
         uses.add(read.with(register.key().stream().map(read.arguments()::get).toList(), List.of()));
       } else {
@@ -85,7 +88,8 @@ final class RisingBounds {
       if (!isProved) {
         return refuse(
             item,
-            "could forget a row under a partition's watermark that it must keep under a higher one; compare as in `p < h - c`, with a constant c >= 0");
+            "could forget a row under a partition's watermark that it must keep under a "
+                + "higher one; compare as in `p < h - c`, with a constant c >= 0");
       }
     }
     return new AnalysisResult.Found<>(List.copyOf(guards));

@@ -61,7 +61,9 @@ public final class WatermarkProgress {
                 CONDITION,
                 feed,
                 anchor(feed),
-                "%s raises `%s` independently of the rows to forget, so only one partition would learn of each bound; let `forget` read a channel that `may repeat` instead"
+                ("%s raises `%s` independently of the rows to forget, so only one "
+                        + "partition would learn of each bound; let `forget` read a channel that "
+                        + "`may repeat` instead")
                     .formatted(feed.id(), name)));
   }
 
@@ -78,7 +80,8 @@ public final class WatermarkProgress {
             Violation.ofHead(
                 CONDITION,
                 rule,
-                "`%1$s` could grow forever in a partition whose `%2$s` does not rise; add a rule that feeds `%2$s` from every row of `%1$s`"
+                ("`%1$s` could grow forever in a partition whose `%2$s` does not rise; add"
+                        + " a rule that feeds `%2$s` from every row of `%1$s`")
                     .formatted(head(rule), name)));
   }
 
@@ -101,7 +104,11 @@ public final class WatermarkProgress {
     feeds.stream()
         .filter(this::isUnconditional)
         .forEach(feed -> raising.add(anchor(feed).relation()));
-    List<String> retained = KeptRelations.carried(watermarks.part().rules().stream().filter(rule -> rule.implied() || rule.reads(head(rule))).toList())
+    List<String> retained =
+        KeptRelations.carried(
+                watermarks.part().rules().stream()
+                    .filter(rule -> rule.implied() || rule.reads(head(rule)))
+                    .toList())
             .flatMap(name -> Stream.of(name, GeneratedNames.top(name)))
             .toList();
     Predicate<String> raisesNow = name -> raising.contains(name) && !retained.contains(name);

@@ -106,7 +106,8 @@ public record Watermarks(
                   CONDITION,
                   rule,
                   read,
-                  "%s needs the exact value of `%s`, but a partition's own can be lower; only `forget` rules may read it, without `new`"
+                  ("%s needs the exact value of `%s`, but a partition's own can be lower; "
+                          + "only `forget` rules may read it, without `new`")
                       .formatted(rule.id(), name)));
         }
       }

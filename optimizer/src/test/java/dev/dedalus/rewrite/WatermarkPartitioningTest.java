@@ -33,7 +33,7 @@ class WatermarkPartitioningTest {
         page(k, p) :- put(_, _, k, p).
         marked(k, p) :- mark(_, _, k, p).
         found@c(id, k, p) :~ get(c, id, k, p), page(k, p).
-        %s
+        RULES
       }
       """;
   private static final String TABLE = "table top(h: int) keep max(h); ";
@@ -172,15 +172,22 @@ class WatermarkPartitioningTest {
     assertTrue(new WatermarkRun(careless(rules, "p")).difference().isPresent());
   }
 
-  @Test void anUpdateAccompaniesTheRowsOfTheNextTickButNotThoseOfALaterArrival() {
-String rules = TABLE + FEED + FORGET;
-assertRefines(trial(rules + "next(k, p - 1) :+ put(_, _, k, p). page(k, p) :- next(k, p).").apply(by("k")));
-String later = "table log(k: int, p: int); log(k, p) :- mark(_, _, k, p), page(k, _). " + "forget log(k, p) :- top(h), p < h.";
-RewriteTrial trial = trial(rules + later);
-assertEquals("progress: log(k, p)", trial.refusal(new WatermarkPartitioning().complete(trial.placement(), by("k"))));
-}
+  @Test
+  void anUpdateAccompaniesTheRowsOfTheNextTickButNotThoseOfALaterArrival() {
+    String rules = TABLE + FEED + FORGET;
+    assertRefines(
+        trial(rules + "next(k, p - 1) :+ put(_, _, k, p). page(k, p) :- next(k, p).")
+            .apply(by("k")));
+    String later =
+        "table log(k: int, p: int); log(k, p) :- mark(_, _, k, p), page(k, _). "
+            + "forget log(k, p) :- top(h), p < h.";
+    RewriteTrial trial = trial(rules + later);
+    assertEquals(
+        "progress: log(k, p)",
+        trial.refusal(new WatermarkPartitioning().complete(trial.placement(), by("k"))));
+  }
 
-@Test
+  @Test
   void aRegisterThatHasTheKeyIsPartitioned() {
     RewriteTrial trial =
         trial(TABLE + FEED + PER_KEY + "forget page(k, p) :- top(g), last(k, h), p < h, p < g.")
@@ -294,6 +301,7 @@ assertEquals("progress: log(k, p)", trial.refusal(new WatermarkPartitioning().co
   }
 
   private static RewriteTrial trial(String keeps, String rules) {
-    return RewriteTrial.of(PROGRAM.formatted(rules).replace("unit {", "unit " + keeps + " {"));
+    return RewriteTrial.of(
+        PROGRAM.replace("RULES", rules).replace("unit {", "unit " + keeps + " {"));
   }
 }

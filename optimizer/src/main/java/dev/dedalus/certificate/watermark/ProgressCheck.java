@@ -59,7 +59,9 @@ record ProgressCheck(List<CheckedRule> rules, String watermark, int column, List
     List<String> next;
     do {
       Set<String> events = new HashSet<>(covered);
-      rules.stream().filter(rule -> rule.implied() || rule.reads(rule.rule().head().relation())).map(CheckedRule::rule)
+      rules.stream()
+          .filter(rule -> rule.implied() || rule.reads(rule.rule().head().relation()))
+          .map(CheckedRule::rule)
           .filter(rule -> rule.kind() == Rule.Kind.NEXT)
           .map(rule -> rule.head().relation())
           .forEach(name -> events.removeAll(Set.of(name, GeneratedNames.top(name))));
