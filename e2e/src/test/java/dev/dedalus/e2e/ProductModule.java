@@ -26,7 +26,7 @@ enum ProductModule {
       "cost replication testing testing.sharding",
       "plan query",
       "plan.search",
-      "plan.explain",
+      "plan.explain advice.compare",
       "advice",
       "drawing"),
   ADMIN(
