@@ -12,6 +12,8 @@ import java.util.stream.Collectors;
 
 /** Words a counterexample. Requests are written as in a test's script. */
 final class CounterexampleText {
+  static final String REMEDY = "remove `sharded by`, or make each request use only the data of its own key";
+
   private CounterexampleText() {}
 
   /**
@@ -69,20 +71,19 @@ final class CounterexampleText {
     if (comparison.scenario().hasSplit()) {
       return "shard each table by the column that holds the key of the requests that read it";
     }
-    String remove = "remove `sharded by`, or make each request use only the data of its own key";
     Value key = comparison.sharded().getLast().call().key();
     boolean namesOtherKey =
         comparison.sharded().stream()
             .anyMatch(other -> !other.call().key().equals(key) && other.literals().contains(key));
     if (namesOtherKey || !(aspect instanceof Exchange.Column(String relation, int index))) {
-      return remove;
+      return REMEDY;
     }
     String column = comparison.program().global(relation).columns().get(index).name();
     return "%s; if clients never compare `%s` across keys, declare it `per shard`"
-        .formatted(remove, column);
+        .formatted(REMEDY, column);
   }
 
-  private static Span keySpan(CheckedProgram program, String request) {
+  static Span keySpan(CheckedProgram program, String request) {
     for (Declaration declaration : program.source().declarations()) {
       if (declaration instanceof Declaration.Request found && found.name().equals(request)) {
         return found.shardedBy().orElseThrow().span();

@@ -23,6 +23,7 @@ import java.util.Set;
  *   <li>It repeats the result under other message orders and with more time between the events. The
  *       difference counts only if the unsharded program always gives the same reply, and the
  *       sharded program never gives that reply.
+ *   <li>If that finds nothing, it examines the {@link KeyDataflow}.
  * </ol>
  *
  * <p>All limits are counts, and all seeds are fixed, so the verdict depends only on the program.
@@ -73,10 +74,19 @@ public final class KeyIndependence {
   }
 
   /** The same with another limit on the simulated steps. */
-  static IndependenceVerdict check(CheckedProgram program, long stepsMax) {
+  public static IndependenceVerdict check(CheckedProgram program, long stepsMax) {
     if (!program.sharding().isDeclared()) {
       throw new IllegalArgumentException("the program does not declare `sharded by`");
     }
+    IndependenceVerdict simulated = simulate(program, stepsMax);
+    if (simulated instanceof IndependenceVerdict.Counterexample) {
+      return simulated;
+    }
+    Optional<IndependenceVerdict.Counterexample> crossed = new KeyDataflow(program).crossedKey();
+    return crossed.isPresent() ? crossed.get() : simulated;
+  }
+
+  private static IndependenceVerdict simulate(CheckedProgram program, long stepsMax) {
     Optional<ScenarioGenerator> generator = ScenarioGenerator.of(program);
     if (generator.isEmpty()) {
       return new IndependenceVerdict.Inconclusive("all generated keys belong to one shard");

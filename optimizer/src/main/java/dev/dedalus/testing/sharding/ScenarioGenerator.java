@@ -59,7 +59,7 @@ final class ScenarioGenerator {
     Type type = column.type();
     List<Value> candidates =
         IntStream.range(0, KEY_CANDIDATES)
-            .mapToObj(i -> request.fitted(column.name(), nth(program, type, i)))
+            .mapToObj(i -> request.fitted(column.name(), SimpleValues.nth(program, type, i)))
             .distinct()
             .toList();
     for (int count = 2; count <= Shard.COUNT_MAX; count *= 2) {
@@ -72,30 +72,6 @@ final class ScenarioGenerator {
       }
     }
     return Optional.empty();
-  }
-
-  /** Returns a simple value of a type. Different indexes give different values where possible. */
-  private static Value nth(CheckedProgram program, Type type, int index) {
-    String letter = String.valueOf((char) ('a' + index));
-    return switch (type) {
-      case Type.Basic basic ->
-          switch (basic) {
-            case INT -> Value.of(index + 1);
-            case BOOL -> Value.of(index % 2 == 1);
-            case STRING -> Value.of(letter);
-            case BYTES -> Value.bytes(letter);
-            case CLIENT -> new Value.ClientValue(0, index + 1);
-            case NODE -> {
-              List<Value.NodeValue> nodes =
-                  program.components().stream().flatMap(each -> each.nodes().stream()).toList();
-              yield nodes.get(index % nodes.size());
-            }
-          };
-      case Type.Tuple tuple ->
-          new Value.TupleValue(
-              tuple.elements().stream().map(each -> nth(program, each, index)).toList());
-      case Type.SetOf set -> new Value.SetValue(List.of(nth(program, set.element(), index)));
-    };
   }
 
   /**
@@ -152,7 +128,7 @@ final class ScenarioGenerator {
     }
     return switch (type) {
       case Type.Basic basic when basic == Type.Basic.INT -> Value.of(any(ints));
-      case Type.Basic basic -> nth(program, basic, KEY_CANDIDATES - 1 - random.nextInt(2));
+      case Type.Basic basic -> SimpleValues.nth(program, basic, KEY_CANDIDATES - 1 - random.nextInt(2));
       case Type.Tuple tuple ->
           new Value.TupleValue(tuple.elements().stream().map(this::value).toList());
       case Type.SetOf set -> new Value.SetValue(List.of(value(set.element())));
