@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Searches for runs of the original that match runs of an edited program. It starts with the same
@@ -25,6 +26,9 @@ final class MatchSearch {
 
   /** The limit on the steps of one search, and of shrinking one mismatch. */
   private static final int STAGE_STEPS_MAX = 20_000;
+
+  /** How often the search must find a history in the edited program for a miss to count. */
+  private static final int CONTROL_HITS = 4;
 
   private final Simulator original;
   private final Simulator edited;
@@ -83,6 +87,20 @@ final class MatchSearch {
         .map(whole -> search(aspect, shrink(whole, 2 * FIRST_RUNS), schedule, CONFIRM_RUNS).orElse(first.get()));
   }
 
+  /**
+   * Whether the search, from unrelated schedules, finds the history several times in the edited
+   * program with the effort that it spent on the original. If not, the history may only be rare.
+   */
+  boolean passesControl(Mismatch mismatch) {
+    if (mismatch.aspect() == Aspect.STEPS || mismatch.aspect() == Aspect.DATA) {
+      return true;
+    }
+    int runs = mismatch.tried().size() / CONTROL_HITS;
+    return IntStream.rangeClosed(1, CONTROL_HITS)
+        .mapToObj(seed -> Schedule.of(mismatch.workload(), -seed))
+        .allMatch(start -> search(edited, mismatch.aspect(), mismatch.workload(), mismatch.edited(), start, runs).isEmpty());
+  }
+
   private Workload shrink(Mismatch start, int runs) {
     long limit = steps + STAGE_STEPS_MAX;
     Predicate<Workload> mismatches = simpler ->
@@ -109,11 +127,15 @@ final class MatchSearch {
   }
 
   private Optional<Mismatch> search(Aspect aspect, Workload workload, Schedule start, int runs) {
-    Outcome target = runEdited(workload, start);
+    return search(original, aspect, workload, runEdited(workload, start), start, runs);
+  }
+
+  private Optional<Mismatch> search(Simulator program, Aspect aspect, Workload workload, Outcome target, Schedule start, int runs) {
     long limit = steps + STAGE_STEPS_MAX;
-    SplittableRandom random = new SplittableRandom(0);
+    SplittableRandom random = new SplittableRandom(start.rounds().getFirst().clientSeed());
+    
     Schedule best = start;
-    Outcome nearest = runOriginal(workload, start);
+    Outcome nearest = counted(program.run(workload, start));
     List<Outcome> tried = new ArrayList<>(List.of(nearest));
     while (!target.isCutOff() && !matches(aspect, tried.getLast(), target)) {
       if (tried.size() >= runs || steps >= limit) {
@@ -122,7 +144,7 @@ final class MatchSearch {
       int common = target.commonRounds(nearest);
       int last = workload.rounds().size() - 1;
       Schedule next = best.mutated(workload, aspect == Aspect.REPLIES ? Math.min(common, last) : last, random);
-      tried.add(runOriginal(workload, next));
+      tried.add(counted(program.run(workload, next)));
       if (aspect == Aspect.ANSWERS || target.commonRounds(tried.getLast()) >= common) {
         best = next;
         nearest = tried.getLast();

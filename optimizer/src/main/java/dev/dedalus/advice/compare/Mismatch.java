@@ -27,7 +27,7 @@ record Mismatch(Aspect aspect, Workload workload, Schedule schedule, Outcome edi
     }
     return switch (aspect) {
       case STEPS, ANSWERS -> true;
-      case REPLIES -> duplicate().isPresent() || isSaturated();
+      case REPLIES -> numberPair().isPresent() || isSaturated();
       case DATA -> tried.stream().filter(run -> run.replies().equals(edited.replies())).count() >= RUNS_MIN;
     };
   }
@@ -38,8 +38,8 @@ record Mismatch(Aspect aspect, Workload workload, Schedule schedule, Outcome edi
     return 100 * Collections.frequency(counts.values(), 1) <= NEW_HISTORIES_PERCENT_MAX * tried.size();
   }
 
-  /** Two requests whose replies have the same number in a column. */
-  record Duplicate(Workload.Call first, Workload.Call second, String reply, int column) {
+  /** Two requests whose replies have the same number in a column, or a falling one. */
+  record NumberPair(Workload.Call first, Workload.Call second, String reply, int column, boolean falls) {
     private Optional<Value> number(Outcome run, Workload.Call call) {
       return run.reply(call).filter(fact -> fact.relation().equals(reply)).map(fact -> fact.row().get(column)).filter(Value.IntValue.class::isInstance);
     }
@@ -49,20 +49,24 @@ record Mismatch(Aspect aspect, Workload workload, Schedule schedule, Outcome edi
     }
 
     private boolean occursIn(Outcome run) {
-      return isAnsweredIn(run) && number(run, first).equals(number(run, second));
+      return isAnsweredIn(run) && Integer.signum(number(run, first).orElseThrow().compareTo(number(run, second).orElseThrow())) == (falls ? 1 : 0);
     }
   }
 
-  /** Finds a number that only the edited program gives to two requests. */
-  Optional<Duplicate> duplicate() {
-    List<Duplicate> candidates = new ArrayList<>();
+  /** Finds numbers that repeat or fall only in the edited program. */
+  Optional<NumberPair> numberPair() {
+    return numberPair(false).or(() -> numberPair(true));
+  }
+
+  private Optional<NumberPair> numberPair(boolean falls) {
+    List<NumberPair> candidates = new ArrayList<>();
     for (Workload.Call first : workload.calls()) {
       for (Workload.Call second : workload.calls()) {
         edited.reply(first).ifPresent(reply ->
-            IntStream.range(0, reply.row().arity()).forEach(column -> candidates.add(new Duplicate(first, second, reply.relation(), column))));
+            IntStream.range(0, reply.row().arity()).forEach(column -> candidates.add(new NumberPair(first, second, reply.relation(), column, falls))));
       }
     }
-    return candidates.stream()
+    return candidates.stream().filter(each -> each.first.number() < each.second.number())
         .filter(each -> each.occursIn(edited) && each.isAnsweredIn(nearest))
         .filter(each -> tried.stream().noneMatch(each::occursIn))
         .findFirst();

@@ -28,7 +28,7 @@ record MismatchText(Simulator edited, Map<String, Value> limits, Mismatch mismat
             + switch (mismatch.aspect()) {
               case STEPS -> "a step fails: " + mismatch.edited().failure().orElseThrow();
               case ANSWERS -> "`%s` gets no reply where the original answers".formatted(unanswered());
-              case REPLIES -> mismatch.duplicate().map(this::duplicate).orElseGet(this::otherReply);
+              case REPLIES -> mismatch.numberPair().map(this::numberPair).orElseGet(this::otherReply);
               case DATA -> lostData();
             };
     return mismatch.aspect() == Aspect.REPLIES ? new Verdict.Differs(text, history()) : new Verdict.Broken(text, history());
@@ -64,7 +64,10 @@ record MismatchText(Simulator edited, Map<String, Value> limits, Mismatch mismat
         .formatted(row.table(), row.values().stream().map(Value::toString).collect(Collectors.joining(" and ")));
   }
 
-  private String duplicate(Mismatch.Duplicate found) {
+  private String numberPair(Mismatch.NumberPair found) {
+    if (found.falls()) {
+      return "a later request can get a lower number in `%s` of `%s`".formatted(column(found.reply(), found.column()), found.reply());
+    }
     boolean sameFields = fields(found.first()).equals(fields(found.second()));
     return "two %s can get the same number in `%s` of `%s`"
         .formatted(sameFields ? "requests" : "keys", column(found.reply(), found.column()), found.reply());

@@ -86,10 +86,11 @@ final class Trial {
     for (Aspect aspect : aspects(workload, before, after)) {
       Optional<Mismatch> mismatch = search.matches(aspect, before, after) ? Optional.empty() : search.examine(aspect, workload, schedule);
       if (mismatch.isPresent()) {
-        if (!mismatch.get().isConvincing()) {
-          doubt = Optional.of("one history was not found among the original's, which are too many to search");
+        Optional<Mismatch> sure = mismatch.filter(Mismatch::isConvincing).filter(search::passesControl);
+ if (sure.isEmpty()) {
+          doubt = Optional.of("the search could neither find one history in the original nor rule it out");
         }
-        return mismatch.filter(Mismatch::isConvincing).map(search::verdict);
+        return sure.map(search::verdict);
       }
     }
     return Optional.empty();

@@ -65,7 +65,7 @@ final class WorkloadGenerator {
     int length = Math.min(program.requests().size() + cycle / 3, 6);
     sequential(random.nextInt(length + 1));
     switch (theme) {
-      case SEQUENTIAL -> sequential(Math.min(3 + 2 * cycle, 20));
+      case SEQUENTIAL -> sequential(Math.min(3 + cycle, 10));
       case CONCURRENT -> round(0, Fault.NONE, 2);
       case CONTENDED -> round(0, Fault.NONE, 3);
       case CRASH -> round(0, Fault.CRASH, 2);

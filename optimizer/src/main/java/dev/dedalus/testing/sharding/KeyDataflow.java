@@ -4,14 +4,17 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.testing.sharding.ValueOrigins.Kind;
 import dev.dedalus.testing.sharding.ValueOrigins.Shape;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Finds stored data that requests share although a key separates them. Unlike a simulation, it does
- * not need a reply that shows the damage. It ignores rows that a rule finds by a session or a
- * generated number, so an empty result proves nothing.
+ * not need a reply that shows the damage. It cannot follow a computed key, so an empty result proves nothing.
  */
 public final class KeyDataflow {
   private final CheckedProgram program;
@@ -20,7 +23,7 @@ public final class KeyDataflow {
   /** Analyzes a program. */
   public KeyDataflow(CheckedProgram program) {
     this.program = program;
-    this.lookups = Lookup.in(program);
+    this.lookups = Lookup.in(program, Set.of());
   }
 
   /** Finds a table that is written under another field and read under the key, or the reverse. */
@@ -61,7 +64,8 @@ public final class KeyDataflow {
     boolean hasNewShards =
         edited.sharding().isDeclared() && !edited.sharding().requests().equals(program.sharding().requests());
     Optional<String> sharded = hasNewShards ? after.sharedByShards() : Optional.empty();
-    return sharded.or(() -> after.lookups.stream().flatMap(each -> narrowed(each).stream()).findFirst());
+    return sharded.or(() -> after.lookups.stream().flatMap(each -> narrowed(each).stream()).findFirst())
+.or(() -> ambiguousNumber(after));
   }
 
   /**
@@ -73,7 +77,7 @@ public final class KeyDataflow {
         .map(IndependenceVerdict.Counterexample::message)
         .or(() ->
             acrossShards().stream()
-                .filter(lookup -> lookup.results().stream().noneMatch(each -> each.has(Kind.SESSION)))
+                .filter(lookup -> !lookup.findsRequests())
                 .findFirst()
                 .map(lookup -> inOtherShard(lookup, lookup.joins().getFirst())));
   }
@@ -93,16 +97,14 @@ public final class KeyDataflow {
   /** Describes a lookup of an edited program that must match more than the fields it had before. */
   private Optional<String> narrowed(Lookup after) {
     Optional<Lookup> counterpart =
-        lookups.stream()
-            .filter(each -> each.table().equals(after.table()) && each.head().equals(after.head()))
-            .max(Comparator.comparingInt(each -> each.joins().size()))
+        counterpart(after)
             .filter(each -> each.isByFields() && each.joins().size() < after.joins().size());
     if (counterpart.isEmpty()) {
       return Optional.empty();
     }
     Lookup before = counterpart.get();
     List<Shape> known = new ArrayList<>(before.joins().stream().map(Lookup.Join::written).toList());
-    if (before.literal().arguments().size() == after.literal().arguments().size()) {
+    if (before.arity() == after.arity()) {
       // A value that the rule took from this row can return to it after a round trip.
       known.addAll(before.results());
     }
@@ -114,6 +116,36 @@ public final class KeyDataflow {
         .map(added ->
             "one request writes `%s` under %s and another reads it under %s, but the edit separates the rows by %s"
                 .formatted(before.table(), name(shared.written()), name(shared.sought()), name(added)));
+  }
+
+  private Optional<Lookup> counterpart(Lookup after) {
+    return lookups.stream()
+        .filter(each -> each.table().equals(after.table()) && each.head().equals(after.head()))
+        .max(Comparator.comparingInt(each -> each.joins().size()));
+  }
+
+  /** Describes a lookup by a number alone, after the edit has given each key its own counter. */
+  private Optional<String> ambiguousNumber(KeyDataflow after) {
+    Map<String, Shape> keys = new TreeMap<>();
+    for (Lookup lookup : after.lookups) {
+      if (counterpart(lookup).filter(before -> before.joins().isEmpty() && before.arity() < lookup.arity()).isPresent()) {
+        lookup.joins().stream().map(Lookup.Join::written).filter(key -> !key.has(Kind.GENERATED)).forEach(key -> keys.putIfAbsent(lookup.table(), key));
+      }
+    }
+    for (Lookup lookup : Lookup.in(after.program, keys.keySet())) {
+      for (Map.Entry<String, Shape> counter : keys.entrySet()) {
+        var number = new ValueOrigins.Leaf(List.of(), new ValueOrigins.Origin(Kind.GENERATED, counter.getKey()));
+        List<String> compared = lookup.joins().stream().flatMap(join -> fields(join.written()).stream()).toList();
+        if (lookup.joins().stream().anyMatch(join -> join.written().leaves().contains(number) && join.sought().leaves().contains(number))
+            && !compared.contains("id")
+            && Collections.disjoint(compared, fields(counter.getValue()))) {
+          return Optional.of(
+              "the numbers of `%s` are unique only within one %s, but a rule finds rows of `%s` by the number alone"
+                  .formatted(counter.getKey(), name(counter.getValue()), lookup.table()));
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   private static List<String> fields(Shape shape) {

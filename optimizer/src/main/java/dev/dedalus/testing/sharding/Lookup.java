@@ -4,12 +4,14 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.GeneratedNames;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.testing.sharding.ValueOrigins.Shape;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,19 +19,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A literal that reads stored rows, with the origins of the values by which it finds them.
+ * A literal that reads stored rows, with the origins of the values by which it finds them. A register also looks up the row that a new one replaces.
  *
- * @param head the relation that its rule derives
+ * @param head the relation that its rule derives; empty for a register
  * @param joins the columns and tuple elements that the rest of the rule determines
  * @param results the origins of the variables that only this literal binds
  */
-record Lookup(String head, BodyItem.Literal literal, List<Join> joins, List<Shape> results) {
+record Lookup(String head, String table, int arity, List<Join> joins, List<Shape> results) {
   /** The origins of a value in the stored row, and those of the value that it must equal. */
   record Join(Shape written, Shape sought) {}
 
-  /** Lists the lookups in the written rules of a program. */
-  static List<Lookup> in(CheckedProgram program) {
-    ValueOrigins origins = new ValueOrigins(program);
+  /** Lists the lookups in the written rules of a program, those of pending requests last. */
+  static List<Lookup> in(CheckedProgram program, Set<String> counters) {
+    ValueOrigins origins = new ValueOrigins(program, counters);
     List<Lookup> lookups = new ArrayList<>();
     for (Component component : program.components()) {
       Set<String> stored = stored(component);
@@ -40,7 +42,16 @@ record Lookup(String head, BodyItem.Literal literal, List<Join> joins, List<Shap
               .forEach(literal -> lookups.add(of(origins, component, rule.rule(), literal)));
         }
       }
+      for (Relation table : component.relations().values()) {
+        Shape row = origins.row(component, table.name());
+        table.table().flatMap(Relation.Table::register).ifPresent(register -> {
+          List<Join> joins = new ArrayList<>();
+          register.key().forEach(column -> addJoins(row.element(column), row.element(column), joins));
+          lookups.add(new Lookup("", table.name(), table.arity(), joins, List.of()));
+        });
+      }
     }
+    lookups.sort(Comparator.comparing(Lookup::findsRequests));
     return lookups;
   }
 
@@ -77,7 +88,7 @@ record Lookup(String head, BodyItem.Literal literal, List<Join> joins, List<Shap
         joins);
     Map<String, Shape> own = new TreeMap<>(origins.variables(component, List.of(literal)));
     own.keySet().removeAll(bound.keySet());
-    return new Lookup(GeneratedNames.shown(rule.head().relation()), literal, joins, List.copyOf(own.values()));
+    return new Lookup(GeneratedNames.shown(rule.head().relation()), GeneratedNames.shown(literal.relation()), literal.arguments().size(), joins, List.copyOf(own.values()));
   }
 
   private static void addJoins(Shape written, Shape sought, List<Join> joins) {
@@ -90,8 +101,9 @@ record Lookup(String head, BodyItem.Literal literal, List<Join> joins, List<Shap
     }
   }
 
-  String table() {
-    return GeneratedNames.shown(literal.relation());
+  /** Whether it finds the sessions of pending requests. */
+  boolean findsRequests() {
+    return results.stream().anyMatch(each -> each.has(ValueOrigins.Kind.SESSION));
   }
 
   /** Whether only fields of requests select the rows, so that any request can name any of them. */

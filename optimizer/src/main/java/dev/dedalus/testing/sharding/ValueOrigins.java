@@ -26,6 +26,7 @@ final class ValueOrigins {
   private static final Origin GENERATED = new Origin(Kind.GENERATED, "");
 
   private final CheckedProgram program;
+ private final Set<String> counters;
   private final Map<String, Shape> rows = new HashMap<>();
 
   enum Kind {
@@ -39,7 +40,8 @@ final class ValueOrigins {
     GENERATED
   }
 
-  record Origin(Kind kind, String field) {}
+  /** The field of a generated value is empty, or names the counter that it was computed from. */
+record Origin(Kind kind, String field) {}
 
   /** An origin of the part of a value that the tuple indexes in {@code path} select. */
   record Leaf(List<Integer> path, Origin origin) {}
@@ -85,6 +87,10 @@ final class ValueOrigins {
       return leaves.stream().mapToInt(leaf -> leaf.path.isEmpty() ? 0 : leaf.path.getFirst() + 1).max().orElse(0);
     }
 
+    private Stream<Leaf> generated() {
+      return leaves.stream().filter(leaf -> leaf.origin.kind == Kind.GENERATED);
+    }
+
     boolean has(Kind kind) {
       return leaves.stream().anyMatch(leaf -> leaf.origin.kind == kind);
     }
@@ -98,8 +104,12 @@ final class ValueOrigins {
     }
   }
 
-  /** Runs the analysis. It ends because origins only accumulate, and types have a finite depth. */
-  ValueOrigins(CheckedProgram program) {
+  /** Runs the analysis. It ends because origins only accumulate, and types have a finite depth.
+ *
+ * @param counters the tables whose generated numbers are traced
+ */
+ ValueOrigins(CheckedProgram program, Set<String> counters) {
+ this.counters = counters;
     this.program = program;
     program.requests().forEach(request -> rows.put(request.relation(), fields(request.relation())));
     boolean grown = true;
@@ -128,6 +138,10 @@ final class ValueOrigins {
     Rule.Head head = rule.head();
     Shape before = row(component, head.relation());
     Shape after = before.union(of(new Term.Tuple(head.arguments(), head.span()), variables(component, rule.body())));
+    if (counters.contains(head.relation())) {
+      Origin counter = new Origin(Kind.GENERATED, head.relation());
+      after = after.union(new Shape(new LinkedHashSet<>(after.generated().map(leaf -> new Leaf(leaf.path, counter)).toList())));
+    }
     rows.put(qualified(component, head.relation()), after);
     return !after.equals(before);
   }
@@ -235,7 +249,11 @@ final class ValueOrigins {
             case MIN, MAX, CHOOSE, COLLECT -> of(aggregate.arguments().getFirst(), bound);
             case COUNT, SUM, INDEX -> Shape.of(GENERATED);
           };
-      case Term.Arithmetic _, Term.Call _ -> Shape.of(GENERATED);
+      case Term.Arithmetic(_, Term left, Term right, _) ->
+          of(left, bound).union(of(right, bound)).generated().map(leaf -> Shape.of(leaf.origin)).reduce(Shape.of(GENERATED), Shape::union);
+      case Term.Call(String function, List<Term> arguments, _) when function.equals("self::set_with") ->
+          of(arguments.getFirst(), bound).union(of(arguments.getLast(), bound));
+      case Term.Call _ -> Shape.of(GENERATED);
       case Term.Sugar sugar -> throw sugar.unchecked();
     };
   }
