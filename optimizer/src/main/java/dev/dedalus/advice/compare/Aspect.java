@@ -18,8 +18,11 @@ enum Aspect {
     return switch (this) {
       case STEPS -> edited.failure().isEmpty() || original.failure().isPresent();
       case ANSWERS -> original.unanswered() >= edited.unanswered();
-      case REPLIES -> original.replies().equals(edited.replies()) && original.notifications().equals(edited.notifications());
-      case DATA -> REPLIES.matches(original, edited, tables) && original.missingIn(edited, tables).isEmpty();
+      case REPLIES ->
+          original.replies().equals(edited.replies())
+              && original.notifications().equals(edited.notifications());
+      case DATA ->
+          REPLIES.matches(original, edited, tables) && original.missingIn(edited, tables).isEmpty();
     };
   }
 }

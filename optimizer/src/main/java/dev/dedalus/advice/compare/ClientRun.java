@@ -13,8 +13,8 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
-import dev.dedalus.value.Value.NodeValue;
 import dev.dedalus.value.Value;
+import dev.dedalus.value.Value.NodeValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -73,14 +73,22 @@ final class ClientRun {
   }
 
   private Outcome run(Workload workload, Schedule schedule) {
-    await(START_MILLIS_MAX, () -> time.network().networks().stream().allMatch(SimulatedNetwork::isReady));
+    await(
+        START_MILLIS_MAX,
+        () -> time.network().networks().stream().allMatch(SimulatedNetwork::isReady));
     for (int round = 0; round < workload.rounds().size(); round++) {
       play(workload.rounds().get(round), schedule.rounds().get(round));
     }
     boolean settles = workload.isFaultFree();
     sleepUntil(time.nowMillis() + (settles ? SETTLE_MILLIS : 0));
     return new Outcome(
-        requests, replies, open.size(), settles ? notifications : Set.of(), settles ? data() : Set.of(), Optional.empty(), time.steps());
+        requests,
+        replies,
+        open.size(),
+        settles ? notifications : Set.of(),
+        settles ? data() : Set.of(),
+        Optional.empty(),
+        time.steps());
   }
 
   private void play(Round round, Schedule.Timing timing) {
@@ -108,9 +116,13 @@ final class ClientRun {
     record Event(long offsetMillis, Runnable action) {}
     List<Event> events = new ArrayList<>();
     if (round.fault() == Fault.RESTART || round.fault() == Fault.CRASH) {
-      events.add(new Event(round.fault() == Fault.CRASH ? timing.crashMillis() : 0, time::restartNodes));
+      events.add(
+          new Event(round.fault() == Fault.CRASH ? timing.crashMillis() : 0, time::restartNodes));
     }
-    round.calls().forEach(call -> events.add(new Event(timing.startMillis(call), () -> send(call, timing, 0))));
+    round
+        .calls()
+        .forEach(
+            call -> events.add(new Event(timing.startMillis(call), () -> send(call, timing, 0))));
     events.sort(Comparator.comparingLong(Event::offsetMillis));
     long startMillis = time.nowMillis();
     for (Event event : events) {
@@ -131,7 +143,9 @@ final class ClientRun {
       for (Fact reply : replies.stream().flatMap(round -> round.values().stream()).toList()) {
         int column = program.global(reply.relation()).columns().indexOf(field);
         if (column >= 0 && !Request.AUTOMATIC_COLUMNS.contains(field.name())) {
-          columns.set(index - 1, program.request(call.request()).fitted(field.name(), reply.row().get(column)));
+          columns.set(
+              index - 1,
+              program.request(call.request()).fitted(field.name(), reply.row().get(column)));
         }
       }
     }
@@ -169,7 +183,8 @@ final class ClientRun {
       notifications.add(reply);
       return;
     }
-    Value id = reply.row().get(ShardedNetwork.idColumn(program.global(reply.relation())).orElseThrow());
+    Value id =
+        reply.row().get(ShardedNetwork.idColumn(program.global(reply.relation())).orElseThrow());
     for (Call call : List.copyOf(open)) {
       if (call.session().equals(reply.location())
           && id.equals(Value.of(call.id()))
@@ -181,9 +196,15 @@ final class ClientRun {
   }
 
   private Set<Outcome.StoredRow> data() {
-    Set<Value> sent = requests.values().stream().flatMap(each -> texts(each.row().values())).collect(Collectors.toSet());
+    Set<Value> sent =
+        requests.values().stream()
+            .flatMap(each -> texts(each.row().values()))
+            .collect(Collectors.toSet());
     return time.retainedRows()
-        .map(fact -> new Outcome.StoredRow(fact.relation(), new LinkedHashSet<>(texts(fact.row().values()).filter(sent::contains).toList())))
+        .map(fact ->
+            new Outcome.StoredRow(
+                fact.relation(),
+                new LinkedHashSet<>(texts(fact.row().values()).filter(sent::contains).toList())))
         .filter(row -> !row.values().isEmpty())
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }

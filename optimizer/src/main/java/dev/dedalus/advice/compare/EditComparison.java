@@ -69,7 +69,8 @@ public final class EditComparison {
     if (verdict instanceof Verdict.NoDifference
         && edited.sharding().isDeclared()
         && !edited.sharding().requests().equals(original.sharding().requests())
-        && KeyIndependence.check(edited, SPLIT_STEPS_MAX) instanceof IndependenceVerdict.Counterexample found) {
+        && KeyIndependence.check(edited, SPLIT_STEPS_MAX)
+            instanceof IndependenceVerdict.Counterexample found) {
       return new Verdict.Differs(found.message(), found.lines());
     }
     return verdict;
@@ -92,7 +93,9 @@ public final class EditComparison {
     }
     List<MatchSearch> searches = new ArrayList<>();
     searches.add(new MatchSearch(simulator, new Simulator(edited, cancellation), Map.of()));
-    small.ifPresent(before -> withSmallLimits(edited).ifPresent(after -> searches.add(new MatchSearch(before, after, limits.values()))));
+    small.ifPresent(before ->
+        withSmallLimits(edited)
+            .ifPresent(after -> searches.add(new MatchSearch(before, after, limits.values()))));
     return searches;
   }
 

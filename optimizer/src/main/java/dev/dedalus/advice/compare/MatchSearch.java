@@ -84,7 +84,9 @@ final class MatchSearch {
     }
     // The short searches have led to a history that is only rare, so start again with longer ones.
     return search(aspect, workload, schedule, CONFIRM_RUNS)
-        .map(whole -> search(aspect, shrink(whole, 2 * FIRST_RUNS), schedule, CONFIRM_RUNS).orElse(first.get()));
+        .map(whole ->
+            search(aspect, shrink(whole, 2 * FIRST_RUNS), schedule, CONFIRM_RUNS)
+                .orElse(first.get()));
   }
 
   /**
@@ -98,16 +100,22 @@ final class MatchSearch {
     int runs = mismatch.tried().size() / CONTROL_HITS;
     return IntStream.rangeClosed(1, CONTROL_HITS)
         .mapToObj(seed -> Schedule.of(mismatch.workload(), -seed))
-        .allMatch(start -> search(edited, mismatch.aspect(), mismatch.workload(), mismatch.edited(), start, runs).isEmpty());
+        .allMatch(start ->
+            search(edited, mismatch.aspect(), mismatch.workload(), mismatch.edited(), start, runs)
+                .isEmpty());
   }
 
   private Workload shrink(Mismatch start, int runs) {
     long limit = steps + STAGE_STEPS_MAX;
-    Predicate<Workload> mismatches = simpler ->
-        search(start.aspect(), simpler, start.schedule(), runs)
-            .filter(found -> start.aspect() != Aspect.DATA || matches(Aspect.REPLIES, found.nearest(), found.edited()))
-            .isPresent();
-    Workload prefix = start.workload().firstRounds(start.edited().commonRounds(start.nearest()) + 1);
+    Predicate<Workload> mismatches =
+        simpler ->
+            search(start.aspect(), simpler, start.schedule(), runs)
+                .filter(found ->
+                    start.aspect() != Aspect.DATA
+                        || matches(Aspect.REPLIES, found.nearest(), found.edited()))
+                .isPresent();
+    Workload prefix =
+        start.workload().firstRounds(start.edited().commonRounds(start.nearest()) + 1);
     Workload best = mismatches.test(prefix) ? prefix : start.workload();
     List<Workload> candidates = best.simplifications();
     int next = 0;
@@ -130,10 +138,16 @@ final class MatchSearch {
     return search(original, aspect, workload, runEdited(workload, start), start, runs);
   }
 
-  private Optional<Mismatch> search(Simulator program, Aspect aspect, Workload workload, Outcome target, Schedule start, int runs) {
+  private Optional<Mismatch> search(
+      Simulator program,
+      Aspect aspect,
+      Workload workload,
+      Outcome target,
+      Schedule start,
+      int runs) {
     long limit = steps + STAGE_STEPS_MAX;
     SplittableRandom random = new SplittableRandom(start.rounds().getFirst().clientSeed());
-    
+
     Schedule best = start;
     Outcome nearest = counted(program.run(workload, start));
     List<Outcome> tried = new ArrayList<>(List.of(nearest));
@@ -143,7 +157,8 @@ final class MatchSearch {
       }
       int common = target.commonRounds(nearest);
       int last = workload.rounds().size() - 1;
-      Schedule next = best.mutated(workload, aspect == Aspect.REPLIES ? Math.min(common, last) : last, random);
+      Schedule next =
+          best.mutated(workload, aspect == Aspect.REPLIES ? Math.min(common, last) : last, random);
       tried.add(counted(program.run(workload, next)));
       if (aspect == Aspect.ANSWERS || target.commonRounds(tried.getLast()) >= common) {
         best = next;

@@ -14,7 +14,13 @@ import java.util.stream.IntStream;
  *
  * @param nearest the one of {@code tried} whose replies agree for the most rounds
  */
-record Mismatch(Aspect aspect, Workload workload, Schedule schedule, Outcome edited, List<Outcome> tried, Outcome nearest) {
+record Mismatch(
+    Aspect aspect,
+    Workload workload,
+    Schedule schedule,
+    Outcome edited,
+    List<Outcome> tried,
+    Outcome nearest) {
   private static final int RUNS_MIN = 60;
 
   /** The share of histories that occur once estimates the chance of a new one (Good and Turing). */
@@ -28,20 +34,27 @@ record Mismatch(Aspect aspect, Workload workload, Schedule schedule, Outcome edi
     return switch (aspect) {
       case STEPS, ANSWERS -> true;
       case REPLIES -> numberPair().isPresent() || isSaturated();
-      case DATA -> tried.stream().filter(run -> run.replies().equals(edited.replies())).count() >= RUNS_MIN;
+      case DATA ->
+          tried.stream().filter(run -> run.replies().equals(edited.replies())).count() >= RUNS_MIN;
     };
   }
 
   private boolean isSaturated() {
     Map<List<Object>, Integer> counts = new HashMap<>();
-    tried.forEach(run -> counts.merge(List.of(run.replies(), run.notifications()), 1, Integer::sum));
-    return 100 * Collections.frequency(counts.values(), 1) <= NEW_HISTORIES_PERCENT_MAX * tried.size();
+    tried.forEach(
+        run -> counts.merge(List.of(run.replies(), run.notifications()), 1, Integer::sum));
+    return 100 * Collections.frequency(counts.values(), 1)
+        <= NEW_HISTORIES_PERCENT_MAX * tried.size();
   }
 
   /** Two requests whose replies have the same number in a column, or a falling one. */
-  record NumberPair(Workload.Call first, Workload.Call second, String reply, int column, boolean falls) {
+  record NumberPair(
+      Workload.Call first, Workload.Call second, String reply, int column, boolean falls) {
     private Optional<Value> number(Outcome run, Workload.Call call) {
-      return run.reply(call).filter(fact -> fact.relation().equals(reply)).map(fact -> fact.row().get(column)).filter(Value.IntValue.class::isInstance);
+      return run.reply(call)
+          .filter(fact -> fact.relation().equals(reply))
+          .map(fact -> fact.row().get(column))
+          .filter(Value.IntValue.class::isInstance);
     }
 
     private boolean isAnsweredIn(Outcome run) {
@@ -49,7 +62,10 @@ record Mismatch(Aspect aspect, Workload workload, Schedule schedule, Outcome edi
     }
 
     private boolean occursIn(Outcome run) {
-      return isAnsweredIn(run) && Integer.signum(number(run, first).orElseThrow().compareTo(number(run, second).orElseThrow())) == (falls ? 1 : 0);
+      return isAnsweredIn(run)
+          && Integer.signum(
+                  number(run, first).orElseThrow().compareTo(number(run, second).orElseThrow()))
+              == (falls ? 1 : 0);
     }
   }
 
@@ -62,11 +78,17 @@ record Mismatch(Aspect aspect, Workload workload, Schedule schedule, Outcome edi
     List<NumberPair> candidates = new ArrayList<>();
     for (Workload.Call first : workload.calls()) {
       for (Workload.Call second : workload.calls()) {
-        edited.reply(first).ifPresent(reply ->
-            IntStream.range(0, reply.row().arity()).forEach(column -> candidates.add(new NumberPair(first, second, reply.relation(), column, falls))));
+        edited
+            .reply(first)
+            .ifPresent(reply ->
+                IntStream.range(0, reply.row().arity())
+                    .forEach(column ->
+                        candidates.add(
+                            new NumberPair(first, second, reply.relation(), column, falls))));
       }
     }
-    return candidates.stream().filter(each -> each.first.number() < each.second.number())
+    return candidates.stream()
+        .filter(each -> each.first.number() < each.second.number())
         .filter(each -> each.occursIn(edited) && each.isAnsweredIn(nearest))
         .filter(each -> tried.stream().noneMatch(each::occursIn))
         .findFirst();

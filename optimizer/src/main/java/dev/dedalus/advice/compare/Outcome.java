@@ -16,7 +16,8 @@ import java.util.stream.Stream;
  * @param requests as they were sent
  * @param replies the first reply to each request, by the round in which it arrived
  * @param unanswered the number of requests that still wait for a reply at the end
- * @param notifications the messages to clients that answer no kind of request, after a run without faults
+ * @param notifications the messages to clients that answer no kind of request, after a run without
+ *     faults
  * @param data the clients' data in tables, after a run without faults
  * @param failure the error of a step that ended the run
  */
@@ -38,18 +39,26 @@ record Outcome(
   /** Returns the number of initial rounds in which another run has the same replies. */
   int commonRounds(Outcome other) {
     int limit = Math.min(replies.size(), other.replies.size());
-    return IntStream.range(0, limit).filter(round -> !replies.get(round).equals(other.replies.get(round))).findFirst().orElse(limit);
+    return IntStream.range(0, limit)
+        .filter(round -> !replies.get(round).equals(other.replies.get(round)))
+        .findFirst()
+        .orElse(limit);
   }
 
   Optional<Fact> reply(Workload.Call call) {
-    return replies.stream().flatMap(round -> Stream.ofNullable(round.get(call.number()))).findFirst();
+    return replies.stream()
+        .flatMap(round -> Stream.ofNullable(round.get(call.number())))
+        .findFirst();
   }
 
   /** Finds data in one of these tables that another run lacks. Its rows may have more columns. */
   Optional<StoredRow> missingIn(Outcome other, Set<String> tables) {
     return data.stream()
         .filter(row -> tables.contains(row.table))
-        .filter(row -> other.data.stream().noneMatch(each -> each.table.equals(row.table) && each.values.containsAll(row.values)))
+        .filter(row ->
+            other.data.stream()
+                .noneMatch(
+                    each -> each.table.equals(row.table) && each.values.containsAll(row.values)))
         .findFirst();
   }
 }

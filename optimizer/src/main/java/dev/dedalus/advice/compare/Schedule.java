@@ -10,7 +10,7 @@ import java.util.SplittableRandom;
  * a row or the number of earlier choices. Two programs therefore run in lockstep under one schedule
  * for as long as they send corresponding messages.
  *
- * @param forgets whether nodes drop the rows that {@code forget} allows them to drop
+ * @param forgets whether nodes drop the rows that they may forget
  * @param timerPercent the length of a timer's period, relative to the declared one
  */
 record Schedule(List<Timing> rounds, boolean forgets, int timerPercent) {
@@ -38,7 +38,8 @@ record Schedule(List<Timing> rounds, boolean forgets, int timerPercent) {
 
     /** Returns the extra delay of a message under {@link Workload.Fault#DELAY}. */
     long stallMillis(int sender, int receiver, long sentMillis, List<Long> periodsMillis) {
-      boolean stalls = sentMillis < 20L * slowdown && draw(3, networkSeed, 3, sender, receiver, sentMillis) == 0;
+      boolean stalls =
+          sentMillis < 20L * slowdown && draw(3, networkSeed, 3, sender, receiver, sentMillis) == 0;
       return stalls ? periodsMillis.get(draw(periodsMillis.size(), networkSeed, 4)) * 3 / 2 : 0;
     }
 
@@ -60,7 +61,11 @@ record Schedule(List<Timing> rounds, boolean forgets, int timerPercent) {
   static Schedule of(Workload workload, long seed) {
     SplittableRandom random = new SplittableRandom(~seed);
     return new Schedule(
-        workload.rounds().stream().map(_ -> new Timing(random.nextLong(), random.nextLong(), 1)).toList(), true, 100);
+        workload.rounds().stream()
+            .map(_ -> new Timing(random.nextLong(), random.nextLong(), 1))
+            .toList(),
+        true,
+        100);
   }
 
   /**
@@ -73,7 +78,9 @@ record Schedule(List<Timing> rounds, boolean forgets, int timerPercent) {
     List<Integer> weighted = new ArrayList<>(List.of(round));
     for (int index = 0; index <= round; index++) {
       Workload.Round each = workload.rounds().get(index);
-      int weight = each.calls().size() * each.calls().size() + (each.fault() == Workload.Fault.NONE ? 0 : 12);
+      int weight =
+          each.calls().size() * each.calls().size()
+              + (each.fault() == Workload.Fault.NONE ? 0 : 12);
       weighted.addAll(Collections.nCopies(weight, index));
     }
     int earlier = weighted.get(random.nextInt(weighted.size()));

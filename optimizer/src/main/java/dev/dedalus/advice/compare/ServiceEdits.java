@@ -16,10 +16,16 @@ final class ServiceEdits {
   static Verdict judge(CheckedProgram original, CheckedProgram edited) {
     Optional<String> text = unshardedText(original);
     if (!text.equals(unshardedText(edited)) || !original.parameters().equals(edited.parameters())) {
-      return new Verdict.Inconclusive("only `sharded by` can be compared for a replicated component");
+      return new Verdict.Inconclusive(
+          "only `sharded by` can be compared for a replicated component");
     }
     boolean readsRevision =
-        original.service().orElseThrow().written().declarations(Declaration.Component.class).stream()
+        original
+            .service()
+            .orElseThrow()
+            .written()
+            .declarations(Declaration.Component.class)
+            .stream()
             .flatMap(component -> component.statements(Declaration.RuleStatement.class).stream())
             .flatMap(statement -> statement.rule().literals().stream())
             .anyMatch(literal -> literal.relation().equals("revision"));
@@ -29,6 +35,8 @@ final class ServiceEdits {
   }
 
   private static Optional<String> unshardedText(CheckedProgram program) {
-    return program.service().map(service -> Printer.print(service.written()).replaceAll("\\s+sharded by \\w+", ""));
+    return program
+        .service()
+        .map(service -> Printer.print(service.written()).replaceAll("\\s+sharded by \\w+", ""));
   }
 }

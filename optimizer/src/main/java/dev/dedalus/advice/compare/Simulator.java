@@ -43,7 +43,9 @@ final class Simulator {
     this.functions = new StepFunctionCache(Placement.asWritten(program));
     this.cancellation = cancellation;
     for (Component component : program.components()) {
-      program.source().statements(component.name(), Declaration.Timer.class)
+      program
+          .source()
+          .statements(component.name(), Declaration.Timer.class)
           .forEach(timer -> timers.put(component.name() + "." + timer.name(), timer));
     }
     this.words =
@@ -84,7 +86,9 @@ final class Simulator {
 
   /** Returns the periods of the timers and of the clients' retries, in ascending order. */
   List<Long> periodsMillis() {
-    return Stream.concat(Stream.of(ClientRun.RETRY_MILLIS), timers.values().stream().map(Declaration.Timer::periodMillis))
+    return Stream.concat(
+            Stream.of(ClientRun.RETRY_MILLIS),
+            timers.values().stream().map(Declaration.Timer::periodMillis))
         .distinct()
         .sorted()
         .toList();

@@ -28,14 +28,16 @@ record SmallLimits(SortedMap<String, Value> values) {
     large.entrySet().retainAll(settings(edited).entrySet());
     large.values().removeIf(value -> !(value instanceof Value.IntValue(long n) && n >= LARGE_MIN));
     List<Value> ranks = large.values().stream().distinct().sorted().toList();
-    large.replaceAll((name, value) -> Value.of(Math.max(SMALL + ranks.indexOf(value), lowerBound(original, name))));
+    large.replaceAll((name, value) ->
+        Value.of(Math.max(SMALL + ranks.indexOf(value), lowerBound(original, name))));
     return new SmallLimits(large);
   }
 
   private static SortedMap<String, Value> settings(CheckedProgram program) {
     SortedMap<String, Value> settings = new TreeMap<>(program.parameters());
     for (Declaration.Const constant : program.source().declarations(Declaration.Const.class)) {
-      if (constant.expression() instanceof Term.Constant literal && !constant.name().contains("::")) {
+      if (constant.expression() instanceof Term.Constant literal
+          && !constant.name().contains("::")) {
         settings.put(constant.name(), literal.value());
       }
     }
@@ -46,7 +48,8 @@ record SmallLimits(SortedMap<String, Value> values) {
     return program.source().parameters().stream()
         .filter(parameter -> parameter.name().equals(name))
         .flatMap(parameter -> parameter.bounds().stream())
-        .mapToLong(bounds -> bounds.low() instanceof Term.Constant(Value.IntValue(long low), _) ? low : 0)
+        .mapToLong(
+            bounds -> bounds.low() instanceof Term.Constant(Value.IntValue(long low), _) ? low : 0)
         .findFirst()
         .orElse(0);
   }
@@ -59,14 +62,18 @@ record SmallLimits(SortedMap<String, Value> values) {
     Map<String, Value> parameters = new TreeMap<>(program.parameters());
     parameters.replaceAll(values::getOrDefault);
     List<Declaration> declarations =
-        program.source().declarations().stream().filter(each -> !(each instanceof Declaration.Test)).map(this::lowered).toList();
+        program.source().declarations().stream()
+            .filter(each -> !(each instanceof Declaration.Test))
+            .map(this::lowered)
+            .toList();
     return Checker.checkForErrors(program.source().withDeclarations(declarations), parameters)
         .program()
         .map(small -> program.durable() ? small.logged() : small.ephemeral());
   }
 
   private Declaration lowered(Declaration declaration) {
-    return declaration instanceof Declaration.Const(String name, _, Span span) && values.get(name) instanceof Value value
+    return declaration instanceof Declaration.Const(String name, _, Span span)
+            && values.get(name) instanceof Value value
         ? new Declaration.Const(name, new Term.Constant(value, span), span)
         : declaration;
   }

@@ -72,7 +72,10 @@ final class TimedNetwork {
     }
 
     long nextMillis() {
-      long jitter = declared.jitterMillis() * Schedule.draw(100, timing.networkSeed(), ordinal, nowMillis) / 100;
+      long jitter =
+          declared.jitterMillis()
+              * Schedule.draw(100, timing.networkSeed(), ordinal, nowMillis)
+              / 100;
       long period = Math.max(1, (declared.periodMillis() + jitter) * schedule.timerPercent() / 100);
       return nowMillis + (period << Math.max(0, firings - PUNCTUAL_FIRINGS));
     }
@@ -85,9 +88,12 @@ final class TimedNetwork {
     SimulationSettings settings =
         SimulationSettings.of(0)
             .withManualTimers()
-            .withClocks((_, _) -> new ClockReading(SimulatedClocks.START_MILLIS + nowMillis, nowMillis));
-    this.network = new ShardedNetwork(simulator.functions(), simulator.shards(), settings, TimerListener::new);
-    nodes.forEach((address, node) -> controls.put(node, new ManualScheduling(network.network(address.shard), address.node)));
+            .withClocks(
+                (_, _) -> new ClockReading(SimulatedClocks.START_MILLIS + nowMillis, nowMillis));
+    this.network =
+        new ShardedNetwork(simulator.functions(), simulator.shards(), settings, TimerListener::new);
+    nodes.forEach((address, node) ->
+        controls.put(node, new ManualScheduling(network.network(address.shard), address.node)));
   }
 
   ShardedNetwork network() {
@@ -129,7 +135,9 @@ final class TimedNetwork {
     }
   }
 
-  /** Advances the clock to the next event, but not beyond a limit, and runs the steps that are due. */
+  /**
+   * Advances the clock to the next event, but not beyond a limit, and runs the steps that are due.
+   */
   void advance(long limitMillis) {
     if (steps >= STEPS_MAX) {
       nowMillis = limitMillis;
@@ -177,7 +185,10 @@ final class TimedNetwork {
       }
     }
     if (!messages.isEmpty() || !firing.isEmpty()) {
-      control.deliver(messages, firing, schedule.forgets() ? ManualScheduling.FORGET_ALL : ManualScheduling.FORGET_NONE);
+      control.deliver(
+          messages,
+          firing,
+          schedule.forgets() ? ManualScheduling.FORGET_ALL : ManualScheduling.FORGET_NONE);
     }
   }
 
@@ -195,8 +206,10 @@ final class TimedNetwork {
     }
 
     @Override
-    public void evaluated(PhysicalNode node, boolean first, List<Fact> arrivals, StepResult result) {
-      Map<Fact, Timer> timers = nodes.computeIfAbsent(new Address(shard, node), _ -> new Node()).timers;
+    public void evaluated(
+        PhysicalNode node, boolean first, List<Fact> arrivals, StepResult result) {
+      Map<Fact, Timer> timers =
+          nodes.computeIfAbsent(new Address(shard, node), _ -> new Node()).timers;
       if (first) {
         timers.clear();
         Placement placement = simulator.functions().placement();

@@ -12,7 +12,9 @@ final class Trial {
   private static final int THEMES = WorkloadGenerator.Theme.values().length;
   private static final int WORKLOADS_MAX = 20 * THEMES;
 
-  /** Once each theme has had a turn, workloads start until their first runs have used these steps. */
+  /**
+   * Once each theme has had a turn, workloads start until their first runs have used these steps.
+   */
   private static final long SAMPLE_STEPS = 20_000;
 
   /** No workload starts after this many steps, which include those of all searches. */
@@ -37,7 +39,8 @@ final class Trial {
   Verdict run() {
     for (int number = 0; mayStart(number); number++) {
       Workload workload = WorkloadGenerator.generate(original, number);
-      Optional<Verdict> found = examine(searches.get(number % searches.size()), workload, Schedule.of(workload, number));
+      Optional<Verdict> found =
+          examine(searches.get(number % searches.size()), workload, Schedule.of(workload, number));
       if (found.isPresent() && found.get() instanceof Verdict.Broken) {
         return found.get();
       } else if (workload.reusesId()) {
@@ -60,14 +63,18 @@ final class Trial {
 
   private Verdict agreement() {
     if (runs < THEMES) {
-      return new Verdict.Inconclusive("only %d runs finished without an error within the limit of steps".formatted(runs));
+      return new Verdict.Inconclusive(
+          "only %d runs finished without an error within the limit of steps".formatted(runs));
     }
     for (Request request : original.program().requests()) {
       if (!request.replies().isEmpty() && !accepted.contains(request.relation())) {
-        return new Verdict.Inconclusive("no generated `%s` was accepted".formatted(request.relation()));
+        return new Verdict.Inconclusive(
+            "no generated `%s` was accepted".formatted(request.relation()));
       }
     }
-    return new Verdict.NoDifference("%d runs with %d requests, concurrent clients, retries and crashes".formatted(runs, requests));
+    return new Verdict.NoDifference(
+        "%d runs with %d requests, concurrent clients, retries and crashes"
+            .formatted(runs, requests));
   }
 
   private Optional<Verdict> examine(MatchSearch search, Workload workload, Schedule schedule) {
@@ -84,11 +91,17 @@ final class Trial {
     }
     count(workload, after);
     for (Aspect aspect : aspects(workload, before, after)) {
-      Optional<Mismatch> mismatch = search.matches(aspect, before, after) ? Optional.empty() : search.examine(aspect, workload, schedule);
+      Optional<Mismatch> mismatch =
+          search.matches(aspect, before, after)
+              ? Optional.empty()
+              : search.examine(aspect, workload, schedule);
       if (mismatch.isPresent()) {
-        Optional<Mismatch> sure = mismatch.filter(Mismatch::isConvincing).filter(search::passesControl);
- if (sure.isEmpty()) {
-          doubt = Optional.of("the search could neither find one history in the original nor rule it out");
+        Optional<Mismatch> sure =
+            mismatch.filter(Mismatch::isConvincing).filter(search::passesControl);
+        if (sure.isEmpty()) {
+          doubt =
+              Optional.of(
+                  "the search could neither find one history in the original nor rule it out");
         }
         return sure.map(search::verdict);
       }
@@ -114,7 +127,9 @@ final class Trial {
     runs++;
     for (Workload.Call call : workload.calls()) {
       requests++;
-      run.reply(call).filter(reply -> !reply.relation().equals(RejectReply.NAME)).ifPresent(_ -> accepted.add(call.request()));
+      run.reply(call)
+          .filter(reply -> !reply.relation().equals(RejectReply.NAME))
+          .ifPresent(_ -> accepted.add(call.request()));
     }
   }
 }

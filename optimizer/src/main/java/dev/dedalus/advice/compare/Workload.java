@@ -1,7 +1,7 @@
 package dev.dedalus.advice.compare;
 
-import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value;
+import dev.dedalus.value.Value.ClientValue;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -60,7 +60,9 @@ record Workload(List<Round> rounds) {
   /** Whether a client breaks the rules by giving two different requests the same id. */
   boolean reusesId() {
     List<Call> calls = calls();
-    return calls.stream().anyMatch(one -> calls.stream().anyMatch(other -> one.hasIdOf(other) && !one.hasContentOf(other)));
+    return calls.stream()
+        .anyMatch(one ->
+            calls.stream().anyMatch(other -> one.hasIdOf(other) && !one.hasContentOf(other)));
   }
 
   Workload firstRounds(int count) {

@@ -58,7 +58,8 @@ final class WorkloadGenerator {
   /** Returns the workload with this number. Later ones are longer. */
   static Workload generate(Simulator original, int number) {
     Theme[] themes = Theme.values();
-    return new WorkloadGenerator(original, number).generate(themes[number % themes.length], number / themes.length);
+    return new WorkloadGenerator(original, number)
+        .generate(themes[number % themes.length], number / themes.length);
   }
 
   private Workload generate(Theme theme, int cycle) {
@@ -96,7 +97,13 @@ final class WorkloadGenerator {
     List<Call> concurrent = new ArrayList<>();
     while (concurrent.size() < width) {
       int client = random.nextInt(CLIENTS);
-      concurrent.add(call(nextRequest(), client, ++lastIds[client], answered[client] + 1, random.nextBoolean()));
+      concurrent.add(
+          call(
+              nextRequest(),
+              client,
+              ++lastIds[client],
+              answered[client] + 1,
+              random.nextBoolean()));
     }
     rounds.add(new Round(pauseMillis, fault, concurrent));
   }
@@ -109,7 +116,10 @@ final class WorkloadGenerator {
     int otherId = ++lastIds[1];
     Call between = call(nextRequest(), 1, otherId, otherId, false);
     valueCounts.replaceAll((_, count) -> withOtherFields ? count + 2 : count);
-    Call second = withOtherFields ? call(request, 0, id, id, false) : new Call(calls++, 0, id, first.request(), first.columns(), false);
+    Call second =
+        withOtherFields
+            ? call(request, 0, id, id, false)
+            : new Call(calls++, 0, id, first.request(), first.columns(), false);
     rounds.add(new Round(0, Fault.NONE, List.of(first)));
     rounds.add(new Round(0, Fault.NONE, List.of(between)));
     rounds.add(new Round(withOtherFields ? QUIET_MILLIS : 0, Fault.NONE, List.of(second)));
@@ -139,7 +149,9 @@ final class WorkloadGenerator {
     if (column.type() == Type.Basic.INT && random.nextInt(4) == 0) {
       return Value.of(any(RARE_INTS));
     }
-    if (column.type() == Type.Basic.STRING && !original.words().isEmpty() && random.nextInt(4) == 0) {
+    if (column.type() == Type.Basic.STRING
+        && !original.words().isEmpty()
+        && random.nextInt(4) == 0) {
       return any(original.words());
     }
     int count = valueCounts.computeIfAbsent(column.name(), _ -> any(List.of(1, 2, 2, 2, 4)));

@@ -12,7 +12,8 @@ import java.util.stream.Collectors;
 
 /** Words a counterexample. Requests are written as in a test's script. */
 final class CounterexampleText {
-  static final String REMEDY = "remove `sharded by`, or make each request use only the data of its own key";
+  static final String REMEDY =
+      "remove `sharded by`, or make each request use only the data of its own key";
 
   private CounterexampleText() {}
 

@@ -14,7 +14,8 @@ public sealed interface IndependenceVerdict {
    *
    * @param span the key in the {@code sharded by} clause of the last request
    * @param message one sentence, without its full stop
-   * @param lines the requests and splits in order, followed by the two replies; empty if only the {@link KeyDataflow} shows the dependence
+   * @param lines the requests and splits in order, followed by the two replies; empty if only the
+   *     {@link KeyDataflow} shows the dependence
    * @param remedy what the author can do, as one sentence without its full stop
    */
   record Counterexample(Span span, String message, List<String> lines, String remedy)
@@ -26,7 +27,10 @@ public sealed interface IndependenceVerdict {
     /** Returns the warning that {@code dedalus check} prints. */
     public Diagnostic diagnostic() {
       String example = lines.stream().map(line -> "\n    " + line).collect(Collectors.joining());
-      String help = lines.isEmpty() ? remedy : remedy + ". One client sent these requests, one after the other:" + example;
+      String help =
+          lines.isEmpty()
+              ? remedy
+              : remedy + ". One client sent these requests, one after the other:" + example;
       return new Diagnostic(
           DiagnosticCode.KEYS_INTERACT, span, message, Optional.of(help), List.of());
     }

@@ -14,7 +14,8 @@ import java.util.TreeMap;
 
 /**
  * Finds stored data that requests share although a key separates them. Unlike a simulation, it does
- * not need a reply that shows the damage. It cannot follow a computed key, so an empty result proves nothing.
+ * not need a reply that shows the damage. It cannot follow a computed key, so an empty result
+ * proves nothing.
  */
 public final class KeyDataflow {
   private final CheckedProgram program;
@@ -47,7 +48,8 @@ public final class KeyDataflow {
     Shape key = join.sought().isKey() ? join.sought() : join.written();
     String field = key.leaves().iterator().next().origin().field();
     return program.sharding().requests().entrySet().stream()
-        .filter(each -> program.global(each.getKey()).columns().get(each.getValue()).name().equals(field))
+        .filter(each ->
+            program.global(each.getKey()).columns().get(each.getValue()).name().equals(field))
         .findFirst()
         .orElseThrow()
         .getKey();
@@ -62,10 +64,12 @@ public final class KeyDataflow {
   public Optional<String> separatedBy(CheckedProgram edited) {
     KeyDataflow after = new KeyDataflow(edited);
     boolean hasNewShards =
-        edited.sharding().isDeclared() && !edited.sharding().requests().equals(program.sharding().requests());
+        edited.sharding().isDeclared()
+            && !edited.sharding().requests().equals(program.sharding().requests());
     Optional<String> sharded = hasNewShards ? after.sharedByShards() : Optional.empty();
-    return sharded.or(() -> after.lookups.stream().flatMap(each -> narrowed(each).stream()).findFirst())
-.or(() -> ambiguousNumber(after));
+    return sharded
+        .or(() -> after.lookups.stream().flatMap(each -> narrowed(each).stream()).findFirst())
+        .or(() -> ambiguousNumber(after));
   }
 
   /**
@@ -85,7 +89,9 @@ public final class KeyDataflow {
   private List<Lookup> acrossShards() {
     return lookups.stream()
         .filter(Lookup::isByFields)
-        .filter(lookup -> lookup.joins().stream().noneMatch(join -> join.written().isKey() && join.sought().isKey()))
+        .filter(lookup ->
+            lookup.joins().stream()
+                .noneMatch(join -> join.written().isKey() && join.sought().isKey()))
         .toList();
   }
 
@@ -115,7 +121,8 @@ public final class KeyDataflow {
         .findFirst()
         .map(added ->
             "one request writes `%s` under %s and another reads it under %s, but the edit separates the rows by %s"
-                .formatted(before.table(), name(shared.written()), name(shared.sought()), name(added)));
+                .formatted(
+                    before.table(), name(shared.written()), name(shared.sought()), name(added)));
   }
 
   private Optional<Lookup> counterpart(Lookup after) {
@@ -128,15 +135,26 @@ public final class KeyDataflow {
   private Optional<String> ambiguousNumber(KeyDataflow after) {
     Map<String, Shape> keys = new TreeMap<>();
     for (Lookup lookup : after.lookups) {
-      if (counterpart(lookup).filter(before -> before.joins().isEmpty() && before.arity() < lookup.arity()).isPresent()) {
-        lookup.joins().stream().map(Lookup.Join::written).filter(key -> !key.has(Kind.GENERATED)).forEach(key -> keys.putIfAbsent(lookup.table(), key));
+      if (counterpart(lookup)
+          .filter(before -> before.joins().isEmpty() && before.arity() < lookup.arity())
+          .isPresent()) {
+        lookup.joins().stream()
+            .map(Lookup.Join::written)
+            .filter(key -> !key.has(Kind.GENERATED))
+            .forEach(key -> keys.putIfAbsent(lookup.table(), key));
       }
     }
     for (Lookup lookup : Lookup.in(after.program, keys.keySet())) {
       for (Map.Entry<String, Shape> counter : keys.entrySet()) {
-        var number = new ValueOrigins.Leaf(List.of(), new ValueOrigins.Origin(Kind.GENERATED, counter.getKey()));
-        List<String> compared = lookup.joins().stream().flatMap(join -> fields(join.written()).stream()).toList();
-        if (lookup.joins().stream().anyMatch(join -> join.written().leaves().contains(number) && join.sought().leaves().contains(number))
+        var number =
+            new ValueOrigins.Leaf(
+                List.of(), new ValueOrigins.Origin(Kind.GENERATED, counter.getKey()));
+        List<String> compared =
+            lookup.joins().stream().flatMap(join -> fields(join.written()).stream()).toList();
+        if (lookup.joins().stream()
+                .anyMatch(join ->
+                    join.written().leaves().contains(number)
+                        && join.sought().leaves().contains(number))
             && !compared.contains("id")
             && Collections.disjoint(compared, fields(counter.getValue()))) {
           return Optional.of(
@@ -153,6 +171,8 @@ public final class KeyDataflow {
   }
 
   private static String name(Shape shape) {
-    return shape.has(Kind.GENERATED) ? "a generated value" : "`" + String.join("` or `", fields(shape)) + "`";
+    return shape.has(Kind.GENERATED)
+        ? "a generated value"
+        : "`" + String.join("` or `", fields(shape)) + "`";
   }
 }

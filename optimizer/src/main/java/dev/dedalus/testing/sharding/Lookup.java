@@ -19,7 +19,8 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * A literal that reads stored rows, with the origins of the values by which it finds them. A register also looks up the row that a new one replaces.
+ * A literal that reads stored rows, with the origins of the values by which it finds them. A
+ * register also looks up the row that a new one replaces.
  *
  * @param head the relation that its rule derives; empty for a register
  * @param joins the columns and tuple elements that the rest of the rule determines
@@ -36,7 +37,9 @@ record Lookup(String head, String table, int arity, List<Join> joins, List<Shape
     for (Component component : program.components()) {
       Set<String> stored = stored(component);
       for (CheckedRule rule : component.rules()) {
-        if (!rule.implied() && rule.rule().kind().isWritten()) {
+        if (!rule.implied()
+            && rule.rule().kind().isWritten()
+            && !DeadRules.isDead(program, rule.rule())) {
           rule.literals().stream()
               .filter(literal -> stored.contains(GeneratedNames.shown(literal.relation())))
               .forEach(literal -> lookups.add(of(origins, component, rule.rule(), literal)));
@@ -44,11 +47,16 @@ record Lookup(String head, String table, int arity, List<Join> joins, List<Shape
       }
       for (Relation table : component.relations().values()) {
         Shape row = origins.row(component, table.name());
-        table.table().flatMap(Relation.Table::register).ifPresent(register -> {
-          List<Join> joins = new ArrayList<>();
-          register.key().forEach(column -> addJoins(row.element(column), row.element(column), joins));
-          lookups.add(new Lookup("", table.name(), table.arity(), joins, List.of()));
-        });
+        table
+            .table()
+            .flatMap(Relation.Table::register)
+            .ifPresent(register -> {
+              List<Join> joins = new ArrayList<>();
+              register
+                  .key()
+                  .forEach(column -> addJoins(row.element(column), row.element(column), joins));
+              lookups.add(new Lookup("", table.name(), table.arity(), joins, List.of()));
+            });
       }
     }
     lookups.sort(Comparator.comparing(Lookup::findsRequests));
@@ -77,7 +85,8 @@ record Lookup(String head, String table, int arity, List<Join> joins, List<Shape
     return stored;
   }
 
-  private static Lookup of(ValueOrigins origins, Component component, Rule rule, BodyItem.Literal literal) {
+  private static Lookup of(
+      ValueOrigins origins, Component component, Rule rule, BodyItem.Literal literal) {
     List<BodyItem> rest = new ArrayList<>(rule.body());
     rest.remove(literal);
     Map<String, Shape> bound = origins.variables(component, rest);
@@ -88,7 +97,12 @@ record Lookup(String head, String table, int arity, List<Join> joins, List<Shape
         joins);
     Map<String, Shape> own = new TreeMap<>(origins.variables(component, List.of(literal)));
     own.keySet().removeAll(bound.keySet());
-    return new Lookup(GeneratedNames.shown(rule.head().relation()), GeneratedNames.shown(literal.relation()), literal.arguments().size(), joins, List.copyOf(own.values()));
+    return new Lookup(
+        GeneratedNames.shown(rule.head().relation()),
+        GeneratedNames.shown(literal.relation()),
+        literal.arguments().size(),
+        joins,
+        List.copyOf(own.values()));
   }
 
   private static void addJoins(Shape written, Shape sought, List<Join> joins) {
@@ -109,6 +123,7 @@ record Lookup(String head, String table, int arity, List<Join> joins, List<Shape
   /** Whether only fields of requests select the rows, so that any request can name any of them. */
   boolean isByFields() {
     return !joins.isEmpty()
-        && joins.stream().allMatch(join -> join.written.isChosenByClients() && join.sought.isChosenByClients());
+        && joins.stream()
+            .allMatch(join -> join.written.isChosenByClients() && join.sought.isChosenByClients());
   }
 }

@@ -128,7 +128,8 @@ final class ScenarioGenerator {
     }
     return switch (type) {
       case Type.Basic basic when basic == Type.Basic.INT -> Value.of(any(ints));
-      case Type.Basic basic -> SimpleValues.nth(program, basic, KEY_CANDIDATES - 1 - random.nextInt(2));
+      case Type.Basic basic ->
+          SimpleValues.nth(program, basic, KEY_CANDIDATES - 1 - random.nextInt(2));
       case Type.Tuple tuple ->
           new Value.TupleValue(tuple.elements().stream().map(this::value).toList());
       case Type.SetOf set -> new Value.SetValue(List.of(value(set.element())));

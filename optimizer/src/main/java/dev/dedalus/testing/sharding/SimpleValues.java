@@ -32,5 +32,4 @@ public final class SimpleValues {
       case Type.SetOf set -> new Value.SetValue(List.of(nth(program, set.element(), index)));
     };
   }
-
 }

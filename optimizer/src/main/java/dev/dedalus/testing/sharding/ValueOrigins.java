@@ -26,7 +26,7 @@ final class ValueOrigins {
   private static final Origin GENERATED = new Origin(Kind.GENERATED, "");
 
   private final CheckedProgram program;
- private final Set<String> counters;
+  private final Set<String> counters;
   private final Map<String, Shape> rows = new HashMap<>();
 
   enum Kind {
@@ -41,7 +41,7 @@ final class ValueOrigins {
   }
 
   /** The field of a generated value is empty, or names the counter that it was computed from. */
-record Origin(Kind kind, String field) {}
+  record Origin(Kind kind, String field) {}
 
   /** An origin of the part of a value that the tuple indexes in {@code path} select. */
   record Leaf(List<Integer> path, Origin origin) {}
@@ -58,7 +58,8 @@ record Origin(Kind kind, String field) {}
       Set<Leaf> all = new LinkedHashSet<>();
       for (int index = 0; index < elements.size(); index++) {
         for (Leaf leaf : elements.get(index).leaves) {
-          all.add(new Leaf(Stream.concat(Stream.of(index), leaf.path.stream()).toList(), leaf.origin));
+          all.add(
+              new Leaf(Stream.concat(Stream.of(index), leaf.path.stream()).toList(), leaf.origin));
         }
       }
       return new Shape(all);
@@ -84,7 +85,10 @@ record Origin(Kind kind, String field) {}
 
     /** Returns the number of tuple elements up to the last one with an origin of its own. */
     int width() {
-      return leaves.stream().mapToInt(leaf -> leaf.path.isEmpty() ? 0 : leaf.path.getFirst() + 1).max().orElse(0);
+      return leaves.stream()
+          .mapToInt(leaf -> leaf.path.isEmpty() ? 0 : leaf.path.getFirst() + 1)
+          .max()
+          .orElse(0);
     }
 
     private Stream<Leaf> generated() {
@@ -104,12 +108,13 @@ record Origin(Kind kind, String field) {}
     }
   }
 
-  /** Runs the analysis. It ends because origins only accumulate, and types have a finite depth.
- *
- * @param counters the tables whose generated numbers are traced
- */
- ValueOrigins(CheckedProgram program, Set<String> counters) {
- this.counters = counters;
+  /**
+   * Runs the analysis. It ends because origins only accumulate, and types have a finite depth.
+   *
+   * @param counters the tables whose generated numbers are traced
+   */
+  ValueOrigins(CheckedProgram program, Set<String> counters) {
+    this.counters = counters;
     this.program = program;
     program.requests().forEach(request -> rows.put(request.relation(), fields(request.relation())));
     boolean grown = true;
@@ -117,7 +122,7 @@ record Origin(Kind kind, String field) {}
       grown = false;
       for (Component component : program.components()) {
         for (CheckedRule rule : component.rules()) {
-          grown |= follow(component, rule.rule());
+          grown |= !DeadRules.isDead(program, rule.rule()) && follow(component, rule.rule());
         }
       }
     }
@@ -137,10 +142,16 @@ record Origin(Kind kind, String field) {}
   private boolean follow(Component component, Rule rule) {
     Rule.Head head = rule.head();
     Shape before = row(component, head.relation());
-    Shape after = before.union(of(new Term.Tuple(head.arguments(), head.span()), variables(component, rule.body())));
+    Shape after =
+        before.union(
+            of(new Term.Tuple(head.arguments(), head.span()), variables(component, rule.body())));
     if (counters.contains(head.relation())) {
       Origin counter = new Origin(Kind.GENERATED, head.relation());
-      after = after.union(new Shape(new LinkedHashSet<>(after.generated().map(leaf -> new Leaf(leaf.path, counter)).toList())));
+      after =
+          after.union(
+              new Shape(
+                  new LinkedHashSet<>(
+                      after.generated().map(leaf -> new Leaf(leaf.path, counter)).toList())));
     }
     rows.put(qualified(component, head.relation()), after);
     return !after.equals(before);
@@ -181,9 +192,16 @@ record Origin(Kind kind, String field) {}
     return bound;
   }
 
-  private void bindRow(Component component, BodyItem.Literal literal, List<BodyItem> body, Map<String, Shape> bound) {
+  private void bindRow(
+      Component component,
+      BodyItem.Literal literal,
+      List<BodyItem> body,
+      Map<String, Shape> bound) {
     if (!literal.negated()) {
-      bind(new Term.Tuple(literal.arguments(), literal.span()), matched(component, literal, body), bound);
+      bind(
+          new Term.Tuple(literal.arguments(), literal.span()),
+          matched(component, literal, body),
+          bound);
     }
   }
 
@@ -199,7 +217,8 @@ record Origin(Kind kind, String field) {}
     Set<Leaf> leaves = new LinkedHashSet<>(row.leaves);
     for (Leaf key : row.leaves) {
       if (key.origin.kind == Kind.KEY
-          && row.leaves.stream().anyMatch(other -> other.origin.kind == Kind.FIELD && other.path.equals(key.path))) {
+          && row.leaves.stream()
+              .anyMatch(other -> other.origin.kind == Kind.FIELD && other.path.equals(key.path))) {
         leaves.add(new Leaf(key.path, GENERATED));
       }
     }
@@ -208,7 +227,8 @@ record Origin(Kind kind, String field) {}
 
   private static boolean selectsByConstant(BodyItem.Literal literal, List<BodyItem> body) {
     Set<String> own = TermTree.variables(literal.arguments()).keySet();
-    return Stream.concat(Stream.of(literal), body.stream().filter(item -> !(item instanceof BodyItem.Literal)))
+    return Stream.concat(
+            Stream.of(literal), body.stream().filter(item -> !(item instanceof BodyItem.Literal)))
         .map(TermTree::of)
         .filter(terms -> !Collections.disjoint(own, TermTree.variables(terms).keySet()))
         .flatMap(List::stream)
@@ -229,7 +249,10 @@ record Origin(Kind kind, String field) {}
   /** Any one occurrence of a variable covers all its values. The key is the most precise one. */
   private static void bind(Term pattern, Shape shape, Map<String, Shape> bound) {
     if (pattern instanceof Term.Variable variable && !shape.leaves.isEmpty()) {
-      bound.merge(variable.name(), shape, (first, next) -> next.isKey() && next.width() == 0 ? next : first);
+      bound.merge(
+          variable.name(),
+          shape,
+          (first, next) -> next.isKey() && next.width() == 0 ? next : first);
     } else if (pattern instanceof Term.Tuple(List<Term> elements, _)) {
       for (int index = 0; index < elements.size(); index++) {
         bind(elements.get(index), shape.element(index), bound);
@@ -242,7 +265,8 @@ record Origin(Kind kind, String field) {}
     return switch (term) {
       case Term.Variable variable -> bound.getOrDefault(variable.name(), Shape.NONE);
       case Term.Constant _, Term.Named _, Term.Wildcard _ -> Shape.NONE;
-      case Term.Tuple tuple -> Shape.tuple(tuple.elements().stream().map(each -> of(each, bound)).toList());
+      case Term.Tuple tuple ->
+          Shape.tuple(tuple.elements().stream().map(each -> of(each, bound)).toList());
       case Term.Extremum either -> of(either.left(), bound).union(of(either.right(), bound));
       case Term.Aggregate aggregate ->
           switch (aggregate.kind()) {
@@ -250,8 +274,13 @@ record Origin(Kind kind, String field) {}
             case COUNT, SUM, INDEX -> Shape.of(GENERATED);
           };
       case Term.Arithmetic(_, Term left, Term right, _) ->
-          of(left, bound).union(of(right, bound)).generated().map(leaf -> Shape.of(leaf.origin)).reduce(Shape.of(GENERATED), Shape::union);
-      case Term.Call(String function, List<Term> arguments, _) when function.equals("self::set_with") ->
+          of(left, bound)
+              .union(of(right, bound))
+              .generated()
+              .map(leaf -> Shape.of(leaf.origin))
+              .reduce(Shape.of(GENERATED), Shape::union);
+      case Term.Call(String function, List<Term> arguments, _)
+          when function.equals("self::set_with") ->
           of(arguments.getFirst(), bound).union(of(arguments.getLast(), bound));
       case Term.Call _ -> Shape.of(GENERATED);
       case Term.Sugar sugar -> throw sugar.unchecked();

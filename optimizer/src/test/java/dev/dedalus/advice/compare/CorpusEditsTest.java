@@ -1,17 +1,16 @@
 package dev.dedalus.advice.compare;
 
-import dev.dedalus.advice.compare.Verdict.Broken;
-import dev.dedalus.advice.compare.Verdict.Differs;
-import dev.dedalus.advice.compare.Verdict.Inconclusive;
-import dev.dedalus.advice.compare.Verdict.NoDifference;
-import java.util.List;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import static dev.dedalus.advice.compare.Programs.compare;
 import static dev.dedalus.advice.compare.Programs.corpus;
 import static dev.dedalus.advice.compare.Programs.edit;
 import static dev.dedalus.advice.compare.Programs.expect;
 import static dev.dedalus.advice.compare.Programs.sharded;
+
+import dev.dedalus.advice.compare.Verdict.Broken;
+import dev.dedalus.advice.compare.Verdict.Differs;
+import dev.dedalus.advice.compare.Verdict.NoDifference;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("slow-simulation")
 class CorpusEditsTest {
@@ -19,14 +18,22 @@ class CorpusEditsTest {
   void renamingIsNoDifference() {
     for (String name : List.of("percolator", "hotstuff", "mencius")) {
       String text = corpus(name);
-      expect(NoDifference.class, "", text, text.replaceAll("\\b(worker|replica|server|vote|votes|lock|late|skip)\\b", "a_$1"));
+      expect(
+          NoDifference.class,
+          "",
+          text,
+          text.replaceAll("\\b(worker|replica|server|vote|votes|lock|late|skip)\\b", "a_$1"));
     }
   }
 
   @Test
   void independentKeysAndMoreInstancesAreNoDifference() {
     expect(NoDifference.class, "", corpus("threepc"), sharded(corpus("threepc"), "key"));
-    expect(NoDifference.class, "", corpus("scalog"), edit(corpus("scalog"), "int = 2 in", "int = 4 in"));
+    expect(
+        NoDifference.class,
+        "",
+        corpus("scalog"),
+        edit(corpus("scalog"), "int = 2 in", "int = 4 in"));
   }
 
   @Test
@@ -38,7 +45,11 @@ class CorpusEditsTest {
   @Test
   void aStaleReadViolatesTheRealTimeOrder() {
     String text = corpus("craq");
-    expect(Differs.class, "`read` can get another `value`", text, edit(text, "!dirty(k, _, _, _, _), ", ""));
+    expect(
+        Differs.class,
+        "`read` can get another `value`",
+        text,
+        edit(text, "!dirty(k, _, _, _, _), ", ""));
   }
 
   @Test
@@ -50,12 +61,23 @@ class CorpusEditsTest {
   @Test
   void aLostWriteIsFoundWithoutAnyRead() {
     String text = corpus("threepc");
-    expect(Broken.class, "`data` lacks a row", text, edit(text, "end(t, true), lock", "end(t, false), lock"));
+    expect(
+        Broken.class,
+        "`data` lacks a row",
+        text,
+        edit(text, "end(t, true), lock", "end(t, false), lock"));
   }
 
   @Test
   void aFailingStepIsFound() {
     String text = corpus("pubsub");
-    expect(Broken.class, "a step fails", text, edit(text, "component broker {", "component broker { spin(0) :- ack(_, _, _, _, _). spin(n + 1) :+ spin(n), n < 1000000000."));
+    expect(
+        Broken.class,
+        "a step fails",
+        text,
+        edit(
+            text,
+            "component broker {",
+            "component broker { spin(0) :- ack(_, _, _, _, _). spin(n + 1) :+ spin(n), n < 1000000000."));
   }
 }

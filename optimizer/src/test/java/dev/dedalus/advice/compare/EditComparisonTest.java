@@ -1,5 +1,13 @@
 package dev.dedalus.advice.compare;
 
+import static dev.dedalus.advice.compare.Programs.compare;
+import static dev.dedalus.advice.compare.Programs.edit;
+import static dev.dedalus.advice.compare.Programs.expect;
+import static dev.dedalus.advice.compare.Programs.sharded;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
 import dev.dedalus.advice.compare.Verdict.Broken;
 import dev.dedalus.advice.compare.Verdict.Differs;
 import dev.dedalus.advice.compare.Verdict.Inconclusive;
@@ -10,14 +18,6 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.testing.Tested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static dev.dedalus.advice.compare.Programs.compare;
-import static dev.dedalus.advice.compare.Programs.corpus;
-import static dev.dedalus.advice.compare.Programs.edit;
-import static dev.dedalus.advice.compare.Programs.expect;
-import static dev.dedalus.advice.compare.Programs.sharded;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 @Tag("tier-2")
 class EditComparisonTest {
@@ -37,7 +37,8 @@ class EditComparisonTest {
         number@c(id, n) :~ next(c, id, _), given(c, id, n).
       }
       """;
-  private static final String ONE_COUNTER = edit(NUMBERS, ":- next(c, id, k),", ":- next(c, id, _), k = \"\",");
+  private static final String ONE_COUNTER =
+      edit(NUMBERS, ":- next(c, id, k),", ":- next(c, id, _), k = \"\",");
 
   @Test
   void aCounterForEachKeyRepeatsNumbers() {
@@ -55,18 +56,27 @@ class EditComparisonTest {
   void findsDifferencesThatNeedConcurrencyARetryACrashOrASmallLimit() {
     expect(Differs.class, "meanwhile", NUMBERS, edit(NUMBERS, "n + i + 1", "n + 0 * i + 1"));
     expect(Differs.class, "after a retry", NUMBERS, edit(NUMBERS, ", !given(c, id, _)", ""));
-    expect(Differs.class, "after a crash", NUMBERS, edit(NUMBERS, "counter {", "counter keeps given {"));
+    expect(
+        Differs.class,
+        "after a crash",
+        NUMBERS,
+        edit(NUMBERS, "counter {", "counter keeps given {"));
     expect(Differs.class, "with most = 2", NUMBERS, edit(NUMBERS, "n + i + 1", "n % most + i + 1"));
   }
 
   @Test
   void anEditThatAnswersFewerRequestsIsBroken() {
-    expect(Broken.class, "`next` gets no reply", NUMBERS, edit(NUMBERS, "else 0)", "else 0), n < 2"));
+    expect(
+        Broken.class, "`next` gets no reply", NUMBERS, edit(NUMBERS, "else 0)", "else 0), n < 2"));
   }
 
   @Test
   void anEditThatChangesAReplyIsBroken() {
-    expect(Broken.class, "changes `number`", NUMBERS, edit(NUMBERS, "number(id: int, n:", "number(id: int, m:"));
+    expect(
+        Broken.class,
+        "changes `number`",
+        NUMBERS,
+        edit(NUMBERS, "number(id: int, n:", "number(id: int, m:"));
   }
 
   @Test
@@ -77,13 +87,20 @@ class EditComparisonTest {
 
   @Test
   void aRunThatNeverEndsIsCutOff() {
-    expect(Inconclusive.class, "within 5000 steps", NUMBERS,
-        edit(NUMBERS, "component counter {", "channel ping(n: int); component spinner[40] { ping@p(0) :~ self(p). ping@p(n + 1) :~ ping(n), self(p). } component counter {"));
+    expect(
+        Inconclusive.class,
+        "within 5000 steps",
+        NUMBERS,
+        edit(
+            NUMBERS,
+            "component counter {",
+            "channel ping(n: int); component spinner[40] { ping@p(0) :~ self(p). ping@p(n + 1) :~ ping(n), self(p). } component counter {"));
   }
 
   @Test
   void aVerdictDoesNotDependOnCachedRuns() {
-    EditComparison comparison = new EditComparison(Tested.program(ONE_COUNTER), CancellationToken.NONE);
+    EditComparison comparison =
+        new EditComparison(Tested.program(ONE_COUNTER), CancellationToken.NONE);
     Verdict first = comparison.compare(Tested.program(NUMBERS));
     assertEquals(first, comparison.compare(Tested.program(NUMBERS)));
   }
@@ -104,12 +121,22 @@ class EditComparisonTest {
         request ask(key: string) -> told;
         reply told(n: int);
         service server survives 1 {
+          table asked(key: string);
+          asked{key} :+ ask{key}.
           told{n} :~ ask{}, n = 1.
         }
         """;
     String revisions = edit(service, "n = 1", "revision(n)");
-    expect(NoDifference.class, "analysis", service, sharded(service, "key"));
-    expect(Differs.class, "`revision`", revisions, sharded(revisions, "key"));
+    expect(
+        NoDifference.class,
+        "analysis",
+        service,
+        edit(service, "string)", "string) sharded by key"));
+    expect(
+        Differs.class,
+        "`revision`",
+        revisions,
+        edit(revisions, "string)", "string) sharded by key"));
     expect(Inconclusive.class, "replicated", service, revisions);
   }
 }

@@ -1,12 +1,13 @@
 package dev.dedalus.advice.compare;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.testing.Tested;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 /** Programs, and edits of their text. */
 final class Programs {
@@ -36,7 +37,8 @@ final class Programs {
   }
 
   static Verdict compare(String original, String edited) {
-    return new EditComparison(Tested.program(original), CancellationToken.NONE).compare(Tested.program(edited));
+    return new EditComparison(Tested.program(original), CancellationToken.NONE)
+        .compare(Tested.program(edited));
   }
 
   /** Asserts the kind of a verdict, and a part of its text or history. */

@@ -1,20 +1,17 @@
 package dev.dedalus.advice.compare;
 
-import dev.dedalus.advice.compare.Verdict.Broken;
-import dev.dedalus.advice.compare.Verdict.Differs;
-import dev.dedalus.advice.compare.Verdict.Inconclusive;
-import dev.dedalus.advice.compare.Verdict.NoDifference;
-import dev.dedalus.testing.Tested;
-import dev.dedalus.testing.sharding.IndependenceVerdict;
-import dev.dedalus.testing.sharding.KeyIndependence;
-import org.junit.jupiter.api.Test;
-import static dev.dedalus.advice.compare.Programs.compare;
 import static dev.dedalus.advice.compare.Programs.corpus;
 import static dev.dedalus.advice.compare.Programs.edit;
 import static dev.dedalus.advice.compare.Programs.expect;
 import static dev.dedalus.advice.compare.Programs.sharded;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import dev.dedalus.advice.compare.Verdict.Broken;
+import dev.dedalus.testing.Tested;
+import dev.dedalus.testing.sharding.IndependenceVerdict;
+import dev.dedalus.testing.sharding.KeyIndependence;
+import org.junit.jupiter.api.Test;
 
 class SeparatedDataTest {
   private static final String TRANSFERS =
@@ -43,14 +40,31 @@ class SeparatedDataTest {
   void anAccountsIncomeMustStayWithItsSpending() {
     expect(Broken.class, "`earned` under `payee`", TRANSFERS, sharded(TRANSFERS, "payer"));
     expect(Broken.class, "another shard", TRANSFERS, sharded(TRANSFERS, "payee"));
-    expect(Broken.class, "separates the rows by `payer`", TRANSFERS,
-        edit(TRANSFERS, "earned(account", "earned(payer: string, account", "earned(a,", "earned(a, a,", "earned(b,", "earned(a, b,", "_, b, n)", "a, b, n)"));
+    expect(
+        Broken.class,
+        "separates the rows by `payer`",
+        TRANSFERS,
+        edit(
+            TRANSFERS,
+            "earned(account",
+            "earned(payer: string, account",
+            "earned(a,",
+            "earned(a, a,",
+            "earned(b,",
+            "earned(a, b,",
+            "_, b, n)",
+            "a, b, n)"));
   }
 
   @Test
   void checkReportsADependenceThatNoGeneratedRequestShows() {
-    var found = assertInstanceOf(IndependenceVerdict.Counterexample.class, KeyIndependence.check(Tested.program(sharded(TRANSFERS, "payer"))));
-    assertEquals("one request writes `earned` under `payee`, and a request in another shard can read it under `payer`", found.message());
+    var found =
+        assertInstanceOf(
+            IndependenceVerdict.Counterexample.class,
+            KeyIndependence.check(Tested.program(sharded(TRANSFERS, "payer"))));
+    assertEquals(
+        "one request writes `earned` under `payee`, and a request in another shard can read it under `payer`",
+        found.message());
     assertEquals(2, found.span().line());
   }
 
@@ -69,7 +83,19 @@ class SeparatedDataTest {
   @Test
   void aNumberThatNamesATransactionMustStayUnique() {
     String text = corpus("threepc");
-    expect(Broken.class, "by the number alone", text,
-        edit(text, "counter(n: int) init (0)", "counter(key: string, n: int)", "counter(n)", "counter(k, n else 0)", "counter(t)", "counter(k, t)", "begin(t, _, _, _, _)", "begin(t, _, _, k, _)"));
+    expect(
+        Broken.class,
+        "by the number alone",
+        text,
+        edit(
+            text,
+            "counter(n: int) init (0)",
+            "counter(key: string, n: int)",
+            "counter(n)",
+            "counter(k, n else 0)",
+            "counter(t)",
+            "counter(k, t)",
+            "begin(t, _, _, _, _)",
+            "begin(t, _, _, k, _)"));
   }
 }

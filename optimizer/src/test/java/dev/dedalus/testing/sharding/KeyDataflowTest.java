@@ -1,9 +1,10 @@
 package dev.dedalus.testing.sharding;
 
-import dev.dedalus.testing.Tested;
-import org.junit.jupiter.api.Test;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.testing.Tested;
+import org.junit.jupiter.api.Test;
 
 class KeyDataflowTest {
   private static final String COMMANDS =
@@ -29,6 +30,16 @@ class KeyDataflowTest {
   void aConstantMaySelectTheRowsWithTheKey() {
     assertFalse(isReported(COMMANDS));
     assertTrue(isReported(COMMANDS.replace("command(1, k).", "command(_, k).")));
+  }
+
+  @Test
+  void ignoresARuleThatARangeExcludes() {
+    String text =
+        COMMANDS
+            .replace("get(id: int,", "get(id: int, other: string, n: int in 5..9,")
+            .replace("get(c, id, k)", "get(c, id, k, n, _), n < 5");
+    assertFalse(isReported(text));
+    assertTrue(isReported(text.replace("n < 5", "n < 6")));
   }
 
   @Test
