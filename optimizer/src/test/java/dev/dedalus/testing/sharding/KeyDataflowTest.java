@@ -36,6 +36,7 @@ class KeyDataflowTest {
   void ignoresARuleThatARangeExcludes() {
     String text =
         COMMANDS
+            .replace("command(1, k).", "put(_, _, k, _).")
             .replace("get(id: int,", "get(id: int, other: string, n: int in 5..9,")
             .replace("get(c, id, k)", "get(c, id, k, n, _), n < 5");
     assertFalse(isReported(text));
