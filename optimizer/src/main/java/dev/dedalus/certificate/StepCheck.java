@@ -30,12 +30,14 @@ interface StepCheck {
       case "splitting" -> new SplittingCheck();
       case "inlining" -> new InliningCheck();
       case "mutually-independent-decoupling" -> new IndependentCheck();
+      case "role-decoupling" -> IndependentCheck::checkRoles;
       case "functional-decoupling" -> new FunctionalCheck();
       case "monotone-decoupling" -> new MonotoneCheck();
       case "both-monotone-decoupling" -> new BothMonotoneCheck();
       case "state-machine-decoupling" -> new StateMachineCheck();
       case "asymmetric-decoupling" -> new AsymmetricCheck();
       case "co-hash-partitioning" -> new KeyCheck();
+      case "watermark-partitioning" -> KeyCheck::withWatermarks;
       case "partial-partitioning" -> new PartialCheck();
       case "any-partitioning" -> new StatelessCheck();
       default -> throw UnprovenException.of("step", "there is no rewrite \"" + rewrite + "\"");

@@ -36,6 +36,7 @@ class CorruptedStepTest {
           "inlining",
           "projection",
           "mutually-independent-decoupling",
+          "role-decoupling",
           "functional-decoupling",
           "monotone-decoupling",
           "both-monotone-decoupling",
@@ -44,6 +45,7 @@ class CorruptedStepTest {
           "partial-partitioning",
           "co-hash-partitioning",
           "any-partitioning",
+          "watermark-partitioning",
           "wishful-thinking");
 
   @ParameterizedTest

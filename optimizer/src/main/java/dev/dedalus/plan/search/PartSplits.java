@@ -3,6 +3,7 @@ package dev.dedalus.plan.search;
 import dev.dedalus.analysis.FunctionalDependencies;
 import dev.dedalus.analysis.KeyFlow;
 import dev.dedalus.analysis.KeyInference;
+import dev.dedalus.analysis.Watermarks;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Gate;
@@ -10,13 +11,15 @@ import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Replay;
+import dev.dedalus.plan.Route;
+import dev.dedalus.plan.Routes;
 import dev.dedalus.rewrite.Refusal;
-import dev.dedalus.rewrite.RewriteCatalogue;
-import dev.dedalus.rewrite.RewriteResult;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.Relation;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,12 +30,17 @@ import java.util.stream.Stream;
 
 /** How the parts of a placement can be partitioned so that partitions share the work. */
 final class PartSplits {
+  /** The condition of a refusal to partition by client. */
+  static final String UNKNOWN_CLIENTS = "clients";
+
   private static final String BY_KEY = "co-hash-partitioning";
+  private static final String WATERMARKS = "watermark-partitioning";
   private static final String BEHIND_GATE = "partial-partitioning";
   private static final List<String> PARTITIONINGS =
-      List.of(BY_KEY, BEHIND_GATE, "any-partitioning");
+      List.of(BY_KEY, WATERMARKS, BEHIND_GATE, "any-partitioning");
   private static final int PROBED_PARTITIONS = 2;
   private static final int OTHER_KEYS_MAX = 16;
+  private static final int ALIGNED_ROUTES_MAX = 8;
 
   private final PlanningProblem task;
   private final Replay replay;
@@ -93,6 +101,7 @@ final class PartSplits {
     }
     spread = new KeySpread(ways.keySet());
     Loads loads = task.loads(placement, spread);
+    ways.replaceAll((part, way) -> withLocalWatermarks(placement.part(part), way));
     for (Map.Entry<String, Way> way : List.copyOf(ways.entrySet())) {
       String part = way.getKey();
       if (!spread.isShared(part, way.getValue().distribution())) {
@@ -133,7 +142,56 @@ final class PartSplits {
         best = next.isBetterThan(best, GoalBounds.of(task.goals())) ? next : best;
       }
     }
+    return withSharedKeys(best, flow, loads);
+  }
+
+  /**
+   * Aligns one route after another, the busiest first. Several may be needed to spare a connection.
+   */
+  private Choice withSharedKeys(Choice rival, KeyFlow flow, Loads loads) {
+    Placement placement = replay.placement();
+    SharedKeys keys = new SharedKeys(placement, flow);
+    SortedMap<String, Way> shared = new TreeMap<>(ways);
+    Choice best = rival;
+    for (Route route : busiestRoutes(loads)) {
+      Map<String, Key> wanted =
+          keys.aligning(
+              route,
+              Objects.requireNonNull(shared.get(route.from())).distribution(),
+              Objects.requireNonNull(shared.get(route.to())).distribution());
+      if (!wanted.isEmpty()) {
+        shared.replaceAll((part, way) ->
+            withKeys(part, way, keys.shortened(placement.part(part), way.distribution(), wanted))
+                .filter(other -> spread.isEven(part, other.distribution()))
+                .orElse(way));
+        Choice next = choice(shared, flow, loads);
+        best = next.isBetterThan(best, GoalBounds.of(task.goals())) ? next : best;
+      }
+    }
     return best;
+  }
+
+  private List<Route> busiestRoutes(Loads loads) {
+    return Routes.of(replay.placement()).stream()
+        .filter(route -> ways.containsKey(route.from()) && ways.containsKey(route.to()))
+        .sorted(
+            Comparator.comparingDouble(
+                route -> -loads.measured().messages(route.from(), route.relation())))
+        .limit(ALIGNED_ROUTES_MAX)
+        .toList();
+  }
+
+  private static Refusal unknownClients(Step step) {
+    return new Refusal(
+        step.rewrite(),
+        step.component(),
+        List.of(),
+        UNKNOWN_CLIENTS,
+        "",
+        0,
+        "the only key is the client, and all requests may come from one session;"
+            + " set spec.workload.clients if there are many",
+        false);
   }
 
   /**
@@ -150,7 +208,7 @@ final class PartSplits {
       Key key = keys.get(keyed);
       if (key != null) {
         fixed.put(keyed, key.names(relation));
-      } else if (relation.isArrival()) {
+      } else if (relation.isArrival() && relation.kind() != Relation.Kind.TIMER) {
         return Optional.empty();
       }
     }
@@ -189,8 +247,7 @@ final class PartSplits {
 
   private Optional<Way> first(Part part, Consumer<Refusal> refusals) {
     for (String rewrite : PARTITIONINGS) {
-      boolean gated = replay.placement().acknowledgedGateTo(part.name()).isPresent();
-      if (allowed.test(part.name(), rewrite) && gated == rewrite.equals(BEHIND_GATE)) {
+      if (isCandidate(part, rewrite)) {
         Optional<Way> way = way(part, rewrite, new TreeMap<>(), refusals);
         if (way.isPresent()) {
           return way;
@@ -200,9 +257,32 @@ final class PartSplits {
     return Optional.empty();
   }
 
+  /** Replaces a key with few values, such as the sender, if only a watermark has forced it. */
+  private Way withLocalWatermarks(Part part, Way way) {
+    return !isCandidate(part, WATERMARKS) || spread.isEven(part.name(), way.distribution())
+        ? way
+        : others(part, WATERMARKS)
+            .filter(other -> spread.isEven(part.name(), other.distribution()))
+            .findFirst()
+            .orElse(way);
+  }
+
+  private boolean isCandidate(Part part, String rewrite) {
+    boolean gated = replay.placement().acknowledgedGateTo(part.name()).isPresent();
+    return allowed.test(part.name(), rewrite)
+        && gated == rewrite.equals(BEHIND_GATE)
+        && !(rewrite.equals(WATERMARKS)
+            && Watermarks.readByForget(replay.placement(), part).exclusive().isEmpty());
+  }
+
   private Stream<Way> others(Part part, String rewrite) {
     Placement placement = replay.placement();
-    return KeyInference.others(placement, part, () -> FunctionalDependencies.of(placement)).stream()
+    Part keyed =
+        rewrite.equals(WATERMARKS)
+            ? Watermarks.readByForget(placement, part).eligible().remainder()
+            : part;
+    return KeyInference.others(placement, keyed, () -> FunctionalDependencies.of(placement))
+        .stream()
         .limit(OTHER_KEYS_MAX)
         .flatMap(key -> {
           SortedMap<String, List<String>> keys = new TreeMap<>();
@@ -215,10 +295,19 @@ final class PartSplits {
       Part part, String rewrite, SortedMap<String, List<String>> keys, Consumer<Refusal> refusals) {
     task.cancellation().throwIfCancelled();
     Step step = Step.partitioning(rewrite, part.name(), keys, PROBED_PARTITIONS);
-    return switch (RewriteCatalogue.apply(replay.placement(), step, replay.steps().size() + 1)) {
-      case RewriteResult.Applied(var next, var applied) ->
-          Optional.of(new Way(applied.step(), next.part(part.name()).distribution()));
-      case RewriteResult.Refused(var refusal) -> {
+    return switch (task.dropped().then(replay, step)) {
+      case Replay.Followed(Replay next)
+          when task.workload().clients().isEmpty()
+              && RequestKey.isByClient(next.placement(), next.placement().part(part.name())) -> {
+        refusals.accept(unknownClients(step));
+        yield Optional.empty();
+      }
+      case Replay.Followed(Replay next) ->
+          Optional.of(
+              new Way(
+                  next.steps().getLast().step(),
+                  next.placement().part(part.name()).distribution()));
+      case Replay.Stopped(int _, Refusal refusal) -> {
         refusals.accept(refusal);
         yield Optional.empty();
       }
