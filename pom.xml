@@ -58,6 +58,7 @@
     <jspecify.version>1.0.0</jspecify.version>
     <googleJavaFormat.version>2.0.0</googleJavaFormat.version>
     <hash4j.version>0.31.0</hash4j.version>
+    <java-diff-utils.version>4.18</java-diff-utils.version>
     <jackson.version>2.22.4</jackson.version>
     <jmh.version>1.37</jmh.version>
     <jackson-jsonSchema.version>2.21.2</jackson-jsonSchema.version>
@@ -113,6 +114,11 @@
         <groupId>com.dynatrace.hash4j</groupId>
         <artifactId>hash4j</artifactId>
         <version>${hash4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.java-diff-utils</groupId>
+        <artifactId>java-diff-utils</artifactId>
+        <version>${java-diff-utils.version}</version>
       </dependency>
       <dependency>
         <groupId>org.bouncycastle</groupId>

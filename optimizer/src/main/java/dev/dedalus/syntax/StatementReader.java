@@ -30,6 +30,7 @@ final class StatementReader {
   private final TermBuilder terms;
   private final RuleBuilder rules;
   private final DeclarationBuilder declarations;
+  private final List<List<Token>> statementTokens = new ArrayList<>();
   private int ruleCount;
   private boolean ended = true;
   private boolean scripted;
@@ -74,6 +75,11 @@ final class StatementReader {
     }
     List<Declaration> statements = statements(null, 0);
     return new ParsedProgram(file, text, name, parameters, statements);
+  }
+
+  /** The tokens of each statement, and of each head of a block, that has been read. */
+  List<List<Token>> statementTokens() {
+    return statementTokens;
   }
 
   /** The statements of an included file; not to be used where there are errors. */
@@ -277,7 +283,11 @@ final class StatementReader {
     mismatches.reset(parser);
     parser.setContext(null);
     try {
-      return Optional.of(rule.get());
+      T read = rule.get();
+      boolean isTerminated = next() == DedalusLexer.DOT || next() == DedalusLexer.SEMICOLON;
+      statementTokens.add(
+          tokens.getTokens().subList(start, tokens.index() + (isTerminated ? 1 : 0)));
+      return Optional.of(read);
     } catch (ParseCancellationException cancelled) {
       if (cancelled.getCause() instanceof RecognitionException mismatch) {
         int found = hints.blamed(mismatch.getOffendingToken().getTokenIndex());

@@ -121,6 +121,11 @@ public final class Checker {
     return new CheckResult(checked.program(), report.sorted());
   }
 
+  /** Replaces the includes of a valid program with their statements, and keeps all notation. */
+  public static ParsedProgram withIncludedStatements(ParsedProgram source, IncludedTexts files) {
+    return Inclusion.expand(source, files, new DiagnosticCollector());
+  }
+
   /** Whether the text of a program, as a plan has it, can be read again. */
   private static boolean isWithinLimits(ParsedProgram program) {
     return Parser.parse("", Printer.print(program)).program().isPresent();
