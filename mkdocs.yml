@@ -60,6 +60,7 @@ nav:
       - Language: write/language.md
       - Testing: write/testing.md
       - Writing for scale: write/scaling.md
+      - Tuning a program: write/tuning.md
       - State machines on Paxos and Raft: write/state-machines.md
       - Custom functions: write/functions.md
       - Converting other dialects: write/converting.md

@@ -7,6 +7,7 @@ import dev.dedalus.cli.input.InputReader;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.inputs.EditableTexts;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.inputs.ShardingFindings;
 import dev.dedalus.process.ExitStatus;
@@ -36,8 +37,8 @@ import picocli.CommandLine.Parameters;
       "",
       "For a program with `sharded by`, the command also tests that its keys are independent,"
           + " or proves it for a replicated component;"
-          + " see docs/write/testing.md. The text output also says if a small edit would let a"
-          + " component run on more nodes, which 'dedalus explain' shows, and if a manifest is open"
+          + " see docs/write/testing.md. The text output also says if a small edit may let a"
+          + " component run on more nodes, which 'dedalus tune' shows, and if a manifest is open"
           + " to every pod of a cluster. These two notes affect neither the JSON output nor the exit"
           + " status.",
       "",
@@ -89,7 +90,7 @@ final class CheckCommand implements Callable<Integer> {
   private record CheckedFile(
       ReadResult read, List<Finding> findings, Optional<String> inconclusive) {}
 
-  private static String text(CheckedFile reading) {
+  private String text(CheckedFile reading) {
     List<Finding> findings = reading.findings();
     String name = reading.read().source().name();
     return DiagnosticText.print(findings)
@@ -125,15 +126,17 @@ final class CheckCommand implements Callable<Integer> {
   }
 
   /** Says only that there is advice, because finding it requires planning. */
-  private static String advice(ReadResult reading) {
+  private String advice(ReadResult reading) {
     List<String> components =
-        reading.inputs().map(inputs -> Adviser.improvable(inputs.program())).orElse(List.of());
+        EditableTexts.of(reading, parameters.keySet())
+            .map(texts -> Adviser.improvable(reading.inputs().orElseThrow().program(), texts))
+            .orElse(List.of());
     return components.isEmpty()
         ? ""
         : reading.source().name()
-            + ": a small change would let "
+            + ": an edit may let "
             + String.join(" and ", components)
-            + " run on more nodes; dedalus explain shows the change\n";
+            + " run on more nodes; dedalus tune searches for one\n";
   }
 
   /** The document of a single file, or a list of one for each. */

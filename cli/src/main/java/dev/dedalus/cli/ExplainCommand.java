@@ -1,13 +1,11 @@
 package dev.dedalus.cli;
 
-import dev.dedalus.advice.Advice;
 import dev.dedalus.cli.table.Explanation;
 import dev.dedalus.cli.table.ExplanationOptions;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.inputs.ShardedRevision;
 import dev.dedalus.process.ExitStatus;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -53,10 +51,9 @@ final class ExplainCommand implements Callable<Integer> {
             "cannot explain the costs of this program, because a node fails in the cost simulation;"
                 + " `dedalus plan` without --base shows the error");
       }
-      // Users cannot edit a library program, so no edits are proposed for one.
-      boolean isLibrary = found.manifest().map(one -> one.spec().program().library()).isPresent();
-      Optional<List<Advice>> advice = isLibrary ? Optional.of(List.of()) : found.advice();
-      terminal.print(Explanation.of(found.plan(), found.inputs().profile(), advice, output));
+      terminal.print(
+          Explanation.of(
+              found.plan(), found.inputs().profile(), found.texts(), found.advice(), output));
       if (enough) {
         found
             .manifest()

@@ -65,6 +65,7 @@ public final class Main {
     commands.put("run", new RunCommand(terminal, signal, running));
     commands.put("status", new LocalStatusCommand(terminal, signal, running));
     commands.put("test", new TestCommand(terminal));
+    commands.put("tune", new TuneCommand(terminal));
     commands.put("version", new VersionCommand(terminal));
     CommandLine all = new CommandLine(new DedalusCommand(terminal));
     commands.forEach(all::addSubcommand);

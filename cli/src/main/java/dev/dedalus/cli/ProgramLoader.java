@@ -1,6 +1,7 @@
 package dev.dedalus.cli;
 
-import dev.dedalus.advice.Advice;
+import dev.dedalus.advice.Tuning;
+import dev.dedalus.advice.source.ProgramTexts;
 import dev.dedalus.certificate.Certificate;
 import dev.dedalus.certificate.CertificateChecker;
 import dev.dedalus.cli.input.InputReader;
@@ -14,6 +15,7 @@ import dev.dedalus.crds.BudgetSettings;
 import dev.dedalus.crds.DedalusProtocol;
 import dev.dedalus.crds.manifest.Manifest;
 import dev.dedalus.evaluate.RequestBudget;
+import dev.dedalus.inputs.EditableTexts;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
@@ -42,13 +44,15 @@ final class ProgramLoader {
    *     #explainable}, possibly only the best plan found
    * @param isEnough whether the plan meets the goals or follows the requested steps
    * @param advice edits that would increase the throughput, if they were searched for
+   * @param texts empty for a program of the library
    * @param manifest empty if the file is not a manifest
    */
   record Prepared(
       Inputs inputs,
       Plan plan,
       boolean isEnough,
-      Optional<List<Advice>> advice,
+      Optional<Tuning> advice,
+      Optional<ProgramTexts> texts,
       Optional<DedalusProtocol> manifest) {
     RequestBudget budget() {
       return manifest.map(one -> BudgetSettings.of(one.spec())).orElse(RequestBudget.STANDARD);
@@ -113,7 +117,13 @@ final class ProgramLoader {
       choice.requireNone(source.file());
       StoredPlan.warn(stored.get(), terminal);
       return stored.map(plan ->
-          new Prepared(StoredPlan.inputs(plan), plan, true, Optional.empty(), Optional.empty()));
+          new Prepared(
+              StoredPlan.inputs(plan),
+              plan,
+              true,
+              Optional.empty(),
+              Optional.of(ProgramTexts.of(plan.program())),
+              Optional.empty()));
     }
     ReadResult reading = InputReader.read(text, source.parameters());
     MachineProfile profile = source.profile();
@@ -132,6 +142,7 @@ final class ProgramLoader {
                 certified(plan),
                 planning.findings().isEmpty(),
                 planning.advice(),
+                EditableTexts.of(reading, source.parameters().keySet()),
                 reading.manifest().map(Manifest::protocol)));
   }
 
@@ -151,8 +162,9 @@ final class ProgramLoader {
   }
 
   /** Prints warnings only the first time that the file is read. */
-  private Optional<Inputs> accept(ReadResult reading) {
+  Optional<Inputs> accept(ReadResult reading) {
     if (reading.inputs().isEmpty()) {
+
       report(reading.findings());
     } else if (accepted.isEmpty()) {
       warn(reading);

@@ -41,6 +41,7 @@ class UsageTest {
         "run",
         "status",
         "test",
+        "tune",
         "version"
       })
   void everyCommandHasAPage(String command) throws IOException {

@@ -104,7 +104,12 @@ public final class ManifestInputs {
     SourceText source = new SourceText(manifest.file(), manifest.text());
     ManifestInputs reader = new ManifestInputs(source, manifest, configMap, revision, cache);
     Optional<Inputs> inputs = reader.inputs();
-    return new ReadResult(source, Optional.of(manifest), reader.findings, inputs);
+    return new ReadResult(
+        source,
+        Optional.of(manifest),
+        reader.findings,
+        inputs,
+        configMap.map(ProgramText::files).orElseGet(() -> new LibraryFiles(revision)));
   }
 
   private Optional<Inputs> inputs() {

@@ -2,6 +2,7 @@ package dev.dedalus.inputs;
 
 import dev.dedalus.advice.Advice;
 import dev.dedalus.advice.Adviser;
+import dev.dedalus.advice.Tuning;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.crds.manifest.Place;
 import dev.dedalus.evaluate.StepException;
@@ -13,7 +14,6 @@ import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.StepsJson;
 import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.plan.search.Planner;
-import dev.dedalus.plan.search.PlanningStoppedException;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.syntax.Finding;
@@ -22,6 +22,7 @@ import dev.dedalus.syntax.Span;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -32,10 +33,9 @@ import java.util.function.Supplier;
  * @param advice edits that would increase the throughput, if they were searched for
  */
 public record PlanningOutcome(
-    Optional<Plan> plan, List<Finding> findings, Optional<List<Advice>> advice) {
+    Optional<Plan> plan, List<Finding> findings, Optional<Tuning> advice) {
   public PlanningOutcome {
     findings = List.copyOf(findings);
-    advice = advice.map(List::copyOf);
   }
 
   private PlanningOutcome(Optional<Plan> plan, List<Finding> findings) {
@@ -152,11 +152,10 @@ public record PlanningOutcome(
       case PlanResult.Planned planned ->
           new PlanningOutcome(Optional.of(planned.plan()), List.of());
       case PlanResult.Unreachable goal -> {
-        Optional<List<Advice>> advice =
-            isLibraryProgram(reading) ? Optional.empty() : advice(goal, profile, cancellation);
+        Optional<Tuning> advice = advice(reading, goal, profile, cancellation);
         yield new PlanningOutcome(
             Optional.of(goal.best()),
-            List.of(unreachable(reading, goal, advice.orElse(List.of()))),
+            List.of(unreachable(reading, goal, advice.map(Tuning::advice).orElse(List.of()))),
             advice);
       }
       case PlanResult.StepRefused step ->
@@ -190,28 +189,25 @@ public record PlanningOutcome(
         .isPresent();
   }
 
-  /** Searches for edits that would increase the throughput, unless the search is cancelled. */
-  private static Optional<List<Advice>> advice(
-      PlanResult.Unreachable goal, MachineProfile profile, CancellationToken cancellation) {
-    if (!goal.goal().equals("throughputPerSecond")) {
-      return Optional.empty();
-    }
-    try {
-      return Optional.of(Adviser.of(goal.best(), profile, cancellation));
-    } catch (PlanningStoppedException late) {
-      return Optional.empty();
-    }
+  /** Searches for edits that would increase the throughput. */
+  private static Optional<Tuning> advice(
+      ReadResult reading,
+      PlanResult.Unreachable goal,
+      MachineProfile profile,
+      CancellationToken cancellation) {
+    return EditableTexts.of(reading, Set.of())
+        .filter(_ -> goal.goal().equals("throughputPerSecond"))
+        .map(texts -> Adviser.tuneBriefly(goal.best(), texts, profile, cancellation));
   }
 
   private static String sentence(List<Advice> advice) {
     return advice.stream()
-        .filter(one -> !one.tests().breaksTest())
         .findFirst()
         .map(one ->
             String.format(
                 Locale.ROOT,
-                "; %.1f times as much is possible if you %s (dedalus explain has the rules)",
-                one.gain(),
+                "; %.1f times as much is possible if you %s (dedalus tune shows the edit)",
+                one.speed().gain(),
                 one.change()))
         .orElse("");
   }

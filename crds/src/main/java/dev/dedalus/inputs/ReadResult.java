@@ -2,6 +2,7 @@ package dev.dedalus.inputs;
 
 import dev.dedalus.crds.manifest.Manifest;
 import dev.dedalus.syntax.Finding;
+import dev.dedalus.syntax.IncludedTexts;
 import dev.dedalus.syntax.SourceText;
 import java.util.List;
 import java.util.Optional;
@@ -13,13 +14,24 @@ import java.util.Optional;
  * @param manifest present where the file is a manifest that could be read
  * @param findings warnings included
  * @param inputs present exactly when no finding is an error
+ * @param files where the program has found the files that it includes
  */
 public record ReadResult(
     SourceText source,
     Optional<Manifest> manifest,
     List<Finding> findings,
-    Optional<Inputs> inputs) {
+    Optional<Inputs> inputs,
+    IncludedTexts files) {
   public ReadResult {
     findings = List.copyOf(findings);
+  }
+
+  /** Creates the result for a file whose includes are on disk. */
+  public ReadResult(
+      SourceText source,
+      Optional<Manifest> manifest,
+      List<Finding> findings,
+      Optional<Inputs> inputs) {
+    this(source, manifest, findings, inputs, new FolderFiles());
   }
 }

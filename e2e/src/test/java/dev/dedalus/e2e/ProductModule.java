@@ -26,7 +26,8 @@ enum ProductModule {
       "cost replication testing testing.sharding",
       "plan query",
       "plan.search",
-      "plan.explain advice.compare",
+      "plan.explain advice.compare advice.source",
+      "advice.edit",
       "advice",
       "drawing"),
   ADMIN(
@@ -79,7 +80,7 @@ enum ProductModule {
       "cli.terminal cli.local",
       "cli.input cli.bench",
       "cli.calibrate cli.running cli.table",
-      "cli.query cli.lsp",
+      "cli.query cli.lsp cli.tune",
       "cli.kubectl cli.dev cli.bulk",
       "cli");
 

@@ -2,7 +2,6 @@ package dev.dedalus.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.PlanResult;
@@ -13,20 +12,17 @@ import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /** The examples of docs/write/scaling.md are spread over as many nodes as it says. */
 class ScalePageTest {
   private static final Path PAGE = Path.of("docs/write/scaling.md");
-  private static final String ADVICE = "optimizer/src/test/resources/dev/dedalus/advice";
+
   private static final int PODS = 12;
 
   @Test
@@ -34,22 +30,6 @@ class ScalePageTest {
     List<Integer> nodes =
         MarkdownPage.read(PAGE).blocks("ded").stream().map(block -> nodes(block.text())).toList();
     assertEquals(List.of(1, 9, 1, 8, 6), nodes);
-  }
-
-  @Test
-  void theTableSaysWhatTheAdviceBrings() {
-    String page = String.join("\n", Repository.lines(PAGE));
-    assertTrue(page.contains("`" + ADVICE + "`"));
-    Pattern row = Pattern.compile("\\| `(\\w+)` .* ([0-9.]+ x) \\|");
-    List<String> protocols = new ArrayList<>();
-    for (Matcher found = row.matcher(page); found.find(); ) {
-      Path advice = Path.of(ADVICE, found.group(1) + ".txt");
-      String gain = "  " + found.group(2) + "  ";
-      assertTrue(
-          Repository.lines(advice).stream().anyMatch(line -> line.startsWith(gain)), found.group());
-      protocols.add(found.group(1));
-    }
-    assertEquals(List.of("numbers", "limiter", "semaphore", "queue", "cart", "gossip"), protocols);
   }
 
   private static int nodes(String text) {

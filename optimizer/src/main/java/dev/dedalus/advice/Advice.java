@@ -1,42 +1,53 @@
 package dev.dedalus.advice;
 
-import dev.dedalus.syntax.Span;
+import dev.dedalus.advice.source.TextDiff;
+import dev.dedalus.value.Value;
 import java.util.List;
+import java.util.SortedMap;
 
 /**
- * An edit of a program that enables a rewrite which is now refused.
+ * A sequence of edits that makes a program faster, and that no check has refuted.
  *
- * @param component the component that can then be split
- * @param change what to do, as one sentence
- * @param meaning how the behavior changes for clients, in complete sentences
- * @param lines the changed and new statements, in the order of the text
- * @param pods the size of the plan after the edit, within the same budget as before
- * @param throughputPerSecond the predicted throughput of that plan
- * @param gain the speed-up over the plan without the edit
- * @param tests the results of the program's own tests after the edit
+ * @param component the bottleneck that the first edit relieves
+ * @param change what to do, as one clause
+ * @param storedData a sentence on whether a running protocol can migrate to the edited program
+ * @param texts the changed files of the program
+ * @param parameters the changed values of parameters that are set outside the program
  */
 public record Advice(
     String component,
     String change,
-    String meaning,
-    List<Line> lines,
-    int pods,
-    double throughputPerSecond,
-    double gain,
-    TestReport tests) {
-  public Advice {
-    lines = List.copyOf(lines);
-  }
+    Speed speed,
+    Effects effects,
+    String storedData,
+    List<TextDiff> texts,
+    SortedMap<String, Value> parameters) {
+  /**
+   * The prediction for a plan.
+   *
+   * @param speedUp relative to the unoptimized, unedited program
+   * @param gain relative to the best plan of the unedited program
+   */
+  public record Speed(int pods, double throughputPerSecond, double speedUp, double gain) {}
 
   /**
-   * A statement after the edit.
+   * The change in behavior, in complete sentences.
    *
-   * @param span where the statement is now; {@link Span#NONE} for a new one
+   * @param differences what clients could notice, or why that is unknown
+   * @param history the events of a run that shows a difference, if one was found
+   * @param notes other effects, and the checks that passed
    */
-  public record Line(Span span, String text) {
-    /** {@code line 7}, {@code FILE:7} for an included file, or {@code new}. */
-    public String place() {
-      return span.includedLine().orElse(span.line() == 0 ? "new" : "line " + span.line());
+  public record Effects(List<String> differences, List<String> history, List<String> notes) {
+    /** The differences as a paragraph. */
+    public String text() {
+      return differences.isEmpty()
+          ? "No difference for clients was found."
+          : String.join(" ", differences);
     }
+  }
+
+  /** Whether the author must judge a difference or an unproved claim before applying the edit. */
+  public boolean needsReview() {
+    return !effects.differences().isEmpty();
   }
 }

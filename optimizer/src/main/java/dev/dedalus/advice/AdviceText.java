@@ -4,34 +4,32 @@ import dev.dedalus.plan.explain.Paragraph;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 
-/** Advice for people, in lines of at most 100 columns but for rules, which stay whole. */
+/** The short form of a search's results, without the diffs. */
 public final class AdviceText {
   private static final String INDENTATION = "         ";
 
   private AdviceText() {}
 
-  /** A section with its title; empty if there is no advice. */
-  public static String of(List<Advice> advice) {
-    if (advice.isEmpty()) {
-      return "";
+  /** Returns a section with its title; empty if a complete search has found nothing. */
+  public static String of(Tuning tuning) {
+    List<String> paragraphs = new ArrayList<>();
+    if (!tuning.advice().isEmpty()) {
+      paragraphs.add(
+          "Suggested edits, with their predicted speed-ups; `dedalus tune` shows and applies them");
     }
-    List<String> lines = new ArrayList<>();
-    lines.add("Suggested changes to the program, each with its predicted speed-up");
-    for (Advice one : advice) {
-      lines.add("");
-      lines.addAll(
-          Paragraph.of(
-              String.format(Locale.ROOT, "  %3.1f x  ", one.gain()),
-              one.component() + ": " + one.change()));
-      lines.addAll(Paragraph.of(INDENTATION, one.meaning()));
-      if (!one.tests().text().isEmpty()) {
-        lines.addAll(Paragraph.of(INDENTATION, one.tests().text()));
-      }
-      for (Advice.Line line : one.lines()) {
-        lines.add(String.format(Locale.ROOT, "%s%-9s %s", INDENTATION, line.place(), line.text()));
-      }
+    for (Advice one : tuning.advice()) {
+      List<String> lines =
+          new ArrayList<>(
+              Paragraph.of(
+                  String.format(Locale.ROOT, "%5.1f x  ", one.speed().speedUp()), one.change()));
+      lines.addAll(Paragraph.of(INDENTATION, one.effects().text()));
+      paragraphs.add(String.join("\n", lines));
     }
-    return String.join("\n", lines) + "\n";
+    if (!tuning.isComplete()) {
+      paragraphs.add("The search for edits ran out of time; `dedalus tune` searches longer.");
+    }
+    return paragraphs.stream().map(text -> text + "\n").collect(Collectors.joining("\n"));
   }
 }

@@ -1,203 +1,207 @@
 package dev.dedalus.advice;
 
+import dev.dedalus.advice.EditSearch.Planned;
+import dev.dedalus.advice.edit.CandidateEdit;
+import dev.dedalus.advice.edit.CandidateEdits;
+import dev.dedalus.advice.source.ProgramTexts;
 import dev.dedalus.cost.MachineProfile;
-import dev.dedalus.evaluate.StepException;
-import dev.dedalus.function.FunctionException;
-import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.plan.search.Planner;
+import dev.dedalus.plan.search.PlanningStoppedException;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.SequencedSet;
-import java.util.SortedMap;
-import java.util.stream.Stream;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
 
-/** Finds small edits that would let a program scale, by planning and testing each candidate. */
+/**
+ * Finds edits that would let a program scale, and offers the best of those that pass their checks.
+ */
 public final class Adviser {
-  /** The smallest speed-up to report. The cost model is not precise enough for less. */
-  private static final double WORTH = 1.15;
+  static final int ADVICE_MAX = 3;
+  static final int CHECKS_MAX = 6;
 
-  /** A node is a bottleneck if it has at least this share of the busiest node's load. */
-  private static final double AS_BUSY = 0.9;
+  private static final Duration BRIEF = Duration.ofSeconds(20);
 
-  private static final int ADVICE_MAX = 3;
-  private static final int PLANNED_MAX = 6;
+  /** Without a budget in the goals, each logical node gets this many pods. */
+  private static final int PODS_PER_NODE = 4;
 
-  /** The pods to add to the unoptimized program if the goals set no budget. */
-  private static final int MORE_PODS = 8;
+  private static final int PODS_MIN = 12;
 
-  private static final Comparator<Advice> BREAKING_LAST =
-      Comparator.comparing(advice -> advice.tests().breaksTest());
+  private final Plan plan;
+  private final CandidateEdit original;
+  private final double unoptimizedPerSecond;
+  private final List<Offered> offered = new ArrayList<>();
+  private final SequencedMap<CandidateEdit, Tuning.Rejected> rejected = new LinkedHashMap<>();
 
-  private final Plan now;
-  private final int pods;
-  private final MachineProfile profile;
-  private final CancellationToken cancellation;
-  private final EditTester tester;
+  private record Offered(CandidateEdit edit, Advice advice) {}
 
-  private Adviser(Plan now, int pods, MachineProfile profile, CancellationToken cancellation) {
-    this.now = now;
-    this.pods = pods;
-    this.profile = profile;
-    this.cancellation = cancellation;
-    this.tester = new EditTester(now.program(), cancellation);
+  private Adviser(Plan plan, ProgramTexts texts, MachineProfile profile) {
+    this.plan = plan;
+    this.original = CandidateEdit.of(plan.program(), texts);
+    this.unoptimizedPerSecond =
+        Planner.base(plan.withRouters(plan.goals().routersMin()), profile)
+            .predicted()
+            .throughputPerSecond();
+  }
+
+  /** Returns the goals by which edits are compared: the most throughput within a budget of pods. */
+  public static Goals budget(CheckedProgram program, Goals given) {
+    int nodes = program.components().stream().mapToInt(Component::instances).sum();
+    return (given.maxPods().isPresent() ? given : given.withRoutersAsNeeded())
+        .within(
+            OptionalDouble.empty(),
+            given.maxPods().orElse(Math.max(PODS_MIN, PODS_PER_NODE * nodes)));
   }
 
   /**
-   * Returns up to three edits, the best first, and then a {@code sharded by} declaration, which
-   * only tests support unless the component is replicated. Edits that break a test of the program
-   * come after all others. Each edit is planned for the plan's budget of pods. There is no advice
-   * if that plan is sharded, since every component then scales.
-   *
-   * @param profile the cost coefficients that the plan was made for
-   * @throws dev.dedalus.plan.search.PlanningStoppedException if the search is cancelled
-   * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
+   * Like {@link #tune}, for a plan that may be unoptimized or made for other goals, and with a
+   * short time limit.
    */
-  public static List<Advice> of(Plan plan, MachineProfile profile, CancellationToken cancellation) {
-    if (plan.placement().shards() > 1) {
-      return List.of();
-    }
-    int pods = plan.goals().maxPods().orElse(plan.predicted().pods() + MORE_PODS);
-    boolean comparable =
-        plan.goals().maxPods().isPresent()
-            && plan.goals().throughputPerSecond().isEmpty()
-            && plan.warning().isEmpty();
-    Plan now = comparable ? plan : planned(plan, plan.program(), pods, profile, cancellation);
-    if (now.placement().shards() > 1) {
-      return List.of();
-    }
-    Adviser adviser = new Adviser(now, pods, profile, cancellation);
-    return Stream.concat(adviser.edits().stream(), adviser.sharding().stream())
-        .sorted(BREAKING_LAST)
-        .toList();
-  }
-
-  /** A larger edit is listed only if it gains clearly more than the smaller ones that are safe. */
-  private List<Advice> edits() {
-    List<Advice> found = new ArrayList<>();
-    int planned = 0;
-    double enough = WORTH;
-    for (String component : bottlenecks(now)) {
-      List<CandidateEdit> edits =
-          CandidateEdits.of(now.program(), component).stream()
-              .limit(PLANNED_MAX - planned)
-              .toList();
-      planned += edits.size();
-      double ifSplit =
-          edits.stream().anyMatch(CandidateEdit::rescheduled)
-              ? Planner.throughputIfSplit(now, profile, component)
-              : 0;
-      for (CandidateEdit edit : edits) {
-        Optional<Plan> then = tried(edit);
-        // The simulation cannot compare programs whose timers fire at different rates.
-        double throughput =
-            then.map(plan -> edit.rescheduled() ? ifSplit : throughput(plan)).orElse(0.0);
-        if (then.isPresent() && throughput >= enough * throughput(now)) {
-          Advice advice = advice(component, edit, then.get(), throughput);
-          found.add(advice);
-          enough = advice.tests().breaksTest() ? enough : WORTH * advice.gain();
-        }
-      }
-    }
-    found.sort(BREAKING_LAST.thenComparingDouble(advice -> -advice.gain()));
-    return found.stream().limit(ADVICE_MAX).toList();
-  }
-
-  /** Returns the first {@code sharded by} declaration that is worthwhile and passes its test. */
-  private Optional<Advice> sharding() {
-    SequencedSet<String> busiest = bottlenecks(now);
-    if (busiest.isEmpty()) {
-      return Optional.empty();
-    }
-    for (CandidateEdit edit : ShardKeys.candidates(now.program())) {
-      Optional<Advice> advice =
-          tried(edit)
-              .filter(then -> then.placement().shards() > 1)
-              .filter(then -> throughput(then) >= WORTH * throughput(now))
-              .filter(_ -> ShardKeys.passesTest(edit))
-              .map(then -> advice(busiest.getFirst(), edit, then, throughput(then)));
-      if (advice.isPresent()) {
-        return advice;
-      }
-    }
-    return Optional.empty();
-  }
-
-  /** Plans an edited program; empty if it no longer becomes quiet. */
-  private Optional<Plan> tried(CandidateEdit edit) {
+  public static Tuning tuneBriefly(
+      Plan plan, ProgramTexts texts, MachineProfile profile, CancellationToken cancellation) {
+    TimeLimit limit = TimeLimit.of(BRIEF, System::nanoTime, cancellation);
     try {
-      return Optional.of(planned(now, edit.program(), pods, profile, cancellation));
-    } catch (StepException | FunctionException neverQuiet) {
-      return Optional.empty();
+      return tune(fastest(plan, profile, limit.total()), texts, profile, limit, _ -> {});
+    } catch (PlanningStoppedException late) {
+      return new Adviser(plan, texts, profile).result(false);
     }
   }
 
-  /** Components that could share their work after a small change, found without planning. */
-  public static List<String> improvable(CheckedProgram program) {
-    return program.components().stream()
-        .filter(component -> !component.rules().isEmpty())
-        .map(Component::name)
-        .filter(component ->
-            program.service().isPresent()
-                ? !ShardKeys.candidates(program).isEmpty()
-                : !CandidateEdits.of(program, component).isEmpty())
-        .toList();
-  }
-
-  private static Plan planned(
-      Plan like,
-      CheckedProgram program,
-      int pods,
+  /**
+   * Searches for edits that beat a plan.
+   *
+   * @param plan the planner's result for the {@link #budget}
+   * @param profile the cost coefficients that the plan was made for
+   * @param progress receives a line before each long computation
+   */
+  public static Tuning tune(
+      Plan plan,
+      ProgramTexts texts,
       MachineProfile profile,
-      CancellationToken cancellation) {
-    Goals given = like.goals();
-    Goals goals =
-        (given.maxPods().isPresent() ? given : given.withRoutersAsNeeded())
-            .within(OptionalDouble.empty(), pods);
-    return switch (Planner.plan(program, like.workload(), goals, profile, cancellation)) {
-      case PlanResult.Planned(Plan plan) -> plan;
-      case PlanResult.Unreachable unreachable -> unreachable.best();
-      case PlanResult.StepRefused refused ->
-          throw new IllegalStateException("no steps were given: " + refused.refusal().message());
-    };
+      TimeLimit limit,
+      Consumer<String> progress) {
+    Adviser adviser = new Adviser(plan, texts, profile);
+    EditSearch search = new EditSearch(profile, limit.exploring(), progress);
+    boolean explored = finishes(() -> search.run(adviser.original, adviser.plan));
+    boolean checked = finishes(() -> adviser.check(search.ranked(), limit.total(), progress));
+    return adviser.result(explored && checked);
   }
 
-  /** Components with an unpartitioned part that limits the plan's throughput. */
-  private static SequencedSet<String> bottlenecks(Plan plan) {
-    SortedMap<String, Double> loads = plan.predicted().loadMicrosPerRequest();
-    double most = loads.values().stream().mapToDouble(Double::doubleValue).max().orElse(0);
-    SequencedSet<String> components = new LinkedHashSet<>();
-    for (Part part : plan.placement().parts()) {
-      if (part.partitions() == 1 && loads.getOrDefault(part.name(), 0.0) >= AS_BUSY * most) {
-        components.add(part.component());
+  /**
+   * Names the components that an edit may divide among more nodes, without planning or testing it.
+   */
+  public static List<String> improvable(CheckedProgram program, ProgramTexts texts) {
+    return CandidateEdits.improvable(CandidateEdit.of(program, texts));
+  }
+
+  private static boolean finishes(Runnable work) {
+    try {
+      work.run();
+      return true;
+    } catch (PlanningStoppedException late) {
+      return false;
+    }
+  }
+
+  private static Plan fastest(Plan plan, MachineProfile profile, CancellationToken cancellation) {
+    Goals goals = budget(plan.program(), plan.goals());
+    boolean isFastest =
+        goals.equals(plan.goals()) && plan.warning().isEmpty() && !plan.refusals().isEmpty();
+    if (isFastest || plan.placement().shards() > 1) {
+      return plan;
+    }
+    return Planner.plan(plan.program(), plan.workload(), goals, profile, cancellation)
+            instanceof PlanResult.Planned(Plan best)
+        ? best
+        : plan;
+  }
+
+  private void check(
+      List<Planned> ranked, CancellationToken cancellation, Consumer<String> progress) {
+    EditTester tester = new EditTester(plan.program(), cancellation);
+    int checks = 0;
+    for (Planned candidate : ranked) {
+      CandidateEdit edit = candidate.edit();
+      Advice.Speed speed = speed(candidate.plan(), candidate.throughput());
+      if (checks == CHECKS_MAX
+          || speed.gain() < EditSearch.GAIN_MIN
+          || !addsChoice(edit, !edit.differences().isEmpty())) {
+        continue;
+      }
+      checks++;
+      cancellation.throwIfCancelled();
+      progress.accept("checking: " + edit.summary());
+      switch (tester.test(edit)) {
+        case EditTester.Failed(String reason) ->
+            rejected.put(edit, new Tuning.Rejected(edit.summary(), reason));
+        case EditTester.Passed(Advice.Effects effects) -> offer(candidate, speed, effects);
       }
     }
-    return components;
   }
 
-  private Advice advice(String component, CandidateEdit edit, Plan then, double throughput) {
-    return new Advice(
-        component,
-        String.join("; ", edit.changes()),
-        String.join(" ", edit.meanings()),
-        ChangedLines.of(CandidateEdit.of(now.program()), edit),
-        then.predicted().pods(),
+  /**
+   * Whether an edit is worth listing after the better ones. A part of one, or a longer sequence, is
+   * not, unless it is the first edit that needs no review. The last place is reserved for such an
+   * edit.
+   */
+  private boolean addsChoice(CandidateEdit edit, boolean needsReview) {
+    if (rejected.keySet().stream().anyMatch(edit::includes)) {
+      return false;
+    }
+    boolean allNeedReview = offered.stream().allMatch(one -> one.advice().needsReview());
+    if (allNeedReview && !needsReview) {
+      return offered.stream().map(Offered::edit).noneMatch(edit::includes);
+    }
+    return offered.size() < (allNeedReview ? ADVICE_MAX - 1 : ADVICE_MAX)
+        && offered.stream()
+            .map(Offered::edit)
+            .noneMatch(
+                better -> better.includes(edit) || better.changes().size() < edit.changes().size());
+  }
+
+  private void offer(Planned candidate, Advice.Speed speed, Advice.Effects effects) {
+    CandidateEdit edit = candidate.edit();
+    Advice advice =
+        new Advice(
+            candidate.component(),
+            edit.summary(),
+            speed,
+            effects,
+            StoredData.describe(plan, candidate.plan()),
+            edit.editable().textsChangedFrom(original.editable()),
+            edit.editable().parametersChangedFrom(original.editable()));
+    if (addsChoice(edit, advice.needsReview())) {
+      offered.add(new Offered(edit, advice));
+    }
+  }
+
+  private Advice.Speed speed(Plan other, double throughput) {
+    return new Advice.Speed(
+        other.predicted().pods(),
         throughput,
-        throughput / throughput(now),
-        // A proved `sharded by` does not change the meaning that a service's tests check.
-        now.program().service().isPresent() ? TestReport.NONE : tester.test(edit));
+        throughput / unoptimizedPerSecond,
+        throughput / plan.predicted().throughputPerSecond());
   }
 
-  private static double throughput(Plan plan) {
-    return plan.predicted().throughputPerSecond();
+  private Tuning result(boolean isComplete) {
+    return new Tuning(
+        plan,
+        speed(plan, plan.predicted().throughputPerSecond()),
+        offered.stream()
+            .map(Offered::advice)
+            .sorted(Comparator.comparingDouble(one -> -one.speed().gain()))
+            .toList(),
+        List.copyOf(rejected.values()),
+        offered.isEmpty() ? CandidateEdits.ideas(original) : List.of(),
+        isComplete);
   }
 }

@@ -1,58 +1,113 @@
 package dev.dedalus.advice;
 
+import dev.dedalus.advice.compare.EditComparison;
+import dev.dedalus.advice.compare.Verdict;
+import dev.dedalus.advice.edit.CandidateEdit;
+import dev.dedalus.advice.edit.Names;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.semantics.check.TestVariants;
+import dev.dedalus.syntax.IncludedTexts;
 import dev.dedalus.testing.TestRunner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Runs a program's own tests on its edited versions. */
+/** Compares edited programs with their original, and runs the program's own tests on them. */
 final class EditTester {
-  /** The default of {@code dedalus test}, so that the user can repeat the result. */
-  private static final int SEEDS = 100;
+  /** The first seeds of {@code dedalus test}, so that the user can repeat a failure. */
+  private static final int SEEDS = 24;
 
   private final CheckedProgram original;
   private final CancellationToken cancellation;
+  private final EditComparison comparison;
   private final Map<String, Boolean> passedBefore = new HashMap<>();
+
+  /** A test, and the program with the test's parameters. */
+  private record Case(CheckedProgram program, ScriptedTest script) {
+    String name() {
+      return script.name();
+    }
+  }
+
+  sealed interface Result {}
+
+  record Passed(Advice.Effects effects) implements Result {}
+
+  /** The reason can follow "because". */
+  record Failed(String reason) implements Result {}
 
   EditTester(CheckedProgram original, CancellationToken cancellation) {
     this.original = original;
     this.cancellation = cancellation;
+    this.comparison = new EditComparison(original, cancellation);
   }
 
-  /** Runs each test on the edited program, and on the original if it fails there. */
-  TestReport test(CandidateEdit edit) {
-    Map<String, ScriptedTest> compiled =
-        Checker.tests(edit.program()).stream()
-            .collect(Collectors.toMap(ScriptedTest::name, test -> test));
+  Result test(CandidateEdit edit) {
+    List<String> differences = new ArrayList<>(edit.differences());
+    List<String> notes = new ArrayList<>();
+    edit.changes().forEach(change -> notes.addAll(change.notes()));
+    if (original.service().isPresent()) {
+      // The only edit of a service is a proved `sharded by`.
+      return new Passed(new Advice.Effects(differences, List.of(), notes));
+    }
     List<String> passing = new ArrayList<>();
-    List<String> broken = new ArrayList<>();
-    List<String> outdated = new ArrayList<>();
-    List<String> failing = new ArrayList<>();
-    for (ScriptedTest before : Checker.tests(original)) {
-      ScriptedTest after = compiled.get(before.name());
-      if (after == null) {
-        outdated.add(before.name());
-      } else if (passes(edit.program(), after)) {
-        passing.add(before.name());
-      } else if (passedBefore.computeIfAbsent(before.name(), _ -> passes(original, before))) {
-        broken.add(before.name());
+    for (Case test : cases(edit.program())) {
+      if (passes(test)) {
+        passing.add(test.name());
+      } else if (passedBefore.computeIfAbsent(test.name(), this::passesUnedited)) {
+        return new Failed("it breaks the test `" + test.name() + "`");
       } else {
-        failing.add(before.name());
+        notes.add("The test `" + test.name() + "` fails with and without the edit.");
       }
     }
-    return new TestReport(passing, broken, outdated, failing);
+    if (!passing.isEmpty()) {
+      notes.add(
+          passing.size() == 1
+              ? "The test " + Names.listed(passing) + " passes."
+              : "The tests " + Names.listed(passing) + " pass.");
+    }
+    List<String> history = new ArrayList<>();
+    switch (comparison.compare(edit.program())) {
+      case Verdict.Broken broken -> {
+        return new Failed(broken.reason());
+      }
+      case Verdict.NoDifference same ->
+          notes.add(
+              "The comparison with the original found no difference in " + same.tried() + ".");
+      case Verdict.Inconclusive open ->
+          differences.add(
+              "The comparison with the original had no result, because " + open.reason() + ".");
+      case Verdict.Differs found -> {
+        differences.add("The comparison found a difference: " + found.notice() + ".");
+        history.addAll(found.history());
+      }
+    }
+    return new Passed(new Advice.Effects(differences, history, notes));
   }
 
-  private boolean passes(CheckedProgram program, ScriptedTest test) {
+  private boolean passesUnedited(String name) {
+    return cases(original).stream().filter(test -> test.name().equals(name)).allMatch(this::passes);
+  }
+
+  private static List<Case> cases(CheckedProgram program) {
+    return Stream.concat(Stream.of(program), TestVariants.of(program, IncludedTexts.NONE).stream())
+        .flatMap(variant -> Checker.tests(variant).stream().map(test -> new Case(variant, test)))
+        .toList();
+  }
+
+  private boolean passes(Case test) {
     return TestRunner.run(
-            Placement.asWritten(program), test, 1, SEEDS, _ -> cancellation.throwIfCancelled())
+            Placement.asWritten(test.program()),
+            test.script(),
+            1,
+            SEEDS,
+            _ -> cancellation.throwIfCancelled())
         .failure()
         .isEmpty();
   }

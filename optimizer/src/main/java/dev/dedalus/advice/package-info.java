@@ -1,9 +1,9 @@
 /**
- * Suggests small edits that would let a program scale to more nodes.
+ * Searches for edits that would let a program scale to more nodes.
  *
- * <p>Start at {@link Adviser}. It runs the planner ({@code plan.search}) and the program's own
- * tests on each candidate edit before it offers the edit as {@link Advice}. Unlike a rewrite, an
- * edit can change the program's behavior, so the user must apply it.
+ * <p>Start at {@link Adviser}. It plans sequences of edits, compares the best with the original
+ * program, and runs the program's tests on them. Unlike a rewrite, an edit can change the program's
+ * behavior, so the user must apply it.
  */
 @NullMarked
 package dev.dedalus.advice;

@@ -1,6 +1,7 @@
 package dev.dedalus.drawing;
 
 import dev.dedalus.advice.Advice;
+import dev.dedalus.advice.source.TextDiff;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Route;
@@ -116,20 +117,33 @@ final class PartSection {
     for (Advice one : advice) {
       if (one.component().equals(part.name())) {
         SequencedMap<String, String> lines = new LinkedHashMap<>();
-        one.lines()
-            .forEach(
-                line -> lines.merge(line.place(), line.text(), (text, more) -> text + "\n" + more));
+        one.parameters().forEach((name, value) -> lines.put(name, value.toString()));
+        for (TextDiff text : one.texts()) {
+          String file =
+              text.name().equals(plan.plan().program().source().file())
+                  ? "line "
+                  : text.name() + ":";
+          text.hunks()
+              .forEach(hunk ->
+                  lines.put(
+                      file + (hunk.start() + 1),
+                      hunk.added().isEmpty()
+                          ? "(removed)"
+                          : String.join("", hunk.added()).stripTrailing()));
+        }
         String gain =
             String.format(
-                Locale.ROOT, "%.1f times as many requests on %d pods. ", one.gain(), one.pods());
+                Locale.ROOT,
+                "%.1f times as many requests on %d pods. ",
+                one.speed().gain(),
+                one.speed().pods());
         Markup item =
             Markup.of("li")
                 .prose(one.change())
-                .add(Markup.of("p", "class", "soft").prose(gain + one.meaning()));
-        if (!one.tests().text().isEmpty()) {
-          String style = one.tests().breaksTest() ? "warning" : "soft";
-          item = item.add(Markup.of("p", "class", style).prose(one.tests().text()));
-        }
+                .add(Markup.of("p", "class", "soft").prose(gain + one.storedData()))
+                .add(
+                    Markup.of("p", "class", one.needsReview() ? "warning" : "soft")
+                        .prose(one.effects().text()));
         items.add(item.add(rules(lines)));
       }
     }

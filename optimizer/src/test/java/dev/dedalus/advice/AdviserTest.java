@@ -3,6 +3,7 @@ package dev.dedalus.advice;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.advice.source.ProgramTexts;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
@@ -16,10 +17,15 @@ import dev.dedalus.syntax.Parser;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,19 +37,17 @@ class AdviserTest {
   private static final Path FOLDER = Path.of("src/test/resources/dev/dedalus/advice");
 
   @ParameterizedTest
+  @Tag("slow-rewrites")
   @CsvSource({
     "numbers, 4.0",
     "limiter, 3.0",
-    "semaphore, 3.0",
-    "queue, 2.5",
     "cart, 2.0",
     "gossip, 1.25",
     "votes, 1.2",
     "sessions, 4.0",
     "visits, 2.0",
     "invoices, 3.0",
-    "presence, 2.5",
-    "accounts, 3.0"
+    "presence, 2.5"
   })
   void namesTheChangeThatBringsTheMost(String name, double gain) throws IOException {
     assertAdvice(name, gain);
@@ -56,33 +60,117 @@ class AdviserTest {
     assertAdvice(name, 1.25);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"accounts", "queue", "semaphore", "transfers"})
+  void neitherChangesARequestNorSeparatesKeysThatInteract(String name) throws IOException {
+    assertEquals(List.of(), tune(read(name)).advice());
+  }
+
   @Test
-  void anEditThatPassesTheTestsComesBeforeASmallerOneThatBreaksThem() throws IOException {
-    String text = Files.readString(FOLDER.resolve("accounts.ded"));
-    for (String kept : List.of("an_address_is_used_once", "a_name_is_used_once")) {
-      String oneTest = text.replaceAll("test (?!" + kept + ")\\w+ \\{[^}]*}", "");
+  void mentionsAMissingFieldInWords() throws IOException {
+    assertTrue(
+        tune(read("queue"))
+            .ideas()
+            .getFirst()
+            .startsWith("Every request has `queue`, except `finish`."));
+  }
 
-      List<Advice> advice =
-          Adviser.of(plan(oneTest), MachineProfile.SHIPPED, CancellationToken.NONE);
+  @Test
+  void rejectsAnEditThatBreaksATest() throws IOException {
+    Tuning tuning =
+        tune(
+            read("invoices")
+                + "test unique { bill(1, \"a\"); bill(2, \"b\"); pre(n) :- billed(_, 2, n), n != 2. }");
+    assertEquals(List.of(), tuning.advice());
+    assertEquals(
+        new Tuning.Rejected("keep `last` for each `shop`", "it breaks the test `unique`"),
+        tuning.rejected().getFirst());
+  }
 
-      assertEquals(List.of(kept), advice.getFirst().tests().passing());
-      assertTrue(
-          advice.stream().skip(1).allMatch(one -> one.tests().breaksTest()), advice::toString);
+  @Test
+  void checksTheCandidatesSoFarAtHalfTimeAndOffersNothingUnchecked() throws IOException {
+    Plan plan = plan(read("invoices"));
+    for (int seconds : List.of(30, 60)) {
+      List<String> progress = new ArrayList<>();
+      TimeLimit limit =
+          TimeLimit.of(
+              Duration.ofMinutes(1),
+              () -> progress.size() < 2 ? 0 : TimeUnit.SECONDS.toNanos(seconds),
+              CancellationToken.NONE);
+      Tuning tuning =
+          Adviser.tune(
+              plan, ProgramTexts.of(plan.program()), MachineProfile.SHIPPED, limit, progress::add);
+      assertEquals(seconds == 30 ? 1 : 0, tuning.advice().size());
+      assertTrue(AdviceText.of(tuning).contains("ran out of time"));
     }
   }
 
-  private static void assertAdvice(String name, double gain) throws IOException {
-    List<Advice> advice =
-        Adviser.of(
-            plan(Files.readString(FOLDER.resolve(name + ".ded"))),
+  @Test
+  @Tag("slow-rewrites")
+  void limitsThePlansTheChecksAndTheResults() {
+    String fields =
+        IntStream.range(0, 20).mapToObj(i -> ", k" + i + ": string").collect(Collectors.joining());
+    String program =
+        """
+        program wide; request bill(id: int%s) -> billed; reply billed(id: int, n: int);
+        component books {
+          table last(n: int) init (0) keep max(n);
+          last(n + 1) :+ bill{id: _}, last(n).
+          billed@c(id, n) :~ bill{client: c, id}, last(n).
+        }
+        """
+            .formatted(fields);
+    assertEquals(Adviser.ADVICE_MAX - 1, tune(program).advice().size());
+    Plan plan =
+        plan(
+            program
+                + "test unique { bill(1%s); bill(2%s); pre(c) :- billed(c, 2, 0). }"
+                    .formatted(", \"a\"".repeat(20), ", \"b\"".repeat(20)));
+    List<String> progress = new ArrayList<>();
+    Tuning tuning =
+        Adviser.tune(
+            plan,
+            ProgramTexts.of(plan.program()),
             MachineProfile.SHIPPED,
-            CancellationToken.NONE);
-    assertTrue(!advice.isEmpty() && advice.getFirst().gain() >= gain, advice::toString);
+            TimeLimit.NONE,
+            progress::add);
+    assertEquals(Adviser.CHECKS_MAX, tuning.rejected().size());
+    assertEquals(EditSearch.PLANS_MAX + Adviser.CHECKS_MAX, progress.size());
+  }
+
+  /**
+   * The golden file has the best edit without its figures, so that it outlasts changes of the cost
+   * model.
+   */
+  private static void assertAdvice(String name, double gain) throws IOException {
+    Tuning tuning = tune(read(name));
+    Advice best =
+        tuning.advice().stream()
+            .filter(one -> !one.change().contains("sharded by"))
+            .findFirst()
+            .orElseThrow(() -> new AssertionError(AdviceText.of(tuning) + tuning.rejected()));
+    assertTrue(best.speed().gain() >= gain, AdviceText.of(tuning));
+    String text =
+        best.change()
+            + "\n"
+            + best.texts().getFirst().hunks().stream()
+                .flatMap(hunk -> hunk.added().stream())
+                .collect(Collectors.joining());
     Path expected = FOLDER.resolve(name + ".txt");
     if (Boolean.getBoolean("accept")) {
-      Files.writeString(expected, AdviceText.of(advice));
+      Files.writeString(expected, text);
     }
-    assertEquals(Files.readString(expected), AdviceText.of(advice));
+    assertEquals(Files.readString(expected), text);
+  }
+
+  private static String read(String name) throws IOException {
+    return Files.readString(FOLDER.resolve(name + ".ded"));
+  }
+
+  private static Tuning tune(String text) {
+    Plan plan = plan(text);
+    return Adviser.tune(
+        plan, ProgramTexts.of(plan.program()), MachineProfile.SHIPPED, TimeLimit.NONE, _ -> {});
   }
 
   @Test
@@ -90,8 +178,7 @@ class AdviserTest {
     String echo =
         "program echo; request ask(id: int, x: int) -> told; reply told(id: int, x: int);"
             + " component server { told@c(id, x) :~ ask(c, id, x). }";
-    assertEquals(List.of(), Adviser.of(plan(echo), MachineProfile.SHIPPED, CancellationToken.NONE));
-    assertEquals("", AdviceText.of(List.of()));
+    assertEquals("", AdviceText.of(tune(echo)));
   }
 
   @Test
@@ -100,7 +187,7 @@ class AdviserTest {
         Files.readString(FOLDER.resolve("visits.ded"))
             .replace("readers(p, n).", "readers(p, n), read(_, _).");
 
-    List<Advice> advice = Adviser.of(plan(joined), MachineProfile.SHIPPED, CancellationToken.NONE);
+    List<Advice> advice = tune(joined).advice();
 
     assertTrue(advice.stream().noneMatch(one -> one.change().contains("seen")), advice::toString);
   }
@@ -116,7 +203,7 @@ class AdviserTest {
             + " seen(c, id) :- put(c, id). total(count(id)) :- seen(_, id)."
             + " steps(m + 1) :+ steps(m), total(n), n == 0 - 1."
             + " done@c(id) :~ put(c, id), steps(_). }";
-    assertEquals(List.of(), Adviser.of(plan(text), MachineProfile.SHIPPED, CancellationToken.NONE));
+    assertEquals(List.of(), tune(text).advice());
   }
 
   private static Plan plan(String text) {

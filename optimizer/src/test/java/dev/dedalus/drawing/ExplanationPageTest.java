@@ -5,10 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.advice.Advice;
-import dev.dedalus.advice.TestReport;
+import dev.dedalus.advice.source.TextDiff;
 import dev.dedalus.plan.explain.ExplainedPlan;
 import dev.dedalus.plan.explain.RefusalGroup;
-import dev.dedalus.syntax.Span;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.ArrayList;
@@ -106,14 +105,11 @@ class ExplanationPageTest {
         new Advice(
             "leader",
             "let `vote` carry the client",
-            "Clients see no difference.",
-            List.of(
-                new Advice.Line(new Span(7, 1, 1), "channel vote(c: client);"),
-                new Advice.Line(Span.NONE, "a < b")),
-            8,
-            100_000,
-            2.5,
-            new TestReport(List.of(), List.of("one_vote"), List.of(), List.of()));
+            new Advice.Speed(8, 100_000, 5, 2.5),
+            new Advice.Effects(List.of("Votes can repeat."), List.of(), List.of()),
+            "The protocol has no durable data.",
+            List.of(new TextDiff("votes.ded", "x\ny\n", "x\na < b\n")),
+            new TreeMap<>());
     String page =
         ExplanationPage.of(
             Explained.small(),
@@ -121,10 +117,10 @@ class ExplanationPageTest {
             List.of(advice));
     String leader = section(page, "part-leader");
     assertTrue(leader.contains("let vote carry the client"), leader);
-    assertTrue(leader.contains("Warning: this change breaks the test one_vote."), leader);
+    assertTrue(leader.contains("Votes can repeat."), leader);
     assertTrue(leader.contains("2.5 times as many requests on 8 pods."), leader);
-    assertTrue(leader.contains("line 7channel vote(c: client);"), leader);
-    assertTrue(leader.contains("newa < b"), leader);
+
+    assertTrue(leader.contains("votes.ded:2a < b"), leader);
     String participant = section(page, "part-participant");
     assertTrue(participant.contains("interpreted, which is slow: far depends"), participant);
     assertFalse(participant.contains("carry the client"), participant);

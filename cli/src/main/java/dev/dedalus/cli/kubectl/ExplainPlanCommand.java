@@ -1,5 +1,6 @@
 package dev.dedalus.cli.kubectl;
 
+import dev.dedalus.advice.source.ProgramTexts;
 import dev.dedalus.cli.input.StoredPlan;
 import dev.dedalus.cli.table.Explanation;
 import dev.dedalus.cli.table.ExplanationOptions;
@@ -55,7 +56,13 @@ final class ExplainPlanCommand implements Callable<Integer> {
     try (Cluster connected = cluster.connect()) {
       Plan whole = connected.wholePlan(PlanOfProtocol.choose(connected, name, plan));
       StoredPlan.warn(whole, terminal);
-      terminal.print(Explanation.of(whole, MachineProfile.SHIPPED, Optional.empty(), output));
+      terminal.print(
+          Explanation.of(
+              whole,
+              MachineProfile.SHIPPED,
+              Optional.of(ProgramTexts.of(whole.program())),
+              Optional.empty(),
+              output));
       return ExitStatus.DONE;
     }
   }

@@ -1,8 +1,9 @@
 package dev.dedalus.cli.table;
 
-import dev.dedalus.advice.Advice;
 import dev.dedalus.advice.AdviceText;
 import dev.dedalus.advice.Adviser;
+import dev.dedalus.advice.Tuning;
+import dev.dedalus.advice.source.ProgramTexts;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.drawing.ExplanationPage;
@@ -47,18 +48,28 @@ public final class Explanation {
    * The explanation, each line with its end.
    *
    * @param profile the prices that the plan was made for
+   * @param texts empty if the user cannot edit the program
    * @param known advice that was found already; absent: it is looked for where the format has it
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
    */
   public static String of(
-      Plan plan, MachineProfile profile, Optional<List<Advice>> known, ExplanationOptions output) {
-    Supplier<List<Advice>> advice =
-        () -> known.orElseGet(() -> Adviser.of(plan, profile, CancellationToken.NONE));
+      Plan plan,
+      MachineProfile profile,
+      Optional<ProgramTexts> texts,
+      Optional<Tuning> known,
+      ExplanationOptions output) {
+    Supplier<Optional<Tuning>> advice =
+        () ->
+            known.or(() ->
+                texts.map(own -> Adviser.tuneBriefly(plan, own, profile, CancellationToken.NONE)));
     return switch (output.format()) {
       case text -> text(ExplainedPlan.of(plan, profile), advice.get(), output.details());
       case json -> PlanJson.write(plan);
       case html ->
-          ExplanationPage.of(ExplainedPlan.of(plan, profile), interpreted(plan), advice.get());
+          ExplanationPage.of(
+              ExplainedPlan.of(plan, profile),
+              interpreted(plan),
+              advice.get().map(Tuning::advice).orElse(List.of()));
       case svg -> ExplanationSvg.of(ExplainedPlan.of(plan, profile));
     };
   }
@@ -67,11 +78,11 @@ public final class Explanation {
     return InterpreterFallback.parts(plan.placement());
   }
 
-  private static String text(ExplainedPlan plan, List<Advice> found, boolean details) {
+  private static String text(ExplainedPlan plan, Optional<Tuning> found, boolean details) {
     StringBuilder text =
         new StringBuilder(
             details ? ExplanationText.of(plan) : ExplanationText.summary(plan) + DETAILS_HINT);
-    String advice = AdviceText.of(found);
+    String advice = found.map(AdviceText::of).orElse("");
     text.append(advice.isEmpty() ? "" : "\n" + advice);
     text.append(ScanText.of(TableScans.of(plan.plan().program())));
     interpreted(plan.plan())
