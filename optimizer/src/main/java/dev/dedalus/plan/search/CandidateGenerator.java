@@ -1,6 +1,7 @@
 package dev.dedalus.plan.search;
 
 import dev.dedalus.cost.Loads;
+import dev.dedalus.evaluate.StepException;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.GateDurabilityCheck;
 import dev.dedalus.plan.Plan;
@@ -8,6 +9,7 @@ import dev.dedalus.plan.Replay;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.RewriteCatalogue;
+import dev.dedalus.rewrite.RoleDecoupling;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Request;
@@ -144,7 +146,21 @@ final class CandidateGenerator {
                 whole,
                 EnablingStep.broadcasts(order.before().placement(), whole),
                 refusals::add));
-    return measured(from, part, further.flatMap(next -> order.after(next).stream()));
+    return measured(
+        from,
+        part,
+        Stream.concat(further, roles(order.before(), whole))
+            .flatMap(next -> order.after(next).stream()));
+  }
+
+  /**
+   * Decouples roles. These candidates come last, so that a rewrite with a smaller restart group
+   * wins if it gives the same parts.
+   */
+  private Stream<Replay> roles(Replay from, Part part) {
+    return MoveCandidates.roles(from.placement(), part, this::isRelaying, limits.sets()).stream()
+        .flatMap(rules ->
+            decoupled(List.of(RoleDecoupling.NAME), from, part, rules, refusals::add).stream());
   }
 
   /** The states in which a gate makes an otherwise unpartitionable part partitionable. */
@@ -184,7 +200,8 @@ final class CandidateGenerator {
     Replay replay = from;
     for (int i = 0; i < steps.size() && mayTry(); i++) {
       tries++;
-      if (replay.then(steps.get(i).step()) instanceof Replay.Followed(Replay next)) {
+      if (task.dropped().then(replay, steps.get(i).step())
+          instanceof Replay.Followed(Replay next)) {
         replay = next;
       }
     }
@@ -200,10 +217,21 @@ final class CandidateGenerator {
     List<SearchState> found = new ArrayList<>();
     for (Replay next : promising.of(different)) {
       if (mayMeasure()) {
-        found.add(structure(next));
+        candidate(next).ifPresent(found::add);
       }
     }
     return found;
+  }
+
+  /**
+   * Simulates a candidate. Returns empty if that fails, although the unoptimized program passed.
+   */
+  private Optional<SearchState> candidate(Replay replay) {
+    try {
+      return task.dropped().attempt(replay.steps().getLast().step(), () -> structure(replay));
+    } catch (StepException overBudget) {
+      return Optional.empty();
+    }
   }
 
   private Stream<List<String>> sets(Replay replay, Part part) {
@@ -219,7 +247,7 @@ final class CandidateGenerator {
             return Stream.empty();
           }
           tries++;
-          return switch (from.then(preparation.step())) {
+          return switch (task.dropped().then(from, preparation.step())) {
             case Replay.Followed(Replay next) when preparation.moves().isEmpty() ->
                 Stream.of(next).filter(after -> helpsAlone(preparation, from, after, part.name()));
             case Replay.Followed(Replay next) ->
@@ -250,7 +278,8 @@ final class CandidateGenerator {
         .flatMap(rewrite -> {
           task.cancellation().throwIfCancelled();
           tries++;
-          return switch (from.then(Step.moving(rewrite, part.name(), rules, into))) {
+          return switch (task.dropped()
+              .then(from, Step.moving(rewrite, part.name(), rules, into))) {
             case Replay.Followed(Replay next) ->
                 Stream.of(next)
                     .filter(after ->
@@ -272,12 +301,21 @@ final class CandidateGenerator {
 
   private Optional<Replay> decoupled(
       Replay from, Part part, List<String> rules, Consumer<Refusal> refused) {
+    return decoupled(DECOUPLINGS, from, part, rules, refused);
+  }
+
+  private Optional<Replay> decoupled(
+      List<String> rewrites,
+      Replay from,
+      Part part,
+      List<String> rules,
+      Consumer<Refusal> refused) {
     String into = PartNames.invent(from.placement(), part, rules);
-    for (String rewrite : DECOUPLINGS) {
+    for (String rewrite : rewrites) {
       if (isAllowed(rewrite) && mayTry()) {
         task.cancellation().throwIfCancelled();
         tries++;
-        switch (from.then(Step.moving(rewrite, part.name(), rules, into))) {
+        switch (task.dropped().then(from, Step.moving(rewrite, part.name(), rules, into))) {
           case Replay.Followed(Replay next) -> {
             return Optional.of(next);
           }
