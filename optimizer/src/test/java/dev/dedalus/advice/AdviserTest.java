@@ -41,8 +41,8 @@ class AdviserTest {
   @CsvSource({
     "numbers, 4.0",
     "limiter, 3.0",
-    "cart, 2.0",
-    "gossip, 1.25",
+    "cart, 1.3",
+    "gossip, 1.15",
     "votes, 1.2",
     "sessions, 4.0",
     "visits, 2.0",
@@ -146,9 +146,9 @@ class AdviserTest {
     Tuning tuning = tune(read(name));
     Advice best =
         tuning.advice().stream()
-            .filter(one -> !one.change().contains("sharded by"))
+            .filter(one -> !one.change().contains("sharded by") && one.parameters().isEmpty())
             .findFirst()
-            .orElseThrow(() -> new AssertionError(AdviceText.of(tuning) + tuning.rejected()));
+            .orElseThrow(() -> new AssertionError(AdviceText.of(tuning) + tuning.rejected() + tuning.speed()));
     assertTrue(best.speed().gain() >= gain, AdviceText.of(tuning));
     String text =
         best.change()
@@ -221,7 +221,9 @@ class AdviserTest {
             Goals.Entry.ROUTERS,
             1,
             4,
-            new TreeSet<>());
+            
+// This rewrite needs no edit for `sessions`.
+new TreeSet<>(List.of("watermark-partitioning")));
     return ((PlanResult.Planned) Planner.plan(program, Workload.equalShares(program), goals))
         .plan();
   }

@@ -16,7 +16,8 @@ final class Domain {
   enum Mark {
     /** Clients choose the values. */
     FIELD,
-    REQUEST_ID,
+    CLIENT,
+REQUEST_ID,
     /** A table of one integer holds a value. */
     COUNTER,
     /** The values are computed from {@code index()}. */

@@ -1,5 +1,7 @@
 package dev.dedalus.advice.edit;
 
+import dev.dedalus.syntax.TypeName;
+import dev.dedalus.syntax.Span;
 import dev.dedalus.advice.edit.ValueFlow.FlowRule;
 import dev.dedalus.advice.source.StatementRules;
 import dev.dedalus.semantics.Relation;
@@ -32,16 +34,21 @@ record KeyCandidate(ValueFlow flow, Domain domain, Declaration.Column column) {
         keys.add(new KeyCandidate(flow, domain, flow.declaration(domain).orElseThrow()));
       }
     }
-    return keys.stream().filter(key -> !key.isField() || key.isPlausibleField()).toList();
+    return keys.stream().filter(key -> key.domain.identifiesRequest() || key.isPlausibleField()).toList();
   }
 
-  String name() {
+  /** Returns the client, as the second half of a key that has the id. */
+static KeyCandidate client(ValueFlow flow) {
+return new KeyCandidate(flow, flow.clients(), flow.declaration(flow.clients()).orElse(new Declaration.Column("client", new TypeName.Simple("client", Span.NONE), Span.NONE)));
+}
+
+String name() {
     return column.name();
   }
 
-  /** Whether clients choose the key. Otherwise it identifies one request. */
+  /** Whether clients choose the key. Otherwise it follows from the identity of a request. */
   boolean isField() {
-    return !domain.identifiesRequest();
+    return !domain.identifiesRequest() && !domain.is(Domain.Mark.CLIENT);
   }
 
   /** Returns the positions at which a relation with so many columns has the key. */

@@ -75,7 +75,11 @@ final class ShardKeys {
     if (!copied.isEmpty()) {
       differences.add("Each shard has its own " + Names.listed(copied) + ".");
     }
-    return start.with(sharded, "declare `sharded by " + key.name() + "`", differences);
+    List<String> weakened = start.source().declarations(Declaration.Test.class).stream().filter(test -> !test.properties().stated().isEmpty()).map(Declaration.Test::name).toList();
+if (!weakened.isEmpty()) { differences.add("The properties of " + Names.listed(weakened) + " are tested only within each shard, and may no longer hold across keys."); }
+boolean repliesWithNumber = key.flow().declared().stream().anyMatch(one -> one.domain().is(Domain.Mark.COUNTER) && key.flow().reachesClients(one.domain()));
+List<String> notes = repliesWithNumber ? List.of("A reply contains a counter's number. If shards may repeat it, declare its column `per shard`.") : List.of();
+return start.with(sharded, new Change("declare `sharded by " + key.name() + "`", differences, notes));
   }
 
   private Declaration sharded(Declaration declaration) {

@@ -1,5 +1,6 @@
 package dev.dedalus.advice.edit;
 
+import java.util.Collection;
 import dev.dedalus.analysis.EdbRelations;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.rewrite.RewriteCatalogue;
@@ -134,15 +135,16 @@ final class SplitChannels {
                 "Each of "
                     + names
                     + " becomes two messages, and either may be delayed or lost independently."))
-        .filter(changed -> moves(changed, piece));
+        .filter(changed -> moves(changed, piece, twins.values()));
   }
 
-  private boolean moves(CandidateEdit changed, Piece piece) {
-    List<Span> spans = piece.rules().stream().map(Rule::span).toList();
+  private boolean moves(CandidateEdit changed, Piece piece, Collection<String> twins) {
+Set<String> own = new HashSet<>(piece.links());
+own.addAll(twins);
     List<String> rules =
         changed.program().component(component).rules().stream()
             .filter(rule ->
-                !rule.implied() && spans.stream().anyMatch(rule.shown().span()::hasSameStart))
+                !rule.implied() && named(new Declaration.RuleStatement(rule.shown())).anyMatch(own::contains))
             .map(CheckedRule::id)
             .toList();
     Step step =

@@ -36,7 +36,8 @@ final class ValueFlow {
   private final Map<String, EdbRelations> edb = new HashMap<>();
   private final Map<String, Domain> relations = new HashMap<>();
   private final List<FlowRule> rules = new ArrayList<>();
-  private final List<Domain> counters = new ArrayList<>();
+  private final Domain clients = new Domain();
+private final List<Domain> counters = new ArrayList<>();
   private final List<Domain> replied = new ArrayList<>();
   private final List<Declared> declared = new ArrayList<>();
 
@@ -84,7 +85,10 @@ final class ValueFlow {
     return program;
   }
 
-  List<FlowRule> rules() {
+  /** The sessions that send requests. */
+Domain clients() { return clients; }
+
+List<FlowRule> rules() {
     return rules;
   }
 
@@ -161,9 +165,11 @@ final class ValueFlow {
   }
 
   private void declareRequests() {
-    Map<Relation.Column, Domain> byName = new HashMap<>();
+    clients.mark(Domain.Mark.CLIENT);
+Map<Relation.Column, Domain> byName = new HashMap<>();
     for (Declaration.Request request : program.source().declarations(Declaration.Request.class)) {
-      for (int i = 1; i <= request.columns().size(); i++) {
+      clients.merge(column("", request.name(), 0));
+for (int i = 1; i <= request.columns().size(); i++) {
         Relation.Column field = program.global(request.name()).columns().get(i);
         Domain domain = column("", request.name(), i);
         byName.computeIfAbsent(field, _ -> domain).merge(domain);

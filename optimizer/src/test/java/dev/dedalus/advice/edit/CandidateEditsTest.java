@@ -231,8 +231,8 @@ class CandidateEditsTest {
   void aResponderPassesTheKeyOnAndKeepsItsCounter() throws IOException {
     String text =
         CandidateEdits.of(Edits.corpus("percolator"), "worker").getFirst().source().text();
-    assertTrue(text.contains("channel end_at(start: int, ts: int, id: int);"), text);
-    assertTrue(text.contains("ends(w, s, index(), id)"), text);
+    assertTrue(text.contains("channel end_at(start: int, ts: int, id: int, c: client);"), text);
+    assertTrue(text.contains("ends(w, s, index(), id, c)"), text);
     assertTrue(text.contains("table time(ts: int) init (1)"), text);
   }
 

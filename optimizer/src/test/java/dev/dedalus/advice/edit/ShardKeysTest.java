@@ -1,5 +1,6 @@
 package dev.dedalus.advice.edit;
 
+import java.io.IOException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -63,4 +64,10 @@ class ShardKeysTest {
             .text()
             .contains("name: string) sharded by name"));
   }
+
+@Test
+void saysThatATestOfOneOrderNoLongerSpansKeys() throws IOException {
+CandidateEdit edit = ShardKeys.candidates(Edits.corpus("vr")).getFirst();
+assertTrue(edit.differences().getLast().contains("`one_order` are tested only within each shard"));
+}
 }
