@@ -51,14 +51,14 @@ class TunedCorpusTest {
               .sorted()
               .toList();
     }
-    System.out.println(
+    System.err.println(
         "| Protocol | As written | Tuned | Best edit | Needs review |\n| --- | --- | --- | --- | --- |");
     int tripled = 0;
     for (String name : names) {
       Tuning tuning = tune(name);
       Optional<Advice> best = tuning.advice().stream().findFirst();
       double speedUp = best.map(Advice::speed).orElse(tuning.speed()).speedUp();
-      System.out.printf(
+      System.err.printf(
           Locale.ROOT,
           "| %s | %.1f | %.1f | %s | %s |%n",
           name,

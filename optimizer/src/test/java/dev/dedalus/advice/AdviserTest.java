@@ -148,7 +148,8 @@ class AdviserTest {
         tuning.advice().stream()
             .filter(one -> !one.change().contains("sharded by") && one.parameters().isEmpty())
             .findFirst()
-            .orElseThrow(() -> new AssertionError(AdviceText.of(tuning) + tuning.rejected() + tuning.speed()));
+            .orElseThrow(() ->
+                new AssertionError(AdviceText.of(tuning) + tuning.rejected() + tuning.speed()));
     assertTrue(best.speed().gain() >= gain, AdviceText.of(tuning));
     String text =
         best.change()
@@ -221,9 +222,9 @@ class AdviserTest {
             Goals.Entry.ROUTERS,
             1,
             4,
-            
-// This rewrite needs no edit for `sessions`.
-new TreeSet<>(List.of("watermark-partitioning")));
+
+            // This rewrite needs no edit for `sessions`.
+            new TreeSet<>(List.of("watermark-partitioning")));
     return ((PlanResult.Planned) Planner.plan(program, Workload.equalShares(program), goals))
         .plan();
   }

@@ -33,17 +33,28 @@ final class CarriedColumn {
   private Optional<CandidateEdit> apply(CandidateEdit edit, String component) {
     List<Declaration> changed =
         edit.source().declarations().stream().map(this::declaration).toList();
-    if (!possible || changed.equals(edit.source().declarations())) { return Optional.empty(); }
-Change change = change(component);
-Optional<CandidateEdit> carrying = edit.with(changed, change);
-return key.domain().is(Domain.Mark.REQUEST_ID) ? carrying.map(byId -> withClient(byId, component, change)) : carrying;
-}
+    if (!possible || changed.equals(edit.source().declarations())) {
+      return Optional.empty();
+    }
+    Change change = change(component);
+    Optional<CandidateEdit> carrying = edit.with(changed, change);
+    return key.domain().is(Domain.Mark.REQUEST_ID)
+        ? carrying.map(byId -> withClient(byId, component, change))
+        : carrying;
+  }
 
-/** The id alone is a poor key, because all requests with an idempotency key have the same one. */
-private static CandidateEdit withClient(CandidateEdit byId, String component, Change change) {
-Change both = new Change(change.subject(), change.summary() + ", together with the client", change.differences(), change.notes());
-return of(byId, component, KeyCandidate.client(new ValueFlow(byId.program()))).map(next -> byId.then(next.editable(), both)).orElse(byId);
-}
+  /** The id alone is a poor key, because all requests with an idempotency key have the same one. */
+  private static CandidateEdit withClient(CandidateEdit byId, String component, Change change) {
+    Change both =
+        new Change(
+            change.subject(),
+            change.summary() + ", together with the client",
+            change.differences(),
+            change.notes());
+    return of(byId, component, KeyCandidate.client(new ValueFlow(byId.program())))
+        .map(next -> byId.then(next.editable(), both))
+        .orElse(byId);
+  }
 
   private Declaration declaration(Declaration declaration) {
     return switch (declaration) {

@@ -17,7 +17,7 @@ final class Domain {
     /** Clients choose the values. */
     FIELD,
     CLIENT,
-REQUEST_ID,
+    REQUEST_ID,
     /** A table of one integer holds a value. */
     COUNTER,
     /** The values are computed from {@code index()}. */

@@ -1,7 +1,5 @@
 package dev.dedalus.advice.edit;
 
-import dev.dedalus.syntax.TypeName;
-import dev.dedalus.syntax.Span;
 import dev.dedalus.advice.edit.ValueFlow.FlowRule;
 import dev.dedalus.advice.source.StatementRules;
 import dev.dedalus.semantics.Relation;
@@ -10,7 +8,9 @@ import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Printer;
 import dev.dedalus.syntax.Rule;
+import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
+import dev.dedalus.syntax.TypeName;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -34,15 +34,23 @@ record KeyCandidate(ValueFlow flow, Domain domain, Declaration.Column column) {
         keys.add(new KeyCandidate(flow, domain, flow.declaration(domain).orElseThrow()));
       }
     }
-    return keys.stream().filter(key -> key.domain.identifiesRequest() || key.isPlausibleField()).toList();
+    return keys.stream()
+        .filter(key -> key.domain.identifiesRequest() || key.isPlausibleField())
+        .toList();
   }
 
   /** Returns the client, as the second half of a key that has the id. */
-static KeyCandidate client(ValueFlow flow) {
-return new KeyCandidate(flow, flow.clients(), flow.declaration(flow.clients()).orElse(new Declaration.Column("client", new TypeName.Simple("client", Span.NONE), Span.NONE)));
-}
+  static KeyCandidate client(ValueFlow flow) {
+    return new KeyCandidate(
+        flow,
+        flow.clients(),
+        flow.declaration(flow.clients())
+            .orElse(
+                new Declaration.Column(
+                    "client", new TypeName.Simple("client", Span.NONE), Span.NONE)));
+  }
 
-String name() {
+  String name() {
     return column.name();
   }
 

@@ -120,11 +120,18 @@ final class MoreInstances {
             ? high
             : Long.MAX_VALUE;
     long value = Math.min(2 * now, limit);
-    List<String> differences = parameter.bounds().isPresent() ? List.of() : List.of("`%s` declares no range, so the rules may rely on its value, as a fixed quorum does.".formatted(parameter.name()));
-Change change =
+    List<String> differences =
+        parameter.bounds().isPresent()
+            ? List.of()
+            : List.of(
+                "`%s` declares no range, so the rules may rely on its value, as a fixed quorum does."
+                    .formatted(parameter.name()));
+    Change change =
         new Change(
             parameter.name(),
-            "set `%s` to %d".formatted(parameter.name(), value), differences, List.of());
+            "set `%s` to %d".formatted(parameter.name(), value),
+            differences,
+            List.of());
     return value <= now
         ? Optional.empty()
         : edit.editable()

@@ -24,7 +24,8 @@ final class ProvedShardKeys {
             "declare " + keys.clauses(),
             List.of(),
             List.of(
-                "It is proved that every request uses only the rows of its own key. Each shard has its own `now` and `revision`.")));
+                "It is proved that every request uses only the rows of its"
+ + " own key. Each shard has its own `now` and `revision`.")));
   }
 
   private static List<Declaration> sharded(

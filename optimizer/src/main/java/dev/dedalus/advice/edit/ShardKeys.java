@@ -48,7 +48,8 @@ final class ShardKeys {
                 && 2 * lacking(start, key).size() < start.program().requests().size())
         .limit(CANDIDATES_MAX)
         .map(key ->
-            "Every request has `%s`, except %s. If each of those can be limited to one `%1$s`, add the field and tune again."
+            ("Every request has `%s`, except %s. If each of those can be"
+ + " limited to one `%1$s`, add the field and tune again.")
                 .formatted(key.name(), Names.listed(lacking(start, key))))
         .toList();
   }
@@ -70,16 +71,34 @@ final class ShardKeys {
     List<Declaration> sharded = start.source().declarations().stream().map(this::sharded).toList();
     List<String> differences = new ArrayList<>();
     differences.add(
-        "Requests with different values of `%s` no longer affect each other or have a common order. It is not proved that they are independent."
+        ("Requests with different values of `%s` no longer affect each other or"
+ + " have a common order. It is not proved that they are independent.")
             .formatted(key.name()));
     if (!copied.isEmpty()) {
       differences.add("Each shard has its own " + Names.listed(copied) + ".");
     }
-    List<String> weakened = start.source().declarations(Declaration.Test.class).stream().filter(test -> !test.properties().stated().isEmpty()).map(Declaration.Test::name).toList();
-if (!weakened.isEmpty()) { differences.add("The properties of " + Names.listed(weakened) + " are tested only within each shard, and may no longer hold across keys."); }
-boolean repliesWithNumber = key.flow().declared().stream().anyMatch(one -> one.domain().is(Domain.Mark.COUNTER) && key.flow().reachesClients(one.domain()));
-List<String> notes = repliesWithNumber ? List.of("A reply contains a counter's number. If shards may repeat it, declare its column `per shard`.") : List.of();
-return start.with(sharded, new Change("declare `sharded by " + key.name() + "`", differences, notes));
+    List<String> weakened =
+        start.source().declarations(Declaration.Test.class).stream()
+            .filter(test -> !test.properties().stated().isEmpty())
+            .map(Declaration.Test::name)
+            .toList();
+    if (!weakened.isEmpty()) {
+      differences.add(
+          "The properties of "
+              + Names.listed(weakened)
+              + " are tested only within each shard, and may no longer hold across keys.");
+    }
+    boolean repliesWithNumber =
+        key.flow().declared().stream()
+            .anyMatch(one ->
+                one.domain().is(Domain.Mark.COUNTER) && key.flow().reachesClients(one.domain()));
+    List<String> notes =
+        repliesWithNumber
+            ? List.of(
+                "A reply contains a counter's number. If shards may repeat it, declare its column `per shard`.")
+            : List.of();
+    return start.with(
+        sharded, new Change("declare `sharded by " + key.name() + "`", differences, notes));
   }
 
   private Declaration sharded(Declaration declaration) {

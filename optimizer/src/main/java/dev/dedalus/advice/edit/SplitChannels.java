@@ -1,6 +1,5 @@
 package dev.dedalus.advice.edit;
 
-import java.util.Collection;
 import dev.dedalus.analysis.EdbRelations;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.rewrite.RewriteCatalogue;
@@ -13,6 +12,7 @@ import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -139,12 +139,13 @@ final class SplitChannels {
   }
 
   private boolean moves(CandidateEdit changed, Piece piece, Collection<String> twins) {
-Set<String> own = new HashSet<>(piece.links());
-own.addAll(twins);
+    Set<String> own = new HashSet<>(piece.links());
+    own.addAll(twins);
     List<String> rules =
         changed.program().component(component).rules().stream()
             .filter(rule ->
-                !rule.implied() && named(new Declaration.RuleStatement(rule.shown())).anyMatch(own::contains))
+                !rule.implied()
+                    && named(new Declaration.RuleStatement(rule.shown())).anyMatch(own::contains))
             .map(CheckedRule::id)
             .toList();
     Step step =

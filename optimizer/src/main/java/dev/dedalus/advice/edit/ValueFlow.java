@@ -37,7 +37,7 @@ final class ValueFlow {
   private final Map<String, Domain> relations = new HashMap<>();
   private final List<FlowRule> rules = new ArrayList<>();
   private final Domain clients = new Domain();
-private final List<Domain> counters = new ArrayList<>();
+  private final List<Domain> counters = new ArrayList<>();
   private final List<Domain> replied = new ArrayList<>();
   private final List<Declared> declared = new ArrayList<>();
 
@@ -86,9 +86,11 @@ private final List<Domain> counters = new ArrayList<>();
   }
 
   /** The sessions that send requests. */
-Domain clients() { return clients; }
+  Domain clients() {
+    return clients;
+  }
 
-List<FlowRule> rules() {
+  List<FlowRule> rules() {
     return rules;
   }
 
@@ -166,10 +168,10 @@ List<FlowRule> rules() {
 
   private void declareRequests() {
     clients.mark(Domain.Mark.CLIENT);
-Map<Relation.Column, Domain> byName = new HashMap<>();
+    Map<Relation.Column, Domain> byName = new HashMap<>();
     for (Declaration.Request request : program.source().declarations(Declaration.Request.class)) {
       clients.merge(column("", request.name(), 0));
-for (int i = 1; i <= request.columns().size(); i++) {
+      for (int i = 1; i <= request.columns().size(); i++) {
         Relation.Column field = program.global(request.name()).columns().get(i);
         Domain domain = column("", request.name(), i);
         byName.computeIfAbsent(field, _ -> domain).merge(domain);

@@ -158,7 +158,8 @@ class CandidateEditsTest {
             "table seen(id: int); size(count(id)) :- seen(id). full() :- size(n), n == 3.");
     String text =
         HEAD
-            + "component c { include \"lib/limit.ded\" as l; l::seen(id) :- ask(_, id, _). told@c(id, 0) :~ ask(c, id, _), l::full(). }";
+            + "component c { include \"lib/limit.ded\" as l; l::seen(id) :-"
+ + " ask(_, id, _). told@c(id, 0) :~ ask(c, id, _), l::full(). }";
     assertEquals(
         Optional.empty(),
         CountsAtLeast.of(Edits.start(text, (_, _) -> new IncludedTexts.Present(file)), "c"));
@@ -274,7 +275,8 @@ class CandidateEditsTest {
     for (String expected :
         List.of(
             "to any c_counter -> done;",
-            "component c_counter[2] keeps last {\n  // The newest number.\n  table last(n: int) init (0) keep max(n);  // never falls\n",
+            "component c_counter[2] keeps last {\n  // The newest number.\n "
+ + " table last(n: int) init (0) keep max(n);  // never falls\n",
             ":- put(s, id), partner(me).",
             "last(n + i + 1) :+ numbered(_, _, _, i, n).",
             "put(1) to c_counter 1; pre(n) :- c_counter::last(_, n)")) {
@@ -327,9 +329,7 @@ class CandidateEditsTest {
   @Tag("slow-rewrites")
   void noEditOfAnyProgramInThisModuleChangesItsInterface() throws IOException {
     List<Path> files;
-    try (Stream<Path> all =
-        Stream.concat(Files.walk(Path.of("src")), Files.walk(Path.of("corpus")))) {
-      files = all.filter(file -> file.toString().endsWith(".ded")).sorted().toList();
+    try (Stream<Path> sources = Files.walk(Path.of("src")); Stream<Path> corpus = Files.walk(Path.of("corpus"))) { files = Stream.concat(sources, corpus).filter(file -> file.toString().endsWith(".ded")).sorted().toList();
     }
     int edits = 0;
     for (Path file : files) {
@@ -343,7 +343,7 @@ class CandidateEditsTest {
           for (CandidateEdit edit :
               assertDoesNotThrow(
                   () -> CandidateEdits.of(start, component.name()), file.toString())) {
-            
+
             assertEquals(clientMessages(start), clientMessages(edit), file + ": " + edit.summary());
             edits++;
           }

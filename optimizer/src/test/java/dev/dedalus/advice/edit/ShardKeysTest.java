@@ -1,9 +1,9 @@
 package dev.dedalus.advice.edit;
 
-import java.io.IOException;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -65,9 +65,10 @@ class ShardKeysTest {
             .contains("name: string) sharded by name"));
   }
 
-@Test
-void saysThatATestOfOneOrderNoLongerSpansKeys() throws IOException {
-CandidateEdit edit = ShardKeys.candidates(Edits.corpus("vr")).getFirst();
-assertTrue(edit.differences().getLast().contains("`one_order` are tested only within each shard"));
-}
+  @Test
+  void saysThatATestOfOneOrderNoLongerSpansKeys() throws IOException {
+    CandidateEdit edit = ShardKeys.candidates(Edits.corpus("vr")).getFirst();
+    assertTrue(
+        edit.differences().getLast().contains("`one_order` are tested only within each shard"));
+  }
 }
