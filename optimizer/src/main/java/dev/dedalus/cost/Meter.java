@@ -50,7 +50,7 @@ public final class Meter {
    * The same.
    *
    * @param beforeStep runs before every step of a node; what it throws ends the measurement
-   * @param listener hears what nodes do meanwhile
+   * @param listener hears of finished steps and lost messages
    */
   public static Measurement measure(
       Placement placement, Traffic traffic, Runnable beforeStep, NetworkListener listener) {
@@ -58,13 +58,37 @@ public final class Meter {
     TrafficRun.Counts run = TrafficRun.count(whole, traffic, beforeStep, listener);
     List<TimerWork> timers = new ArrayList<>();
     run.timers()
-        .forEach((period, firing) ->
-            timers.add(
-                new TimerWork(
-                    period,
-                    run.requests().perRequest(run.firings()),
-                    new Meter(whole, traffic, firing).measure(List.of()).instances())));
-    return new Meter(whole, traffic, run.requests()).measure(timers);
+        .forEach((period, firing) -> {
+          SortedMap<String, List<TimerWork.OfNode>> instances = new TreeMap<>();
+          for (PhysicalNode node : whole.nodes()) {
+            NodeWork idle = new Meter(whole, traffic, firing).work(node);
+            instances
+                .computeIfAbsent(node.part(), _ -> new ArrayList<>())
+                .add(new TimerWork.OfNode(idle, simulated(whole, traffic, run, node, idle)));
+          }
+          timers.add(new TimerWork(period, instances));
+        });
+    return new Meter(whole, traffic, run.requests()).measure(timers, run.truncated());
+  }
+
+  /**
+   * Returns how much of each counted firing would also have been done without requests, per
+   * request. An early firing can do less than the idle one, because tables grow.
+   */
+  private static List<NodeWork> simulated(
+      Placement whole, Traffic traffic, TrafficRun.Counts run, PhysicalNode node, NodeWork idle) {
+    List<NodeWork> shares = new ArrayList<>();
+    for (TrafficRun.Firing firing : run.firings()) {
+      NodeWork before = new Meter(whole, traffic, firing.before()).work(node);
+      NodeWork done =
+          new Meter(whole, traffic, firing.after())
+              .work(node)
+              .minus(before)
+              .times((double) firing.after().requests());
+      NodeWork forRequests = done.minus(idle);
+      shares.add(done.minus(forRequests).times(run.requests().perRequest(1)));
+    }
+    return shares;
   }
 
   private static Placement unpartitioned(Placement placement) {
@@ -75,7 +99,7 @@ public final class Meter {
     return placement.with(placement.generated(), parts);
   }
 
-  private Measurement measure(List<TimerWork> timers) {
+  private Measurement measure(List<TimerWork> timers, boolean truncated) {
     SortedMap<String, List<NodeWork>> instances = new TreeMap<>();
     for (PhysicalNode node : placement.nodes()) {
       instances.computeIfAbsent(node.part(), part -> new ArrayList<>()).add(work(node));
@@ -85,7 +109,7 @@ public final class Meter {
       double answered = Math.min(1, router.received());
       router = NodeWork.of(router.received() + 1, router.sent() + answered, router.bytes());
     }
-    return new Measurement(instances, messages, derived, router, timers);
+    return new Measurement(instances, messages, derived, router, timers, truncated);
   }
 
   private NodeWork work(PhysicalNode node) {
