@@ -58,7 +58,7 @@
     <jspecify.version>1.0.0</jspecify.version>
     <googleJavaFormat.version>2.0.0</googleJavaFormat.version>
     <hash4j.version>0.31.0</hash4j.version>
-    <java-diff-utils.version>4.18</java-diff-utils.version>
+    <java-diff-utils.version>4.16</java-diff-utils.version>
     <jackson.version>2.22.4</jackson.version>
     <jmh.version>1.37</jmh.version>
     <jackson-jsonSchema.version>2.21.2</jackson-jsonSchema.version>

@@ -51,7 +51,7 @@ import picocli.CommandLine.Option;
       "  dedalus tune optimizer/corpus/caspaxos.yaml",
       "",
       "Unlike a rewrite, an edit can change what clients observe; see docs/write/tuning.md. The"
- + " command needs the program's source, so it takes neither a plan nor a program of the library.",
+          + " command needs the program's source, so it takes neither a plan nor a program of the library.",
       "",
       "Exits with status 1 if --write or --diff finds no such edit."
     })
@@ -152,7 +152,7 @@ final class TuneCommand implements Callable<Integer> {
                 CommandException.input(
                     file.name()
                         + " uses a program of the library, which cannot be edited;"
- + " `dedalus explain` shows what limits its plan"));
+                        + " `dedalus explain` shows what limits its plan"));
     MachineProfile profile = source.profile();
     PlanningOutcome planning = plan(reading, inputs.get().on(profile), limit);
     loader.report(planning.findings());
@@ -227,7 +227,7 @@ final class TuneCommand implements Callable<Integer> {
                 .orElseThrow(() ->
                     CommandException.input(
                         "nothing was written, because clients could notice every edit;"
- + " review one, and apply it by its number, as in --write=1"))
+                            + " review one, and apply it by its number, as in --write=1"))
             : Integer.parseInt(choice);
     if (number > edits) {
       throw CommandException.input("there is no edit " + number + "; the search found " + edits);

@@ -25,7 +25,7 @@ final class ProvedShardKeys {
             List.of(),
             List.of(
                 "It is proved that every request uses only the rows of its"
- + " own key. Each shard has its own `now` and `revision`.")));
+                    + " own key. Each shard has its own `now` and `revision`.")));
   }
 
   private static List<Declaration> sharded(

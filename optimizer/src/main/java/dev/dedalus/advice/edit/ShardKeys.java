@@ -49,7 +49,7 @@ final class ShardKeys {
         .limit(CANDIDATES_MAX)
         .map(key ->
             ("Every request has `%s`, except %s. If each of those can be"
- + " limited to one `%1$s`, add the field and tune again.")
+                    + " limited to one `%1$s`, add the field and tune again.")
                 .formatted(key.name(), Names.listed(lacking(start, key))))
         .toList();
   }
@@ -72,7 +72,7 @@ final class ShardKeys {
     List<String> differences = new ArrayList<>();
     differences.add(
         ("Requests with different values of `%s` no longer affect each other or"
- + " have a common order. It is not proved that they are independent.")
+                + " have a common order. It is not proved that they are independent.")
             .formatted(key.name()));
     if (!copied.isEmpty()) {
       differences.add("Each shard has its own " + Names.listed(copied) + ".");

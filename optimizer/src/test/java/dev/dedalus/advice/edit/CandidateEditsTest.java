@@ -159,7 +159,7 @@ class CandidateEditsTest {
     String text =
         HEAD
             + "component c { include \"lib/limit.ded\" as l; l::seen(id) :-"
- + " ask(_, id, _). told@c(id, 0) :~ ask(c, id, _), l::full(). }";
+            + " ask(_, id, _). told@c(id, 0) :~ ask(c, id, _), l::full(). }";
     assertEquals(
         Optional.empty(),
         CountsAtLeast.of(Edits.start(text, (_, _) -> new IncludedTexts.Present(file)), "c"));
@@ -276,7 +276,7 @@ class CandidateEditsTest {
         List.of(
             "to any c_counter -> done;",
             "component c_counter[2] keeps last {\n  // The newest number.\n "
- + " table last(n: int) init (0) keep max(n);  // never falls\n",
+                + " table last(n: int) init (0) keep max(n);  // never falls\n",
             ":- put(s, id), partner(me).",
             "last(n + i + 1) :+ numbered(_, _, _, i, n).",
             "put(1) to c_counter 1; pre(n) :- c_counter::last(_, n)")) {
@@ -329,7 +329,13 @@ class CandidateEditsTest {
   @Tag("slow-rewrites")
   void noEditOfAnyProgramInThisModuleChangesItsInterface() throws IOException {
     List<Path> files;
-    try (Stream<Path> sources = Files.walk(Path.of("src")); Stream<Path> corpus = Files.walk(Path.of("corpus"))) { files = Stream.concat(sources, corpus).filter(file -> file.toString().endsWith(".ded")).sorted().toList();
+    try (Stream<Path> sources = Files.walk(Path.of("src"));
+        Stream<Path> corpus = Files.walk(Path.of("corpus"))) {
+      files =
+          Stream.concat(sources, corpus)
+              .filter(file -> file.toString().endsWith(".ded"))
+              .sorted()
+              .toList();
     }
     int edits = 0;
     for (Path file : files) {
