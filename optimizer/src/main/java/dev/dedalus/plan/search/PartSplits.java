@@ -16,6 +16,7 @@ import dev.dedalus.plan.Routes;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.Relation;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -134,7 +135,12 @@ final class PartSplits {
       }
     }
     KeyFlow flow = new KeyFlow(replay.placement());
-    Choice best = choice(ways, flow, loads);
+    Choice own = choice(ways, flow, loads);
+    return task.dropped().attempt(() -> withRequestKeys(own, flow, loads)).orElse(own);
+  }
+
+  private Choice withRequestKeys(Choice own, KeyFlow flow, Loads loads) {
+    Choice best = own;
     for (RequestKey kind : RequestKey.values()) {
       if (!ways.isEmpty() && (kind != RequestKey.CLIENT || task.workload().clients().isPresent())) {
         SortedMap<String, Key> keys = flow.follow(kind.of(task.program()));
@@ -249,10 +255,16 @@ final class PartSplits {
   private Optional<Way> first(Part part, Consumer<Refusal> refusals) {
     for (String rewrite : PARTITIONINGS) {
       if (isCandidate(part, rewrite)) {
-        Optional<Way> way = way(part, rewrite, new TreeMap<>(), refusals);
+        List<Refusal> reasons = new ArrayList<>();
+        Optional<Way> way = way(part, rewrite, new TreeMap<>(), reasons::add);
+        // A computed key has only the first term that fits, which is often the client.
+        if (reasons.contains(unknownClients(Step.on(rewrite, part.name())))) {
+          way = others(part, rewrite).findFirst();
+        }
         if (way.isPresent()) {
           return way;
         }
+        reasons.forEach(refusals);
       }
     }
     return Optional.empty();

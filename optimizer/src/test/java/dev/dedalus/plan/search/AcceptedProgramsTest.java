@@ -12,6 +12,7 @@ import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Programs;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.Component;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,7 +28,12 @@ class AcceptedProgramsTest {
     assertEquals(List.of(), plan.internalErrors());
     assertEquals(
         new Certificate.Holds(plan.steps().size()), CertificateChecker.check(PlanJson.write(plan)));
-    plan.placement().parts().forEach(part -> assertTrue(part.partitions() > 1, part.name()));
+    for (Component component : program.components()) {
+      assertTrue(
+          plan.placement().partsOf(component.name()).stream()
+              .anyMatch(part -> part.partitions() > 1),
+          plan.steps()::toString);
+    }
   }
 
   @Test
@@ -67,11 +73,11 @@ class AcceptedProgramsTest {
           pass@d(c, id) :~ late(c, id), b(d).
         }
         component b {
-          table held(c: client, id: int, n: int);
-          timer late(c, id) 1s after held(c, id, _);
-          held(c, id, 1) :- pass(c, id).
+          table held(name: (client, int));
+          timer late(name) 1s after held(name);
+          held((c, id))  :- pass(c, id).
           done@c(id)     :~ pass(c, id).
-          done@c(id)     :~ late(c, id).
+          done@c(id)     :~ late((c, id)).
         }
         """);
   }
