@@ -18,7 +18,7 @@ import java.util.concurrent.TimeUnit;
  * @param found what an answer to that has in it
  */
 record KeyValues(TestCluster cluster, String namespace, String put, String get, String found) {
-  private static final int KEYS = 50;
+  static final int KEYS = 50;
 
   /** Of {@code kv}. */
   KeyValues(TestCluster cluster, String namespace) {

@@ -1,0 +1,86 @@
+package dev.dedalus.e2e;
+
+import org.junit.jupiter.api.Test;
+import dev.dedalus.testcluster.TestCluster;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Tag;
+import dev.dedalus.testcluster.NeedsCluster;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import java.nio.file.Files;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+/** Protocols from the literature run from their manifests, and scale by an edit with their data. */
+@Tag("slow-cluster-corpus")
+@NeedsCluster(nodes = 3)
+class CorpusE2E {
+  private static final String NAMESPACE = "corpus";
+  private static final Path CORPUS = Repository.ROOT.resolve("optimizer/corpus");
+
+  private final TestCluster cluster;
+  private final KeyValues store;
+
+  CorpusE2E(TestCluster cluster) {
+    this.cluster = cluster;
+    this.store = new KeyValues(cluster, NAMESPACE);
+  }
+
+  @BeforeEach
+  void installTheOperator() { new Charts(cluster).prepare(NAMESPACE); }
+
+  @AfterEach
+  void deleteAll() { Namespaces.delete(cluster, NAMESPACE); }
+
+  @Test
+  void menciusIsDecoupled() throws Exception {
+    String name = "mencius";
+    createProgram(name, CORPUS.resolve(name + ".ded"));
+    store.run(name, spec(name, 4));
+    store.fill(name);
+    long slot = put(name);
+
+    store.run(name, spec(name, 7));
+    String steps = store.field("dedalusplan/" + store.activePlan(name), "{.spec.plan.steps}");
+    assertTrue(steps.contains("role-decoupling"), steps);
+    // A server replies only after it has applied all earlier slots.
+    assertTrue(put(name) > slot);
+    String rows = new Plugin(cluster, NAMESPACE).run("query", name, "data", "--output", "json");
+    for (int key = 0; key < KeyValues.KEYS; key++) {
+      String value = store.found().formatted(key);
+      assertEquals(3, rows.lines().filter(row -> row.contains(value)).count(), rows);
+    }
+  }
+
+  @Test
+  void dynamoIsTuned(@TempDir Path folder) throws Exception {
+    String name = "dynamo";
+    Files.copy(CORPUS.resolve("dynamo.ded"), folder.resolve("dynamo.ded"));
+    Path manifest = Files.copy(CORPUS.resolve("dynamo.yaml"), folder.resolve("dynamo.yaml"));
+    Plugin.run(List.of(Repository.ROOT.resolve("dedalus").toString(), "tune", "--write=1", "--timeout", "10m", manifest.toString()));
+    createProgram(name, CORPUS.resolve(name + ".ded"));
+    store.run(name, spec(name, 5));
+    store.fill(name);
+
+    createProgram("tuned", folder.resolve("dynamo.ded"));
+    store.run(name, spec("tuned", 9) + "\n  plan: {rewrites: {disabled: [role-decoupling]}}");
+    assertTrue(Integer.parseInt(store.field("ded/" + name, "{.status.shards}")) > 1);
+    store.requireAll(name);
+  }
+
+  private long put(String name) throws Exception {
+    try (PortForward router = PortForward.open(cluster, NAMESPACE, name, 8080)) {
+      String reply = router.postFields("/v1/requests/put", "{\"key\":\"last\",\"value\":\"x\"}");
+      return Long.parseLong(reply.replaceAll("(?s).*\"slot\":(\\d+).*", "$1"));
+    }
+  }
+
+  private void createProgram(String configMap, Path file) {
+    store.kubectl("create", "configmap", configMap, "--from-file=program.ded=" + file);
+  }
+
+  private static String spec(String configMap, int pods) {
+    return "program: {configMapRef: {name: " + configMap + ", key: program.ded}}\n  goals: {maxPods: " + pods + "}";
+  }
+}

@@ -1,0 +1,7 @@
+apiVersion: dedalus.dev/v1alpha1
+kind: DedalusProtocol
+metadata: {name: skeen}
+spec:
+  program: {configMapRef: {name: skeen-program, key: skeen.ded}}
+  goals: {maxPods: 40}
+  access: {from: [{podSelector: {}}]}

@@ -1,0 +1,7 @@
+apiVersion: dedalus.dev/v1alpha1
+kind: DedalusProtocol
+metadata: {name: zab}
+spec:
+  program: {configMapRef: {name: zab-program, key: zab.ded}}
+  goals: {maxPods: 40}
+  access: {from: [{podSelector: {}}]}
