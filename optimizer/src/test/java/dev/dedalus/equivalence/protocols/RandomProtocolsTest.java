@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  */
 class RandomProtocolsTest {
   private static final TestSeeds SEEDS =
-      TestSeeds.of("protocols", 0, 2_000).withQuickCount(6).withDatedCount(50);
+      TestSeeds.of("protocols", 0, 2_000).withQuickSeeds(0, 1, 9, 148, 177, 396).withDatedCount(50);
   static final int RUNS = 8;
   private static final int USES_MIN = 100;
   private static final int FAILURES_MAX = 20;

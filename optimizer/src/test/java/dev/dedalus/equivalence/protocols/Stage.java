@@ -32,13 +32,15 @@ enum Stage {
   COMPUTE(
       3,
       """
-      $Out(c, id, [[x, v || k, x]]) :- $In(c, id, k, v), x = [[k + 1 || k / 2 || hash(k) % 64 || max(k, v) || min(v, 2) || v * window - k || k / v]].
+      $Out(c, id, [[x, v || k, x]]) :- $In(c, id, k, v), x = \
+      [[k + 1 || k / 2 || hash(k) % 64 || max(k, v) || min(v, 2) || v * window - k || k / v]].
       """),
   /** Uses strings and bytes. */
   TEXT(
       1,
       """
-      $Out(c, id, k, n) :- $In(c, id, k, v), t = concat("1", to_string(v)), [[n = to_int(t) || n = length(t), starts_with(t, "1") || n = length(pack(t))]].
+      $Out(c, id, k, n) :- $In(c, id, k, v), t = concat("1", to_string(v)), \
+      [[n = to_int(t) || n = length(t), starts_with(t, "1") || n = length(pack(t))]].
       """),
   /** Uses records, lists and optional values. */
   COLLECTIONS(
@@ -55,7 +57,8 @@ enum Stage {
       fact $weight(0, 5).
       fact $weight(1, 7).
       $rank(i) :- self(me), ordinal(me, i).
-      $Out(c, id, k, v + w) :- $In(c, id, k, v), [[$weight(k, w else 1) || $rank(w) || incarnation(w) || self::clock(w, _) || shards(w) || w in 0..1]].
+      $Out(c, id, k, v + w) :- $In(c, id, k, v), \
+      [[$weight(k, w else 1) || $rank(w) || incarnation(w) || self::clock(w, _) || shards(w) || w in 0..1]].
       """),
   /** Passes each row on once. */
   DEDUPLICATE(
@@ -139,7 +142,8 @@ enum Stage {
       table $highest(k: int) [[ || init (0)]] keep max(k);
       $page(k, v) :- $In(_, _, k, v).
       $highest([[k || k || max(k)]]) :- [[$In(_, _, k, _) || $page(k, _)]].
-      forget $page(k, _) :- $highest(h), [[k < h || k < h - window || k <= h - 1 || h - 1 > k || k < h - 1 || k == h - 1]].
+      forget $page(k, _) :- $highest(h), \
+      [[k < h || k < h - window || k <= h - 1 || h - 1 > k || k < h - 1 || k == h - 1]].
       $values(k, collect(v)) :- $page(k, v).
       $Out(c, id, k, size(s)) :- $In(c, id, k, _), $values(k, s).
       """),

@@ -26,8 +26,6 @@ import org.junit.jupiter.api.Test;
 
 /** Injects exceptions through the cancellation token, which all stages of a search poll. */
 class CertifiedSearchTest {
-  private static final Function<Plan, Certificate> CHECKER =
-      plan -> CertificateChecker.check(PlanJson.write(plan));
 
   private final CheckedProgram program =
       Programs.checked(
@@ -42,13 +40,17 @@ class CertifiedSearchTest {
           """);
   private final Workload workload = Workload.equalShares(program);
 
+  private static Certificate certify(Plan plan) {
+    return CertificateChecker.check(PlanJson.write(plan));
+  }
+
   private Plan plan(CancellationToken token, Function<Plan, Certificate> checker) {
     PlanningProblem task = new PlanningProblem(program, workload, Aims.pods(20), token);
     Plan plan =
         ((PlanResult.Planned)
                 new CertifiedSearch(task.dropped(), () -> Planner.search(task), checker).run())
             .plan();
-    assertEquals(new Certificate.Holds(plan.steps().size()), CHECKER.apply(plan));
+    assertEquals(new Certificate.Holds(plan.steps().size()), certify(plan));
     return plan;
   }
 
@@ -65,11 +67,11 @@ class CertifiedSearchTest {
   @Test
   void anExceptionAnywhereLeavesAPlanThatReportsIt() {
     AtomicInteger polls = new AtomicInteger();
-    Plan best = plan(() -> polls.incrementAndGet() < 0, CHECKER);
+    Plan best = plan(() -> polls.incrementAndGet() < 0, CertifiedSearchTest::certify);
     assertEquals(List.of(), best.internalErrors());
     Set<String> hashes = new HashSet<>();
     for (int poll = 1; poll <= polls.get(); poll += 3) {
-      Plan plan = plan(throwingAt(poll), CHECKER);
+      Plan plan = plan(throwingAt(poll), CertifiedSearchTest::certify);
       assertEquals(1, plan.internalErrors().size());
       assertTrue(plan.internalErrors().getFirst().contains("IllegalStateException at Certified"));
       hashes.add(plan.hash());
@@ -79,14 +81,14 @@ class CertifiedSearchTest {
 
   @Test
   void aRejectedStepIsReplaced() throws PlanFormatException {
-    List<AppliedStep> best = plan(CancellationToken.NONE, CHECKER).steps();
+    List<AppliedStep> best = plan(CancellationToken.NONE, CertifiedSearchTest::certify).steps();
     Plan plan =
         plan(
             CancellationToken.NONE,
             found ->
                 found.steps().getFirst().equals(best.getFirst())
                     ? new Certificate.Fails(1, "key", "", "injected")
-                    : CHECKER.apply(found));
+                    : certify(found));
     assertFalse(plan.steps().contains(best.getFirst()));
     assertFalse(plan.steps().isEmpty());
     assertEquals(
