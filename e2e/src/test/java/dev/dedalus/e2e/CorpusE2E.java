@@ -1,17 +1,19 @@
 package dev.dedalus.e2e;
 
-import org.junit.jupiter.api.Test;
-import dev.dedalus.testcluster.TestCluster;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Tag;
-import dev.dedalus.testcluster.NeedsCluster;
-import java.nio.file.Path;
-import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
-import java.nio.file.Files;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.testcluster.NeedsCluster;
+import dev.dedalus.testcluster.TestCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Protocols from the literature run from their manifests, and scale by an edit with their data. */
 @Tag("slow-cluster-corpus")
 @NeedsCluster(nodes = 3)
@@ -28,10 +30,14 @@ class CorpusE2E {
   }
 
   @BeforeEach
-  void installTheOperator() { new Charts(cluster).prepare(NAMESPACE); }
+  void installTheOperator() {
+    new Charts(cluster).prepare(NAMESPACE);
+  }
 
   @AfterEach
-  void deleteAll() { Namespaces.delete(cluster, NAMESPACE); }
+  void deleteAll() {
+    Namespaces.delete(cluster, NAMESPACE);
+  }
 
   @Test
   void menciusIsDecoupled() throws Exception {
@@ -58,7 +64,14 @@ class CorpusE2E {
     String name = "dynamo";
     Files.copy(CORPUS.resolve("dynamo.ded"), folder.resolve("dynamo.ded"));
     Path manifest = Files.copy(CORPUS.resolve("dynamo.yaml"), folder.resolve("dynamo.yaml"));
-    Plugin.run(List.of(Repository.ROOT.resolve("dedalus").toString(), "tune", "--write=1", "--timeout", "10m", manifest.toString()));
+    Plugin.run(
+        List.of(
+            Repository.ROOT.resolve("dedalus").toString(),
+            "tune",
+            "--write=1",
+            "--timeout",
+            "10m",
+            manifest.toString()));
     createProgram(name, CORPUS.resolve(name + ".ded"));
     store.run(name, spec(name, 5));
     store.fill(name);
@@ -81,6 +94,10 @@ class CorpusE2E {
   }
 
   private static String spec(String configMap, int pods) {
-    return "program: {configMapRef: {name: " + configMap + ", key: program.ded}}\n  goals: {maxPods: " + pods + "}";
+    return "program: {configMapRef: {name: "
+        + configMap
+        + ", key: program.ded}}\n  goals: {maxPods: "
+        + pods
+        + "}";
   }
 }
