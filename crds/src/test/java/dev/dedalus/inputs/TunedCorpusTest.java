@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -35,6 +36,10 @@ import org.junit.jupiter.api.Timeout;
 class TunedCorpusTest {
   private static final Path CORPUS = Path.of("../optimizer/corpus");
   private static final String ALL = ".*";
+
+  /** The least speed-ups without an edit. */
+  private static final Map<String, Double> AS_WRITTEN =
+      Map.of("craq", 4.0, "hermes", 4.0, "hotstuff", 1.5, "mencius", 1.5);
 
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
@@ -60,12 +65,13 @@ class TunedCorpusTest {
       double speedUp = best.map(Advice::speed).orElse(tuning.speed()).speedUp();
       System.err.printf(
           Locale.ROOT,
-          "| %s | %.1f | %.1f | %s | %s |%n",
+          "| %s | %.2f | %.2f | %s | %s |%n",
           name,
           tuning.speed().speedUp(),
           speedUp,
           best.map(Advice::change).orElse("none"),
           best.map(one -> one.needsReview() ? "yes" : "no").orElse(""));
+      assertTrue(tuning.speed().speedUp() >= AS_WRITTEN.getOrDefault(name, 1.0), name);
       tripled += best.isPresent() && speedUp >= 3 ? 1 : 0;
     }
     assertTrue(

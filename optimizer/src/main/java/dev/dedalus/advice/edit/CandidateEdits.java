@@ -87,11 +87,18 @@ public final class CandidateEdits {
               found.addAll(
                   isPartitionable(split, component) ? List.of(split) : keyed(split, component)));
     }
-    return found.stream().filter(edit -> isPartitionable(edit, component)).toList();
+    return found.stream()
+        .filter(edit ->
+            isPartitionable(edit, component) || allows("watermark-partitioning", edit, component))
+        .toList();
   }
 
   private static boolean isPartitionable(CandidateEdit edit, String component) {
-    Step step = Step.partitioning("co-hash-partitioning", component, new TreeMap<>(), 2);
+    return allows("co-hash-partitioning", edit, component);
+  }
+
+  private static boolean allows(String rewrite, CandidateEdit edit, String component) {
+    Step step = Step.partitioning(rewrite, component, new TreeMap<>(), 2);
     return RewriteCatalogue.apply(Placement.asWritten(edit.program()), step, 1)
         instanceof RewriteResult.Applied;
   }

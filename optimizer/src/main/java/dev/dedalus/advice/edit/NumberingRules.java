@@ -8,6 +8,7 @@ import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -187,6 +188,12 @@ record NumberingRules(
                     item instanceof BodyItem.Comparison test
                         && ValueFlow.isOrdering(test)
                         && TermTree.of(test).stream().allMatch(isNumber));
-    return (steps && !computesNumber) || (isOwn && orders);
+    return (steps && !computesNumber) || (isOwn && orders && dependsOnEvent(rule));
+  }
+
+  /** Another role of the component gets the numbers by messages, which already have no order. */
+  private boolean dependsOnEvent(Rule rule) {
+    return rule.literals().stream()
+        .anyMatch(read -> !Collections.disjoint(inputs(component, read.relation()), relations));
   }
 }

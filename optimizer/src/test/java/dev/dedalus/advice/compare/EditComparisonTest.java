@@ -94,7 +94,8 @@ class EditComparisonTest {
         edit(
             NUMBERS,
             "component counter {",
-            "channel ping(n: int); component spinner[40] { ping@p(0) :~ self(p). ping@p(n + 1) :~ ping(n), self(p). } component counter {"));
+            "channel ping(n: int); component spinner[40] { ping@p(0) :~ self(p)."
+                + " ping@p(n + 1) :~ ping(n), self(p). } component counter {"));
   }
 
   @Test

@@ -364,4 +364,13 @@ class CandidateEditsTest {
         .filter(one -> one.kind() == Relation.Kind.REQUEST || one.kind() == Relation.Kind.REPLY)
         .toList();
   }
+
+  @Test
+  void aCounterMovesUnlessItsOwnRoleOrdersTheNumbers() throws IOException {
+    String ramp = Files.readString(Path.of("corpus/ramp.ded"));
+    assertEquals(1, SeparateCounter.of(Edits.start(ramp), "proxy").size());
+    String ordered =
+        ramp.replace("table staged(", "oldest(min(t)) :- writing(t, _, _, _, _). table staged(");
+    assertEquals(List.of(), SeparateCounter.of(Edits.start(ordered), "proxy"));
+  }
 }
