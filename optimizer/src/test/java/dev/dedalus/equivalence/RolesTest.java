@@ -81,23 +81,44 @@ class RolesTest {
   void aForwardedRowMustNotDelayAMessageBeyondACrash() {
     Placement base =
         base(
-            "keeps held",
+            "keeps held, copy",
             """
             table open(c: client, id: int);
             table held(c: client, id: int);
+            table copy(c: client, id: int);
             open(c, i)    :- go(c, i).
             ask@me(c, i)  :~ go(c, i), self(me).
             bad@c(i)      :~ back(c, i), !open(c, i).
             held(c, i)    :- ask(c, i).
+            copy(c, i)    :- held(c, i).
+            back@me(c, i) :~ new copy(c, i), self(me).
+            """);
+    // This split is harmless, although the condition on first steps cannot prove that.
+    Placement split = CarelessRewrites.apply(base, roles("r4", "r5", "r6")).orElseThrow();
+    assertFalse(failsInACrash(base));
+    assertFalse(failsInACrash(split));
+    for (String rewrite : List.of("monotone-decoupling", "both-monotone-decoupling")) {
+      Step step = Step.moving(rewrite, "role", List.of("r5", "r6"), "late");
+      assertEquals(Optional.of(rewrite + ": roles"), CarelessRewrites.condition(split, step));
+      assertTrue(failsInACrash(CarelessRewrites.apply(split, step).orElseThrow()), rewrite);
+    }
+  }
+
+  @Test
+  void theCheckerAlsoRejectsForwardingWithinADurableRole() {
+    Placement base =
+        base(
+            "keeps held",
+            """
+            table held(c: client, id: int);
+            ask@me(c, i)  :~ go(c, i), self(me).
+            good@c(i)     :~ back(c, i).
+            held(c, i)    :- ask(c, i).
             back@me(c, i) :~ new held(c, i), self(me).
             """);
-    Chain split = certified(base, roles("r4", "r5"));
-    assertFalse(failsInACrash(base));
-    assertFalse(failsInACrash(split.placement()));
+    Chain split = certified(base, roles("r3", "r4"));
     for (String rewrite : List.of("monotone-decoupling", "both-monotone-decoupling")) {
-      assertTrue(
-          failsInACrash(
-              refused("roles", split, Step.moving(rewrite, "role", List.of("r5"), "late"))));
+      var _ = refused("roles", split, Step.moving(rewrite, "role", List.of("r4"), "late"));
     }
   }
 

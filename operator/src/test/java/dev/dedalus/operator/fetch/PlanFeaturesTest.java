@@ -19,6 +19,7 @@ class PlanFeaturesTest {
   private static String hint(String program) {
     ObjectNode plan = JsonNodeFactory.instance.objectNode();
     plan.putObject("parameters");
+    plan.putArray("steps");
     plan.put(
         "program",
         ProgramText.of(
