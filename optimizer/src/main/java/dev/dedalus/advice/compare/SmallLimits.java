@@ -60,7 +60,7 @@ record SmallLimits(SortedMap<String, Value> values) {
       return Optional.empty();
     }
     Map<String, Value> parameters = new TreeMap<>(program.parameters());
-    parameters.replaceAll(values::getOrDefault);
+    parameters.replaceAll((name, given) -> values.getOrDefault(name, given));
     List<Declaration> declarations =
         program.source().declarations().stream()
             .filter(each -> !(each instanceof Declaration.Test))
@@ -73,8 +73,8 @@ record SmallLimits(SortedMap<String, Value> values) {
 
   private Declaration lowered(Declaration declaration) {
     return declaration instanceof Declaration.Const(String name, _, Span span)
-            && values.get(name) instanceof Value value
-        ? new Declaration.Const(name, new Term.Constant(value, span), span)
+            && values.containsKey(name)
+        ? new Declaration.Const(name, new Term.Constant(values.get(name), span), span)
         : declaration;
   }
 }
