@@ -1,5 +1,6 @@
 package dev.dedalus.inputs;
 
+import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.syntax.IncludedText;
@@ -29,6 +30,11 @@ public final class FolderFiles implements IncludedTexts {
 
   FolderFiles(LibraryFiles library) {
     this.library = library;
+  }
+
+  @Override
+  public LibraryRevision revision() {
+    return library.revision();
   }
 
   @Override

@@ -13,8 +13,8 @@ enum ProductModule {
   CLIENT(List.of(VALUES), "frame tls", "client"),
   OPTIMIZER(
       List.of(VALUES),
-      "encoding syntax.grammar convert.grammar",
-      "syntax library function",
+      "encoding library syntax.grammar convert.grammar",
+      "syntax function",
       "semantics",
       "semantics.lint semantics.notation semantics.replicated semantics.work",
       "semantics.compat",

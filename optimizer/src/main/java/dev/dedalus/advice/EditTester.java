@@ -1,5 +1,6 @@
 package dev.dedalus.advice;
 
+import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.advice.compare.EditComparison;
 import dev.dedalus.advice.compare.Verdict;
 import dev.dedalus.advice.edit.CandidateEdit;
@@ -10,7 +11,6 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.semantics.check.TestVariants;
-import dev.dedalus.syntax.IncludedTexts;
 import dev.dedalus.testing.TestRunner;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -96,7 +96,7 @@ final class EditTester {
   }
 
   private static List<Case> cases(CheckedProgram program) {
-    return Stream.concat(Stream.of(program), TestVariants.of(program, IncludedTexts.NONE).stream())
+    return Stream.concat(Stream.of(program), TestVariants.of(program, LibraryFiles.of(program)).stream())
         .flatMap(variant -> Checker.tests(variant).stream().map(test -> new Case(variant, test)))
         .toList();
   }

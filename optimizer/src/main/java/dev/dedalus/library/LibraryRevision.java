@@ -13,7 +13,25 @@ public record LibraryRevision(int number) {
   public static final LibraryRevision FIRST = new LibraryRevision(1);
 
   /** The revision with which new protocols start. */
-  public static final LibraryRevision LATEST = new LibraryRevision(5);
+  public static final LibraryRevision LATEST = new LibraryRevision(6);
+
+  /** Whether {@code lib/raft} exists, on which replicated components run. */
+  public boolean hasRaft() {
+    return number >= 4;
+  }
+
+  /** Whether the form {@code service} exists. Revision 4 also has its own expansion. */
+  public boolean hasServices() {
+    return number >= 5;
+  }
+
+  /**
+   * Whether messages and timers have flow control. A timer whose transaction fails is then
+   * suspended, and not deleted.
+   */
+  public boolean hasFlowControl() {
+    return number >= 6;
+  }
 
   /** Whether this build contains the revision. */
   public boolean isKnown() {

@@ -21,6 +21,17 @@ public final class LibraryFiles implements IncludedTexts {
     this.revision = revision;
   }
 
+  /** Returns the files with which a service was expanded, and otherwise the latest ones. */
+  public static LibraryFiles of(CheckedProgram program) {
+    return new LibraryFiles(
+        program.service().map(ReplicatedService::revision).orElse(LibraryRevision.LATEST));
+  }
+
+  @Override
+  public LibraryRevision revision() {
+    return revision;
+  }
+
   @Override
   public Found find(String includer, String path) {
     return ProgramLibrary.file(path, revision)

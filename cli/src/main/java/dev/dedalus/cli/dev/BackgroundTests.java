@@ -79,7 +79,7 @@ final class BackgroundTests implements AutoCloseable {
             : written;
     List<TestResult> results = new ArrayList<>();
     tests.forEach(test -> results.add(run(program, test, own)));
-    for (CheckedProgram variant : TestVariants.of(program, new LibraryFiles())) {
+    for (CheckedProgram variant : TestVariants.of(program, LibraryFiles.of(program))) {
       results.add(run(variant, Checker.tests(variant).getFirst(), own));
     }
     List<String> failures =

@@ -171,7 +171,7 @@ public final class Checker {
     CheckedProgram typed = oneNode.program().get();
     Optional<ServiceAnalysis.Result> analysis =
         rowRules(source, typed, report)
-            .map(rules -> ServiceAnalysis.of(written, source, typed, rules));
+            .map(rules -> ServiceAnalysis.of(written, source, typed, rules, files.revision()));
     analysis.map(ServiceAnalysis.Result::errors).ifPresent(report::addAll);
     if (report.hasErrors()) {
       return failed(report);
@@ -212,7 +212,8 @@ public final class Checker {
       ReplicatedService service, int survives, IncludedTexts files, DiagnosticCollector report) {
     IncludedTexts library = files.equals(IncludedTexts.NONE) ? new LibraryFiles() : files;
     Span place = ServiceRestrictions.replicated(service.source()).orElseThrow().nameSpan();
-    if (!hasFile(library, service, service.isStrict() ? Expansion.SERVICE : Expansion.SERVER)) {
+    LibraryRevision revision = service.revision();
+    if (!(service.isStrict() ? revision.hasServices() : revision.hasRaft())) {
       report.add(
           DiagnosticCode.UNKNOWN_FILE,
           place,
@@ -223,9 +224,8 @@ public final class Checker {
       return Optional.empty();
     }
     DiagnosticCollector limits = new DiagnosticCollector();
-    // The files select the generator, so the two always belong to the same revision.
     Optional<ParsedProgram> generated =
-        hasFile(library, service, Expansion.SERVICE)
+        revision.hasServices()
             ? Expansion.of(service, survives)
             : Revision4Expansion.of(service, survives);
     Optional<ParsedProgram> whole =
@@ -246,10 +246,6 @@ public final class Checker {
     CheckResult checked = new Checker(whole.get()).run(service.typed().parameters(), false);
     report.addAll(checked.diagnostics());
     return checked.program();
-  }
-
-  private static boolean hasFile(IncludedTexts library, ReplicatedService service, String file) {
-    return library.find(service.source().file(), file) instanceof IncludedTexts.Present;
   }
 
   static ConstantEvaluation constants(CheckedProgram program, DiagnosticCollector report) {
@@ -286,7 +282,7 @@ public final class Checker {
     return oneNode
         .program()
         .map(typed ->
-            ServiceAnalysis.of(service.written(), source, typed, service.rowRules()).service());
+            ServiceAnalysis.of(service.written(), source, typed, service.rowRules(), service.revision()).service());
   }
 
   /** Returns the checks and conversions of a program, which may have been read from a plan. */

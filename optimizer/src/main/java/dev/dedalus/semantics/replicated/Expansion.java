@@ -26,9 +26,6 @@ public final class Expansion {
   /** The library's file for a server. */
   public static final String SERVER = "lib/raft/server.ded";
 
-  /** The library's file for the commands of a service. Revision 4 lacks it. */
-  public static final String SERVICE = "lib/raft/service.ded";
-
   private static final List<String> DURABLE =
       List.of(
           "term",
@@ -116,7 +113,7 @@ public final class Expansion {
   }
 
   private static void includeLibrary(LoweredService service, GeneratedRules out) {
-    out.include(SERVICE);
+    out.include("lib/raft/service.ded");
     if (service.hasReads()) {
       out.include("lib/raft/reads.ded");
     }

@@ -1,5 +1,6 @@
 package dev.dedalus.semantics.replicated;
 
+import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.function.FunctionException;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
@@ -61,8 +62,8 @@ public final class ServiceAnalysis {
    * @param typed its checked {@link OneNodeForm}
    */
   public static Result of(
-      ParsedProgram written, ParsedProgram source, CheckedProgram typed, RowRules rowRules) {
-    return new ServiceAnalysis(source, typed).run(written, rowRules);
+      ParsedProgram written, ParsedProgram source, CheckedProgram typed, RowRules rowRules, LibraryRevision revision) {
+    return new ServiceAnalysis(source, typed).run(written, rowRules, revision);
   }
 
   private static List<ServiceRule> rules(Declaration.Component declared, Component typed) {
@@ -104,7 +105,7 @@ public final class ServiceAnalysis {
     return found;
   }
 
-  private Result run(ParsedProgram written, RowRules rowRules) {
+  private Result run(ParsedProgram written, RowRules rowRules, LibraryRevision revision) {
     Component component = typed.components().getFirst();
     List<ReplicatedService.Table> tables = new ArrayList<>();
     for (Declaration.Table table : declared.statements(Declaration.Table.class)) {
@@ -132,7 +133,7 @@ public final class ServiceAnalysis {
       checkKeyed(requests);
     }
     return new Result(
-        new ReplicatedService(written, source, typed, rowRules, tables, rules, requests, events),
+        new ReplicatedService(written, source, typed, rowRules, tables, rules, requests, events, revision),
         errors);
   }
 

@@ -1,5 +1,6 @@
 package dev.dedalus.semantics.replicated;
 
+import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.ParsedProgram;
@@ -18,7 +19,7 @@ public final class UnprovedServices {
     return Optional.of(source)
         .filter(_ -> ServiceRestrictions.check(source).isEmpty())
         .flatMap(_ -> Checker.checkForErrors(OneNodeForm.of(source), Map.of()).program())
-        .map(typed -> ServiceAnalysis.of(source, source, typed, Checker.rowRules(typed)))
+        .map(typed -> ServiceAnalysis.of(source, source, typed, Checker.rowRules(typed), LibraryRevision.LATEST))
         .filter(analysis -> analysis.errors().isEmpty())
         .map(ServiceAnalysis.Result::service);
   }
