@@ -1,7 +1,7 @@
 package dev.dedalus.inputs;
 
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.syntax.IncludedText;
 import dev.dedalus.syntax.IncludedTexts;

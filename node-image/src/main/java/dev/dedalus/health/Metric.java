@@ -313,13 +313,29 @@ public enum Metric implements Registrable {
       "",
       "Messages between keys whose execution this router has seen"),
   MESSAGES_PENDING(
-      ROUTER, GAUGE, "dedalus.messages.pending", "shard", "Messages in a shard's outbox"),
+      ROUTER,
+      GAUGE,
+      "dedalus.messages.pending",
+      "shard",
+      "Messages in a shard's outbox, or parked in it"),
+  MESSAGES_PARKED(
+      ROUTER,
+      GAUGE,
+      "dedalus.messages.parked",
+      "channel",
+      "Messages of a channel, or due timers of a table, that wait for memory"),
+  MESSAGES_STALLED(
+      ROUTER,
+      GAUGE,
+      "dedalus.messages.stalled",
+      "channel",
+      "1 if a channel or a table of timers has made no progress for 30 s for lack of memory"),
   MESSAGE_AGE(
       ROUTER,
       GAUGE,
       "dedalus.messages.oldest.seconds",
       "shard",
-      "Age of the oldest message in a shard's outbox"),
+      "Age of a shard's oldest pending message"),
   TIMER_DELAY(
       ROUTER,
       GAUGE,

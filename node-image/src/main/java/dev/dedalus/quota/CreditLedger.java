@@ -1,5 +1,6 @@
 package dev.dedalus.quota;
 
+import dev.dedalus.courier.NodeSpace;
 import dev.dedalus.placement.CarryingParts;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
@@ -18,7 +19,7 @@ import java.util.function.BiFunction;
  * All credit of a router. Nodes that host the same range of shards are charged for the same
  * requests, so they share one {@link RouterCredit}. Used by the router's thread.
  */
-public final class CreditLedger {
+public final class CreditLedger implements NodeSpace {
   private final List<RouterCredit> ranges = new ArrayList<>();
   private final Map<String, RouterCredit> byNode = new HashMap<>();
   private final List<ShardCredit> byShard = new ArrayList<>();
@@ -41,7 +42,7 @@ public final class CreditLedger {
       RouterCredit credit = new RouterCredit(members, network);
       ranges.add(credit);
       members.forEach(node -> byNode.put(node.name(), credit));
-      ShardCredit.Hosts these = new ShardCredit.Hosts(credit, range.size());
+      ShardCredit.Hosts these = new ShardCredit.Hosts(credit, range.first(), range.size());
       range.shards().forEach(shard -> hosts.get(shard.index()).add(these));
     });
     hosts.forEach(each -> byShard.add(new ShardCredit(each)));
@@ -73,6 +74,28 @@ public final class CreditLedger {
   /** Returns the credit for the shard with this index. */
   public ShardCredit shard(int index) {
     return byShard.get(index);
+  }
+
+  @Override
+  public Report report(int shard) {
+    Report unlimited = UNLIMITED.report(shard);
+    return shard(shard)
+        .fullest()
+        .map(hosts -> {
+          RouterCredit.Headroom headroom = hosts.credit().headroom();
+          return new Report(
+              hosts.firstShard(),
+              hosts.shards(),
+              Math.min(headroom.bytes(), unlimited.freeBytes()) + reserveBytes(),
+              headroom.query(),
+              hosts.credit().nextQuery());
+        })
+        .orElse(unlimited);
+  }
+
+  @Override
+  public void refresh(int shard) {
+    shard(shard).fullest().ifPresent(hosts -> hosts.credit().askAgain());
   }
 
   /** Returns whether requests should avoid a node, which counts as down for lack of disk space. */

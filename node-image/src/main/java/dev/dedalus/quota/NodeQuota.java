@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The quota of a node, which grants each router a share of the headroom. Used by the node's thread,
@@ -93,6 +94,9 @@ public final class NodeQuota {
     Optional<String> reason = exceeded();
     Optional<AnswerCredit> credit =
         answers.map(budget -> budget.share(Math.max(routers, grants.size() + 1)));
+    long headroom =
+        Math.min(
+            memory.headroomBytes(), disk.map(ResourceQuota::headroomBytes).orElse(Long.MAX_VALUE));
     if (reason.isPresent() || paused) {
       // With a limit of zero, the node is about to stop, so its memory cannot grow much further.
       boolean diskFull =
@@ -100,15 +104,16 @@ public final class NodeQuota {
                   one.isExceeded() && (!memory.isExceeded() || one.usage().limitBytes() == 0))
               .isPresent();
       return new QuotaGrant(
-          query.settled(), diskFull ? QuotaGrant.DISK_FULL : 0, reason.orElse(""), credit);
+          query.settled(),
+          diskFull ? QuotaGrant.DISK_FULL : 0,
+          reason.orElse(""),
+          credit,
+          OptionalLong.of(headroom));
     }
-    long headroom =
-        Math.min(
-            memory.headroomBytes(), disk.map(ResourceQuota::headroomBytes).orElse(Long.MAX_VALUE));
     long share = headroom / (Math.max(routers, grants.size() + 1) + 1);
     long left = headroom - grants.values().stream().mapToLong(Granted::bytes).sum();
     long bytes = Math.clamp(Math.min(share, left), 1, grantBytesMax);
     grants.put(router, new Granted(bytes, nowMillis));
-    return new QuotaGrant(query.settled(), bytes, "", credit);
+    return new QuotaGrant(query.settled(), bytes, "", credit, OptionalLong.of(headroom));
   }
 }

@@ -67,6 +67,19 @@ public final class RouterCredit {
   private boolean lacksQuorum;
   private final AnswerAccounts answers = new AnswerAccounts();
 
+  /** The number of the latest query to any node, and the least that each node should answer. */
+  private long lastQuery;
+
+  private long wantedQuery;
+  private Headroom headroom = new Headroom(0, 0);
+
+  /**
+   * The least distance of a node to its quota, as last known.
+   *
+   * @param query the number of the oldest query on whose answer it rests
+   */
+  record Headroom(long bytes, long query) {}
+
   /**
    * Creates the credit of a router that has no grant yet.
    *
@@ -131,6 +144,21 @@ public final class RouterCredit {
     return smallestGrantBytes;
   }
 
+  Headroom headroom() {
+    return headroom;
+  }
+
+  /** Returns the least number of the queries that will be sent from now on. */
+  long nextQuery() {
+    return lastQuery + 1;
+  }
+
+  /** Asks all nodes again, as soon as they have answered their last queries. */
+  void askAgain() {
+    wantedQuery = nextQuery();
+    refresh(false);
+  }
+
   /** Records that a request has been sent. */
   public void charge(long cost) {
     charged += cost;
@@ -146,6 +174,9 @@ public final class RouterCredit {
     for (Account account : accounts) {
       if (account.node.name().equals(node)) {
         account.answered(grant);
+        if (account.answeredQuery < wantedQuery) {
+          account.refresh(false);
+        }
       }
     }
     summarize();
@@ -197,6 +228,24 @@ public final class RouterCredit {
         exceeded = account.reason;
       }
     }
+    summarizeHeadroom();
+  }
+
+  /** A silent node does not delay the news from the others, which have the same rows. */
+  private void summarizeHeadroom() {
+    long bytes = Long.MAX_VALUE;
+    long query = Long.MAX_VALUE;
+    for (Account account : accounts) {
+      if (account.isValid() && !account.ignored) {
+        // A node of an earlier release reports only its grant, which is at most its headroom.
+        long least = account.grant.headroomBytes().orElse(Math.max(0, account.grant.bytes()));
+        bytes = Math.min(bytes, least);
+        query = account.isSilent() ? query : Math.min(query, account.answeredQuery);
+      }
+    }
+    if (query != Long.MAX_VALUE) {
+      headroom = new Headroom(bytes, query);
+    }
   }
 
   /** Returns whether a node's component survives the loss of all its nodes that match. */
@@ -234,6 +283,9 @@ public final class RouterCredit {
     /** The total of settled answers that the grant reflects. */
     private long answersAtGrant;
 
+    private long pendingQuery;
+    private long answeredQuery;
+
     Account(StatefulNode node) {
       this.node = node;
     }
@@ -241,6 +293,7 @@ public final class RouterCredit {
     void answered(QuotaGrant answer) {
       grant = answer;
       answersAtGrant = answersAtQuery;
+      answeredQuery = pendingQuery;
       reason = answer.exceeded().isEmpty() ? null : node.name() + ": " + answer.exceeded();
       answeredMillis = nowMillis;
       pendingMillis = NEVER;
@@ -251,6 +304,7 @@ public final class RouterCredit {
         triedMillis = nowMillis;
         if (pendingMillis == NEVER) {
           pendingMillis = nowMillis;
+          pendingQuery = ++lastQuery;
           answersAtQuery = answers.settledBytes();
           repliesAtQuery = answers.repliedBytes();
         }
@@ -273,6 +327,7 @@ public final class RouterCredit {
       }
       return nowMillis - triedMillis >= (grant.bytes() <= 0 ? BLOCKED_POLL_MILLIS : POLL_MILLIS)
           || settled - grant.settled() > (waiting ? 0 : Math.max(0, grant.bytes()) / 4)
+          || answeredQuery < wantedQuery
           || haveAnswersGrown(waiting);
     }
 

@@ -1,7 +1,10 @@
 package dev.dedalus.quota;
 
 import dev.dedalus.transport.AnswerCredit.Priority;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,12 +15,8 @@ import org.jspecify.annotations.Nullable;
  * answers nothing therefore leaves credit for the other shards of its nodes.
  */
 public final class ShardCredit {
-  /**
-   * The credit at all nodes that host the same range of shards.
-   *
-   * @param shards the number of shards in that range
-   */
-  record Hosts(RouterCredit credit, int shards) {}
+  /** The credit at all nodes that host a range of {@code shards}, from the first one on. */
+  record Hosts(RouterCredit credit, int firstShard, int shards) {}
 
   /** The limit of the reservations for answers while no node that stores answers responds. */
   private static final long DEFAULT_ANSWER_BYTES = 4L * 1024 * 1024;
@@ -76,6 +75,11 @@ public final class ShardCredit {
     for (Hosts each : hosts) {
       each.credit().refresh(true);
     }
+  }
+
+  /** Returns the hosts that are closest to their quota, or empty if no node has one. */
+  Optional<Hosts> fullest() {
+    return Stream.of(hosts).min(Comparator.comparingLong(each -> each.credit().headroom().bytes()));
   }
 
   /** Returns whether more nodes of a replicated component are down than it survives. */

@@ -218,7 +218,11 @@ public final class DirectRouter implements AutoCloseable {
             .map(Request::relation)
             .map(new Topics(program)::isRead)
             .toList(),
-        Stream.of(RouterProtocol.TOPIC, RouterProtocol.SENDER, RouterProtocol.HANDLER)
+        Stream.of(
+                RouterProtocol.TOPIC,
+                RouterProtocol.SENDER,
+                RouterProtocol.HANDLER,
+                RouterProtocol.STAGE)
             .map(name -> RouterProtocol.facts(program, name))
             .toList(),
         program.source().declarations().stream()

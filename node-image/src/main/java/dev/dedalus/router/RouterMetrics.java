@@ -3,6 +3,7 @@ package dev.dedalus.router;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.courier.Courier;
+import dev.dedalus.courier.Handlers;
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.health.SingleWriterCounter;
@@ -78,6 +79,11 @@ final class RouterMetrics {
     }
     Courier courier = service.courier().get();
     Metric.MESSAGES_DELIVERED.count(registry, service.delivered);
+    for (Handlers.Handler handler : courier.handlers().all()) {
+      String[] label = {"channel", handler.name()};
+      Metric.MESSAGES_PARKED.gauge(registry, () -> courier.parked(handler), label);
+      Metric.MESSAGES_STALLED.gauge(registry, () -> courier.isStalled(handler) ? 1 : 0, label);
+    }
     for (int shard : IntStream.range(0, shards).toArray()) {
       String[] label = {"shard", String.valueOf(shard)};
       Metric.MESSAGES_PENDING.gauge(registry, () -> courier.status(shard).messages(), label);

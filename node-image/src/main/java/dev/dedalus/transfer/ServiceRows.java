@@ -34,7 +34,6 @@ final class ServiceRows {
   /** The limit of a key's text in an error. */
   private static final int KEY_BYTES_MAX = 200;
 
-  private static final int LETTER_COLUMNS = 5;
   private static final int ADDED = RowRules.ADDED_COLUMNS.size();
 
   private final CheckedProgram program;
@@ -76,13 +75,18 @@ final class ServiceRows {
                 converted(
                     row,
                     rule,
+                    table,
                     declared,
                     cause ->
                         refusal(table, row, copied::get, "cannot be converted, because " + cause)));
   }
 
   private Row converted(
-      Row row, Rule rule, List<DeclaredType> declared, Function<String, IOException> refusal)
+      Row row,
+      Rule rule,
+      Relation table,
+      List<DeclaredType> declared,
+      Function<String, IOException> refusal)
       throws IOException {
     List<Value> values;
     try {
@@ -100,19 +104,20 @@ final class ServiceRows {
     if (CanonicalBytes.ofKey(values).length > ReplicatedService.ROW_BYTES_MAX) {
       throw refusal.apply("the new row exceeds 2 MiB");
     }
-    if (isPendingMessage(rule, values)
-        && CanonicalBytes.ofKey(values.subList(0, values.size() - LETTER_COLUMNS)).length
-            > ReplicatedService.REQUEST_BYTES_MAX) {
+    if (isOversizedMessage(table, values)) {
       throw refusal.apply("the new message exceeds 1 MiB");
     }
     values.addAll(row.values().subList(row.arity() - ADDED, row.arity()));
     return Row.of(values);
   }
 
-  /** The third of a letter's own columns is its target, which is negative in a dead letter. */
-  private static boolean isPendingMessage(Rule rule, List<Value> row) {
-    return rule.head().relation().startsWith(RouterProtocol.LETTERS)
-        && row.get(row.size() - LETTER_COLUMNS + 2).compareTo(Value.of(0)) >= 0;
+  /** A letter with a negative target is at its receiver, and need not fit into a delivery. */
+  private static boolean isOversizedMessage(Relation table, List<Value> row) {
+    List<String> names = table.columns().stream().map(Relation.Column::name).toList();
+    return table.name().startsWith(RouterProtocol.LETTERS)
+        && row.get(names.indexOf("raft_target")).compareTo(Value.of(0)) >= 0
+        && CanonicalBytes.ofKey(row.subList(0, names.indexOf("raft_home"))).length
+            > ReplicatedService.REQUEST_BYTES_MAX;
   }
 
   boolean hasChecks(Relation table) {

@@ -8,6 +8,7 @@ import dev.dedalus.frame.WireText;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A node's answer to a {@link QuotaQuery}, on the same connection.
@@ -18,22 +19,36 @@ import java.util.Optional;
  * @param exceeded which quota is exceeded; empty if none is
  * @param answers present if the node has tables that store answers. A router that cannot read this
  *     field cannot read a plan with such tables either.
+ * @param headroomBytes the distance to the nearest quota, negative beyond it; absent below level 3
  */
 public record QuotaGrant(
-    long settled, long bytes, String exceeded, Optional<AnswerCredit> answers) {
+    long settled,
+    long bytes,
+    String exceeded,
+    Optional<AnswerCredit> answers,
+    OptionalLong headroomBytes) {
   /** No credit, for lack of disk space. Routers may treat the node as down. */
   public static final long DISK_FULL = -1;
 
-  /** Creates the grant of a node that stores no answers. */
+  /** Creates the grant of a node that stores no answers, without its headroom. */
   public QuotaGrant(long settled, long bytes, String exceeded) {
     this(settled, bytes, exceeded, Optional.empty());
   }
 
+  /** Creates a grant without the node's headroom. */
+  public QuotaGrant(long settled, long bytes, String exceeded, Optional<AnswerCredit> answers) {
+    this(settled, bytes, exceeded, answers, OptionalLong.empty());
+  }
+
   /** Returns the part that the router with an epoch can read. */
   QuotaGrant readableBy(Epoch router) {
-    return router.hasLevel2()
+    return router.hasLevel3()
         ? this
-        : new QuotaGrant(settled, bytes, exceeded, answers.map(AnswerCredit::forLevel1));
+        : new QuotaGrant(
+            settled,
+            bytes,
+            exceeded,
+            router.hasLevel2() ? answers : answers.map(AnswerCredit::forLevel1));
   }
 
   void send(Channel connection) {
@@ -48,6 +63,7 @@ public record QuotaGrant(
     out.writeLongLE(bytes);
     WireText.write(out, exceeded);
     answers.ifPresent(credit -> credit.write(out));
+    headroomBytes.ifPresent(out::writeLongLE);
     FrameLayout.end(out, start);
   }
 
@@ -57,6 +73,7 @@ public record QuotaGrant(
             in.readLongLE(),
             in.readLongLE(),
             WireText.read(in),
-            in.isReadable() ? Optional.of(AnswerCredit.read(in)) : Optional.empty()));
+            in.readableBytes() > Long.BYTES ? Optional.of(AnswerCredit.read(in)) : Optional.empty(),
+            in.isReadable() ? OptionalLong.of(in.readLongLE()) : OptionalLong.empty()));
   }
 }

@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class NodeQuotaTest {
@@ -27,6 +28,10 @@ class NodeQuotaTest {
     return quota.grant(router, new QuotaQuery(7), nowMillis);
   }
 
+  private static QuotaGrant expected(long bytes, String exceeded, long headroomBytes) {
+    return new QuotaGrant(7, bytes, exceeded, Optional.empty(), OptionalLong.of(headroomBytes));
+  }
+
   private double gauge(String name, String resource) {
     return registry.get("dedalus.quota." + name).tag("resource", resource).gauge().value();
   }
@@ -34,7 +39,7 @@ class NodeQuotaTest {
   @Test
   void aGrantIsAShareOfTheScarcerResourceAndAtMostAnEighthOfTheHeap() {
     memory(0);
-    assertEquals(new QuotaGrant(7, 20 * MB, ""), grant("router-0", 0));
+    assertEquals(expected(20 * MB, "", 100 * MB), grant("router-0", 0));
     memory(90);
     assertEquals(5 * MB, grant("router-0", 0).bytes());
     quota.updateDisk(new Usage(46 * MB, 50 * MB));
@@ -55,7 +60,7 @@ class NodeQuotaTest {
   void anExceededQuotaEndsWhenTheUsageHasFallenByTwoPercent() {
     memory(101);
     String reason = "the memory quota is exceeded (101.0 of 100.0 MB used)";
-    assertEquals(new QuotaGrant(7, 0, reason), grant("router-0", 0));
+    assertEquals(expected(0, reason, -MB), grant("router-0", 0));
     assertEquals(
         List.of(101e6, 100e6, 1.0, 0.0),
         List.of(
@@ -80,7 +85,7 @@ class NodeQuotaTest {
   void aNodeThatDoesNotKnowItsUsageNeitherGrantsNorRejects() {
     memory(10);
     quota.updateMemory(Optional.empty());
-    assertEquals(new QuotaGrant(7, 0, ""), grant("router-0", 0));
+    assertEquals(expected(0, "", 90 * MB), grant("router-0", 0));
   }
 
   @Test

@@ -37,6 +37,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -182,6 +183,21 @@ class FrameVectorsTest {
         "frames/quota-grant-answers", grant.readableBy(new Epoch(1, 0xded41e7e_10000000L))::write);
     byte[] whole = written(grant.readableBy(new Epoch(1, 0xded41e7e_20000000L))::write);
     assertEquals(grant, QuotaGrant.read(FrameLayout.take(Unpooled.wrappedBuffer(whole))));
+  }
+
+  @Test
+  void onlyARouterOfLevel3GetsTheHeadroom() throws Exception {
+    AnswerCredit credit = new AnswerCredit(List.of(0L, 10L, 20L, 30L, 40L, 50L), true);
+    for (Optional<AnswerCredit> answers : List.of(Optional.of(credit), Optional.<AnswerCredit>empty())) {
+      QuotaGrant grant = new QuotaGrant(4_096, 0, "full", answers, OptionalLong.of(-5));
+      assertEquals(grant, asReadBy(0xded41e7e_30000000L, grant));
+      assertEquals(new QuotaGrant(4_096, 0, "full", answers), asReadBy(0xded41e7e_20000000L, grant));
+    }
+  }
+
+  private static QuotaGrant asReadBy(long level, QuotaGrant grant) throws Exception {
+    byte[] bytes = written(grant.readableBy(new Epoch(1, level))::write);
+    return QuotaGrant.read(FrameLayout.take(Unpooled.wrappedBuffer(bytes)));
   }
 
   @Test

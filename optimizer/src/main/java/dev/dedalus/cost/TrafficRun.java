@@ -1,6 +1,7 @@
 package dev.dedalus.cost;
 
 import dev.dedalus.courier.Courier;
+import dev.dedalus.courier.NodeSpace;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.StepLimits;
@@ -110,10 +111,11 @@ final class TrafficRun {
             .filter(Courier::isNeededBy)
             .map(_ ->
                 new Courier(
+                    program,
                     1,
+                    Courier.Rank.ONLY,
                     ShardedNetwork.links(program, _ -> network),
-                    _ -> true,
-                    _ -> false,
+                    NodeSpace.UNLIMITED,
                     () -> courierMillis));
     this.behind = new double[traffic.kinds().size()];
     this.sentOf = new int[traffic.kinds().size()];

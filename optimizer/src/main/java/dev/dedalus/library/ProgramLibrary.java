@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The programs that manifests name by {@code program: {library: benchmark/voting}}, and the files
@@ -56,15 +55,19 @@ public final class ProgramLibrary {
           "lib/raft/compaction.ded",
           "lib/raft/containment.ded",
           "lib/raft/courier.ded",
+          "lib/raft/deliveries.ded",
           "lib/raft/election.ded",
           "lib/raft/failures.ded",
           "lib/raft/joining.ded",
           "lib/raft/machine.ded",
           "lib/raft/pacing.ded",
+          "lib/raft/parking.ded",
           "lib/raft/reads.ded",
           "lib/raft/repair.ded",
           "lib/raft/replication.ded",
           "lib/raft/requests.ded",
+          "lib/raft/reviews.ded",
+          "lib/raft/rounds.ded",
           "lib/raft/server.ded",
           "lib/raft/service.ded",
           "lib/raft/snapshots.ded",
@@ -86,9 +89,13 @@ public final class ProgramLibrary {
   private static final Map<String, Integer> FOLDER_ADDED_IN =
       Map.of("lib/paxos/reads/", 3, "lib/raft/", 4);
 
-  /** The revision that added each file that is newer than its folder. */
-  private static final Map<String, Integer> FILE_ADDED_IN =
-      Stream.of(
+  /**
+   * The files of {@code lib/raft} that are newer than the folder, by the revision that added them.
+   */
+  private static final Map<Integer, List<String>> ADDED_RAFT_FILES =
+      Map.of(
+          5,
+          List.of(
               "background",
               "containment",
               "courier",
@@ -101,8 +108,16 @@ public final class ProgramLibrary {
               "transactions",
               "untimed",
               "waiting-reads",
-              "waiting")
-          .collect(Collectors.toUnmodifiableMap(name -> "lib/raft/" + name + ".ded", _ -> 5));
+              "waiting"),
+          6,
+          List.of("deliveries", "parking", "reviews", "rounds"));
+
+  private static final Map<String, Integer> FILE_ADDED_IN =
+      ADDED_RAFT_FILES.entrySet().stream()
+          .flatMap(added ->
+              added.getValue().stream()
+                  .map(name -> Map.entry("lib/raft/" + name + ".ded", added.getKey())))
+          .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
 
   private ProgramLibrary() {}
 

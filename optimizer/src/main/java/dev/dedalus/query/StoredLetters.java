@@ -21,10 +21,7 @@ final class StoredLetters {
       String name = table.stored().substring(RouterProtocol.LETTERS.length());
       int target = table.names().indexOf("raft_target");
       source.read(
-          table,
-          row ->
-              (row.get(target).compareTo(Value.of(0)) < 0 ? dead : pending)
-                  .merge(name, 1L, Long::sum));
+          table, row -> (isDead(row.get(target)) ? dead : pending).merge(name, 1L, Long::sum));
     }
     List<String> warnings = new ArrayList<>();
     if (!pending.isEmpty()) {
@@ -40,6 +37,11 @@ final class StoredLetters {
               + "; for a complete export, retry or drop these failed messages and timers");
     }
     return warnings;
+  }
+
+  private static boolean isDead(Value target) {
+    return target.compareTo(Value.of(0)) < 0
+        && !target.equals(Value.of(RouterProtocol.PARKED_TARGET));
   }
 
   private static String counts(SortedMap<String, Long> byName) {

@@ -83,27 +83,36 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
 
   /** Returns the columns of {@code fires at}, as {@code table.column}. */
   public static SortedSet<String> timers(CheckedProgram program) {
-    return columnsOf("raft::next_due", program);
+    SortedSet<String> columns = columnsOf("raft::scheduled", program);
+    // Revision 5 has no such view, and takes the minimum of each table.
+    return columns.isEmpty() ? columnsOf("raft::next_due", program) : columns;
   }
 
-  private static SortedSet<String> columnsOf(String minimum, CheckedProgram program) {
+  /** Returns the columns of tables from which the first column of a relation is derived. */
+  private static SortedSet<String> columnsOf(String derived, CheckedProgram program) {
     SortedSet<String> columns = new TreeSet<>();
     for (Component component : program.components()) {
-      List<BodyItem.Literal> tables =
-          component.rules().stream()
-              .filter(rule -> rule.rule().head().relation().equals(minimum))
-              .flatMap(rule -> rule.literals().stream())
-              .toList();
-      for (BodyItem.Literal table : tables) {
-        Relation relation = component.relations().get(table.relation());
-        for (int at = 0; relation != null && at < table.arguments().size(); at++) {
-          if (table.arguments().get(at) instanceof Term.Variable) {
-            columns.add(relation.name() + "." + relation.columns().get(at).name());
-          }
+      for (CheckedRule rule : component.rules()) {
+        if (rule.rule().head().relation().equals(derived)) {
+          List<Term> used = TermTree.all(rule.rule().head().arguments().subList(0, 1));
+          rule.literals().forEach(read -> addColumns(component, read, used, columns));
         }
       }
     }
     return columns;
+  }
+
+  private static void addColumns(
+      Component component, BodyItem.Literal read, List<Term> used, SortedSet<String> columns) {
+    Relation table = component.relations().get(read.relation());
+    if (read.negated() || table == null || table.table().isEmpty()) {
+      return;
+    }
+    for (int at = 0; at < read.arguments().size(); at++) {
+      if (read.arguments().get(at) instanceof Term.Variable variable && used.contains(variable)) {
+        columns.add(table.name() + "." + table.columns().get(at).name());
+      }
+    }
   }
 
   private static List<String> statements(CheckedProgram program) {

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 
 /**
  * The relations through which routers serve the waiters, messages and timers of a service. No
- * client can send or receive them. {@code lib/raft/waiting.ded} and {@code courier.ded} declare the
- * channels, and describe the columns.
+ * client can send or receive them. The files of {@code lib/raft} declare the channels, and describe
+ * the columns.
  */
 public final class RouterProtocol {
   public static final String SUBSCRIBE = "raft::subscribe";
@@ -25,6 +25,16 @@ public final class RouterProtocol {
   public static final String ACKNOWLEDGE = "raft::acknowledge";
   public static final String REVIEW = "raft::review";
 
+  // These exist from revision 6 of the library on.
+  public static final String FIRE_TIMERS = "raft::fire_timers";
+  public static final String LIST_PARKED = "raft::list_parked";
+  public static final String PARKED_PAGE = "raft::parked_page";
+  public static final String RESUME_PARKED = "raft::resume_parked";
+  public static final String PURGE_PARKED = "raft::purge_parked";
+
+  /** The target of a parked message in a table of {@link #LETTERS}. A dead letter has -1 or -2. */
+  public static final int PARKED_TARGET = -3;
+
   /**
    * The facts (request, topic, fields) of the requests that can wait. Each byte is the position of
    * a field.
@@ -38,9 +48,12 @@ public final class RouterProtocol {
   public static final String HANDLER = "raft::handler";
 
   /**
-   * The prefix of the table with the unacknowledged messages and the dead letters of such a
-   * handler.
+   * The facts (tag, stage, can send) of the same handlers. Only a program with flow control has
+   * them.
    */
+  public static final String STAGE = "raft::stage";
+
+  /** The prefix of the table with the pending messages and the dead letters of such a handler. */
   public static final String LETTERS = "raft::letters::";
 
   /** The prefix of the relation with the fields of the message or the timer that a tick applies. */
@@ -53,7 +66,7 @@ public final class RouterProtocol {
   public static final long MAY_WAIT_LOW = -16;
 
   private static final Set<String> REPLIES =
-      Set.of(NOTIFICATION, NOT_YET, STATUS, TIMER_DUE, MAIL, RECEIPT);
+      Set.of(NOTIFICATION, NOT_YET, STATUS, TIMER_DUE, MAIL, RECEIPT, PARKED_PAGE);
 
   private RouterProtocol() {}
 
@@ -70,7 +83,17 @@ public final class RouterProtocol {
   /** Returns the channels on which routers may send to the nodes of a program. */
   public static Set<String> channels(CheckedProgram program) {
     return isService(program)
-        ? Set.of(SUBSCRIBE, POLL_STATUS, COLLECT, DELIVER, ACKNOWLEDGE, REVIEW)
+        ? Set.of(
+            SUBSCRIBE,
+            POLL_STATUS,
+            COLLECT,
+            DELIVER,
+            ACKNOWLEDGE,
+            REVIEW,
+            FIRE_TIMERS,
+            LIST_PARKED,
+            RESUME_PARKED,
+            PURGE_PARKED)
         : Set.of();
   }
 
@@ -93,7 +116,7 @@ public final class RouterProtocol {
         .toList();
   }
 
-  /** Returns the rows of {@link #TOPIC}, {@link #SENDER} or {@link #HANDLER}. */
+  /** Returns the rows of {@link #TOPIC}, {@link #SENDER}, {@link #HANDLER} or {@link #STAGE}. */
   public static List<Row> facts(CheckedProgram program, String relation) {
     return program.components().stream()
         .filter(one -> StoredAnswers.excludeReads(program, one.name()))

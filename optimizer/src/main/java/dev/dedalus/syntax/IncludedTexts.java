@@ -17,7 +17,9 @@ public interface IncludedTexts {
    */
   Found find(String from, String path);
 
-  /** Returns the revision of the files in {@code lib/}, which also selects a service's expansion. */
+  /**
+   * Returns the revision of the files in {@code lib/}, which also selects a service's expansion.
+   */
   default LibraryRevision revision() {
     return LibraryRevision.LATEST;
   }

@@ -1,6 +1,8 @@
 package dev.dedalus.testing;
 
 import dev.dedalus.courier.Courier;
+import dev.dedalus.courier.Handlers;
+import dev.dedalus.courier.NodeSpace;
 import dev.dedalus.courier.ReplyMerger;
 import dev.dedalus.courier.ServerLinks;
 import dev.dedalus.courier.Topics;
@@ -45,6 +47,11 @@ final class SimulatedRouter {
   private static final int LOST_ONE_IN = 12;
   private static final int FIRST_FIELD = 3;
 
+  /** While faults last, some runs vary the free space among these, so that messages are parked. */
+  private static final List<Long> FREE_BYTES = List.of(0L, 0L, 600L, 6_000L, 40_000L, 1_000_000L);
+
+  private static final int SPACE_CHANGES_ONE_IN = 100;
+
   private final Execution run;
   private final CheckedProgram program;
   private final Topics topics;
@@ -64,6 +71,8 @@ final class SimulatedRouter {
    */
   private final Map<Value, Fact> duplicates = new LinkedHashMap<>();
 
+  private final boolean isShortOfSpace;
+  private long freeBytes = Long.MAX_VALUE;
   private int duplicatedAt;
   private long lastNumber;
   private boolean allowsWaits = true;
@@ -76,6 +85,7 @@ final class SimulatedRouter {
     this.topics = new Topics(program);
     this.transactions = transactions;
     this.random = new SplittableRandom(run.seed);
+    this.isShortOfSpace = new Handlers(program).hasFlowControl() && random.nextBoolean();
     start();
   }
 
@@ -86,11 +96,23 @@ final class SimulatedRouter {
         Optional.of(program)
             .filter(Courier::isNeededBy)
             .map(_ ->
-                new Courier(networks.size(), links, _ -> true, _ -> false, run.cluster::nowMillis));
+                new Courier(
+                    program,
+                    networks.size(),
+                    Courier.Rank.ONLY,
+                    links,
+                    this::space,
+                    run.cluster::nowMillis));
     waiters = new Waiters<>(topics, networks.size(), links, run.cluster::nowMillis, this::attempt);
     attempts.clear();
     reads.clear();
     deadlines.keySet().forEach(this::await);
+  }
+
+  private NodeSpace.Report space(int shard) {
+    NodeSpace.Report ample = NodeSpace.UNLIMITED.report(shard);
+    return new NodeSpace.Report(
+        shard, 1, Math.min(freeBytes, ample.freeBytes()), ample.number(), ample.nextNumber());
   }
 
   /** Takes a request or its retry, or returns false if it goes to the servers as it is. */
@@ -190,13 +212,18 @@ final class SimulatedRouter {
   }
 
   /** Handles the replies since the last call, and sends what is due. */
-  void react(boolean losesReplies) {
+  void react(boolean isDisturbed) {
+    if (!isDisturbed) {
+      freeBytes = Long.MAX_VALUE;
+    } else if (isShortOfSpace && random.nextInt(SPACE_CHANGES_ONE_IN) == 0) {
+      freeBytes = FREE_BYTES.get(random.nextInt(FREE_BYTES.size()));
+    }
     if (!networks.equals(run.cluster.network().networks())) {
       start();
     }
     courier.ifPresent(one -> one.rest(isResting()));
     for (ShardedNetwork.Notice notice : run.cluster.network().takeNotices()) {
-      if (!losesReplies || random.nextInt(LOST_ONE_IN) > 0) {
+      if (!isDisturbed || random.nextInt(LOST_ONE_IN) > 0) {
         received(notice.shard(), notice.reply());
       }
     }

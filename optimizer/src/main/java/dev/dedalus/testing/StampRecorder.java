@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Collects the values of {@code now} and {@code revision} that the servers of a service use. */
 final class StampRecorder {
@@ -36,6 +37,8 @@ final class StampRecorder {
           "raft::handled",
           "raft::buries",
           "raft::current",
+          "raft::letter_of_entry",
+          "raft::lacks_room",
           "raft::now",
           "raft::revision",
           Relation.ABANDONED);
@@ -47,7 +50,8 @@ final class StampRecorder {
    * A server has applied a transaction.
    *
    * @param background the message or the firing; otherwise the id names a request
-   * @param source the slot of a message's sender
+   * @param source the slot of a message's sender, in revision 5
+   * @param sender the hash of that key, in later revisions
    */
   record Applied(
       Shard shard,
@@ -55,6 +59,7 @@ final class StampRecorder {
       History.RequestId id,
       Optional<Fact> background,
       long source,
+      long sender,
       Stamp stamp,
       boolean isDeadLetter,
       boolean isSkipped) {}
@@ -96,7 +101,8 @@ final class StampRecorder {
       @Override
       public void tickEnded() {
         next.tickEnded();
-        if (!rows.containsKey("raft::withheld") && !rows.containsKey(Relation.ABANDONED)) {
+        if (Stream.of("raft::withheld", "raft::lacks_room", Relation.ABANDONED)
+            .noneMatch(rows::containsKey)) {
           record(shard, node.logical(), rows);
         }
       }
@@ -134,6 +140,9 @@ final class StampRecorder {
             id,
             background,
             background.isPresent() ? number(entry, 4) : 0,
+            tick.containsKey("raft::letter_of_entry")
+                ? number(tick.get("raft::letter_of_entry"), 1)
+                : 0,
             stamp,
             tick.containsKey("raft::buries"),
             executes == null));

@@ -1,5 +1,6 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.linearizability.LinearizationSearch;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.RejectReply;
@@ -18,6 +19,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +39,7 @@ final class Transactions {
 
   private record Entry(Fact request, StampRecorder.Applied applied) {}
 
-  /** A sender's slot and a receiver. The servers keep the order of all keys of a slot. */
+  /** A {@link #source} and a receiver, between which messages keep their order. */
   private record Route(long source, Optional<Value> target) {}
 
   private record Replay(
@@ -155,7 +157,11 @@ final class Transactions {
         .forEach((key, state) ->
             state.rows().stream().filter(row -> keyOf(row).equals(key)).forEach(rows::add));
     rows.removeIf(row -> !keyOf(row).map(shard::owns).orElse(shard.index() == 0));
-    return new ServiceState(rows);
+    return new ServiceState(
+        rows,
+        replay.states().values().stream()
+            .flatMap(state -> state.suspended().stream())
+            .collect(Collectors.toSet()));
   }
 
   private Optional<Value> keyOf(Fact row) {
@@ -190,7 +196,9 @@ final class Transactions {
       replay
           .delivered()
           .computeIfAbsent(
-              new Route(applied.source() % Shard.COUNT_MAX, key), _ -> new ArrayList<>())
+              new Route(
+                  hasFlowControl() ? applied.sender() : applied.source() % Shard.COUNT_MAX, key),
+              _ -> new ArrayList<>())
           .add(request);
     } else if (kind == Handling.Kind.TIMER) {
       require(
@@ -213,11 +221,22 @@ final class Transactions {
       replay
           .sent()
           .computeIfAbsent(
-              new Route(
-                  Shard.ofKey(key.orElseThrow(), Shard.COUNT_MAX).index(), model.key(message)),
-              _ -> new ArrayList<>())
+              new Route(source(key.orElseThrow()), model.key(message)), _ -> new ArrayList<>())
           .add(message);
     }
+  }
+
+  private boolean hasFlowControl() {
+    return model.service().revision().hasFlowControl();
+  }
+
+  /**
+   * Returns the hash of a sender. Revision 5 records only its slot, and keeps the order of that.
+   */
+  private long source(Value sender) {
+    return hasFlowControl()
+        ? CanonicalBytes.hash(sender)
+        : Shard.ofKey(sender, Shard.COUNT_MAX).index();
   }
 
   private static void require(boolean condition, String reason, Fact trigger) {

@@ -1,49 +1,69 @@
 package dev.dedalus.courier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.library.LibraryVariant;
+import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.testing.Tested;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** Deliveries, and the reserve of library revision 5. */
 class CourierTest {
   private static final int SHARDS = 16;
   private static final int MEBIBYTE = 1 << 20;
 
+  private static final CheckedProgram PROGRAM =
+      LibraryVariant.onRevision(
+              Tested.resource("/dev/dedalus/replicated/relay.ded"),
+              Map.of(),
+              new LibraryRevision(5))
+          .program();
+
   private final List<Fact> sent = new ArrayList<>();
   private long now;
   private long source;
-  private boolean isOverQuota;
+  private long freeBytes = 1 << 30;
   private final Courier courier =
       new Courier(
+          PROGRAM,
           SHARDS,
+          Courier.Rank.ONLY,
           (_, _, channel, columns) -> sent.add(new Fact(channel, Row.of(columns))),
-          _ -> true,
-          _ -> isOverQuota,
+          shard -> new NodeSpace.Report(shard, 1, freeBytes, 0, 0),
           () -> now);
 
   @BeforeEach
   void becomeTheCourierOfTheFirstShard() {
+    report(0);
+    assertEquals(SHARDS, take(RouterProtocol.COLLECT).size());
+  }
+
+  private void report(int shard) {
     Value no = Value.of(false);
     Value never = Value.of(Long.MAX_VALUE);
     courier.received(
-        0,
+        shard,
         RouterProtocol.STATUS,
         Row.of(
             Value.of(1),
             Value.of(0),
-            Value.of(true),
+            Value.of(shard == 0),
             Value.of(1),
             tuple(Value.of(0), never, no),
             tuple(Value.of(0), no),
             tuple(never, no)));
-    assertEquals(SHARDS, take(RouterProtocol.COLLECT).size());
   }
 
   private static Value tuple(Value... elements) {
@@ -62,7 +82,7 @@ class CourierTest {
         tuple(
             Value.of(number),
             Value.of(source),
-            Value.of(0),
+            Value.of(courier.handlers().all().getFirst().tag()),
             Value.BytesValue.wrap(new byte[MEBIBYTE]));
     courier.received(
         0, RouterProtocol.MAIL, Row.of(Value.of(target), new Value.SetValue(List.of(letter))));
@@ -83,13 +103,13 @@ class CourierTest {
   @Test
   void theBytesInFlightAreLimited() {
     IntStream.range(0, SHARDS).forEach(target -> mail(target, 1));
-    assertEquals(Courier.IN_FLIGHT_BYTES_MAX / MEBIBYTE, take(RouterProtocol.DELIVER).size());
+    assertEquals(Deliveries.IN_FLIGHT_BYTES_MAX / MEBIBYTE, take(RouterProtocol.DELIVER).size());
   }
 
   @Test
   void anUnansweredDeliveryIsCollectedAgainAndNotAcknowledged() {
     mail(1, 7);
-    pass(Courier.RECEIPT_MILLIS_MAX);
+    pass(ShardLink.REPLY_MILLIS_MAX);
     assertEquals(List.of(), take(RouterProtocol.ACKNOWLEDGE));
     pass(Courier.PAUSE_MILLIS);
     assertEquals("[(1, 0, 16, 0)]", take(RouterProtocol.COLLECT).toString());
@@ -97,14 +117,49 @@ class CourierTest {
 
   @Test
   void aFullShardGetsOnlyItsReserve() {
-    isOverQuota = true;
+    freeBytes = 1;
+    for (int number = 1; number <= 40; number++) {
+      mail(1, number);
+      execute();
+    }
+    sent.clear();
+    freeBytes = 0;
+    mail(1, 41);
+    assertEquals(List.of(), sent);
+    freeBytes = 1;
+    pass(Courier.PAUSE_MILLIS);
+    assertEquals("[(1, 40, 1, 0)]", take(RouterProtocol.COLLECT).toString());
+  }
+
+  @Test
+  void aShardThatStartsBeyondItsReserveGetsAnother() {
+    freeBytes = -100 * MEBIBYTE;
     mail(1, 7);
     execute();
+    sent.clear();
+    freeBytes -= 16 * MEBIBYTE;
     mail(1, 8);
     assertEquals(List.of(), sent);
-    isOverQuota = false;
-    pass(Courier.PAUSE_MILLIS);
-    assertEquals("[(1, 7, 32, 0)]", take(RouterProtocol.COLLECT).toString());
+  }
+
+  @Test
+  void aChannelWithoutRoomIsStalledUntilItsMessageIsExecuted() {
+    Handlers.Handler channel = courier.handlers().all().getFirst();
+    freeBytes = 1;
+    pass(0);
+    freeBytes = 0;
+    for (long millis = 0; millis < Stalls.STALL_MILLIS; millis += 5_000) {
+      assertFalse(courier.isStalled(channel));
+      report(1);
+      mail(1, 7);
+      pass(5_000);
+    }
+    assertTrue(courier.isStalled(channel));
+    freeBytes = 1;
+    mail(1, 7);
+    execute();
+    pass(Courier.PERIOD_MILLIS);
+    assertFalse(courier.isStalled(channel));
   }
 
   @Test

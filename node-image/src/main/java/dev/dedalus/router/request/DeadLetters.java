@@ -4,6 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.RequestException;
 import dev.dedalus.courier.Columns;
+import dev.dedalus.courier.Courier;
+import dev.dedalus.courier.Courier.RetryAllowance;
+import dev.dedalus.courier.Handlers;
+import dev.dedalus.courier.Purges;
+import dev.dedalus.courier.ServerLinks;
 import dev.dedalus.encoding.CanonicalValues;
 import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.placement.Placement;
@@ -11,6 +16,7 @@ import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.semantics.TableMigration;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Row;
@@ -22,21 +28,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 
 /**
- * Lists, retries and drops the messages and timers whose transactions have failed. Used by one
- * thread.
+ * Lists, retries and drops the messages and timers whose transactions have failed, and drops parked
+ * messages. Used by one thread.
  */
 public final class DeadLetters {
   private static final int REVIEWS_MAX = 16;
   private static final long RESEND_MILLIS = 1_000;
   private static final int ATTEMPTS_MAX = 10;
+  private static final long BULK_MILLIS_MAX = 20_000;
 
   private final RequestTracker tracker;
   private final SessionNumbers numbers;
-  private final BiConsumer<ClientValue, Review> sender;
-  private final Map<Long, Handler> handlers = new HashMap<>();
+  private final ServerChannels channels;
+  private final Courier courier;
+  private final Map<Long, Layout> layouts = new HashMap<>();
   private final Map<ClientValue, CompletableFuture<List<Columns>>> open = new HashMap<>();
   private final int shards;
 
@@ -80,57 +87,111 @@ public final class DeadLetters {
    * A dead letter.
    *
    * @param name that of its channel or its table
+   * @param key in the form of a {@link Filter}
    * @param time of its last failure, in milliseconds since 1970
    */
   public record Letter(
-      Id id, boolean isTimer, String name, JsonNode fields, long time, String error) {}
+      Id id, boolean isTimer, String name, String key, JsonNode fields, long time, String error) {}
 
-  record Review(int shard, Action action, long number) {}
+  /**
+   * Selects letters.
+   *
+   * @param name that of a channel or a table of timers
+   * @param key the receiver's or the row's, as in a URL: a string without quotes, or JSON
+   */
+  public record Filter(Optional<String> name, Optional<String> key) {
+    boolean matches(Letter letter) {
+      return name.orElse(letter.name()).equals(letter.name())
+          && key.orElse(letter.key()).equals(letter.key());
+    }
+  }
 
-  private record Handler(String name, boolean isTimer, DeclaredType fields) {}
+  /**
+   * The result of an operation on many letters.
+   *
+   * @param letters those that it has selected; of a listing, the first ones
+   * @param last the last letter that it has examined, if it has not reached the end
+   */
+  public record Progress<T>(T letters, Optional<Id> last) {}
+
+  private record Review(int shard, Action action, List<Long> numbers, RetryAllowance allowance) {
+    static Review listing(int shard, long from) {
+      return new Review(shard, Action.LIST, List.of(from), RetryAllowance.NONE);
+    }
+  }
+
+  /** The columns of a handler's letters, and the name of the one that has its key. */
+  private record Layout(DeclaredType fields, String key) {}
 
   DeadLetters(
       Placement placement,
       RequestTracker tracker,
       SessionNumbers numbers,
-      BiConsumer<ClientValue, Review> sender) {
+      ServerChannels channels,
+      Courier courier) {
     this.tracker = tracker;
     this.numbers = numbers;
-    this.sender = sender;
+    this.channels = channels;
+    this.courier = courier;
     this.shards = placement.shards();
-    CheckedProgram program = placement.program();
-    DeclaredTypes types = new DeclaredTypes(program.source().declarations());
-    for (Row row : RouterProtocol.facts(program, RouterProtocol.HANDLER)) {
-      Columns handler = new Columns(row.values());
-      List<Declaration.Column> columns =
-          program
-              .source()
-              .statements(program.components().getFirst().name(), Declaration.Table.class)
-              .stream()
-              .filter(table -> table.name().equals(RouterProtocol.LETTERS + handler.text(1)))
-              .flatMap(table -> table.columns().stream())
-              .filter(column -> !column.name().startsWith("raft_"))
-              .toList();
-      handlers.put(
-          handler.number(0),
-          new Handler(
-              handler.text(1),
-              handler.flag(2),
-              DeclaredType.record(
-                  columns.stream().map(Declaration.Column::name).toList(), types.of(columns))));
-    }
+    courier
+        .handlers()
+        .all()
+        .forEach(one -> layouts.put(one.tag(), layout(placement.program(), one)));
+  }
+
+  private static Layout layout(CheckedProgram program, Handlers.Handler handler) {
+    String component = program.components().getFirst().name();
+    String name = RouterProtocol.LETTERS + handler.name();
+    Declaration.Table table =
+        program.source().statements(component, Declaration.Table.class).stream()
+            .filter(one -> one.name().equals(name))
+            .findFirst()
+            .orElseThrow();
+    List<Declaration.Column> columns =
+        table.columns().stream().filter(column -> !column.name().startsWith("raft_")).toList();
+    String firstOfKey =
+        TableMigration.of(program.component(component).relations().get(name))
+            .key()
+            .orElseThrow()
+            .getFirst();
+    return new Layout(
+        DeclaredType.record(
+            columns.stream().map(Declaration.Column::name).toList(),
+            new DeclaredTypes(program.source().declarations()).of(columns)),
+        table
+            .shardedBy()
+            .filter(_ -> handler.isTimer())
+            .map(Declaration.ColumnName::name)
+            .orElse(firstOfKey));
+  }
+
+  /** Returns the channels and the tables of timers. */
+  public List<Handlers.Handler> handlers() {
+    return courier.handlers().all();
   }
 
   /**
-   * Returns the next letters, all of one shard; none after the last. Fails with a {@link
-   * RequestException}.
+   * Returns the next selected letters, all of one shard; none after the last, or at the time limit.
+   * Fails with a {@link RequestException}.
    */
-  public CompletableFuture<List<Letter>> after(Id last) {
-    return page(shard(last), last.number() + 1);
+  public CompletableFuture<Progress<List<Letter>>> list(Filter filter, Id after) {
+    return next(filter, after, tracker.nowMillis() + BULK_MILLIS_MAX);
+  }
+
+  private CompletableFuture<Progress<List<Letter>>> next(Filter filter, Id after, long endMillis) {
+    return page(shard(after), after.number() + 1)
+        .thenCompose(page -> {
+          List<Letter> selected = page.stream().filter(filter::matches).toList();
+          Optional<Id> last = page.stream().map(Letter::id).reduce((_, later) -> later);
+          return selected.isEmpty() && last.isPresent() && tracker.nowMillis() < endMillis
+              ? next(filter, last.get(), endMillis)
+              : CompletableFuture.completedFuture(new Progress<>(selected, last));
+        });
   }
 
   private CompletableFuture<List<Letter>> page(int shard, long from) {
-    return review(new Review(shard, Action.LIST, from))
+    return review(Review.listing(shard, from))
         .thenCompose(letters ->
             letters.isEmpty() && shard + 1 < shards
                 ? page(shard + 1, 0)
@@ -142,21 +203,98 @@ public final class DeadLetters {
    * RequestException}.
    */
   public CompletableFuture<Optional<Letter>> apply(Action action, Id id) {
-    return review(new Review(shard(id), action, id.number()))
+    int shard = shard(id);
+    return review(new Review(shard, action, List.of(id.number()), courier.retryAllowance(shard)))
         .thenApply(letters ->
             letters.stream().filter(one -> one.id().number() == id.number()).findFirst());
+  }
+
+  /**
+   * Applies an action to the selected letters in their order, until the time limit, and counts
+   * them. Fails with a {@link RequestException}.
+   */
+  public CompletableFuture<Progress<Long>> applyToAll(Action action, Filter filter, Id after) {
+    Bulk bulk = new Bulk(action, filter, tracker.nowMillis() + BULK_MILLIS_MAX);
+    bulk.continueAfter(after);
+    return bulk.result;
+  }
+
+  /** An action on many letters, a page at a time. Flow control paces the retries that need room. */
+  private final class Bulk {
+    final CompletableFuture<Progress<Long>> result = new CompletableFuture<>();
+    private final Action action;
+    private final Filter filter;
+    private final long endMillis;
+    private long count;
+
+    Bulk(Action action, Filter filter, long endMillis) {
+      this.action = action;
+      this.filter = filter;
+      this.endMillis = endMillis;
+    }
+
+    void continueAfter(Id after) {
+      var _ =
+          page(shard(after), after.number() + 1)
+              .thenCompose(this::change)
+              .whenComplete((last, failure) -> {
+                if (failure != null) {
+                  result.completeExceptionally(failure);
+                } else if (last.isPresent() && tracker.nowMillis() < endMillis) {
+                  continueAfter(last.get());
+                } else {
+                  result.complete(new Progress<>(count, last));
+                }
+              });
+    }
+
+    /** Returns the last letter that it has dealt with. Revision 5 takes one letter at a time. */
+    private CompletableFuture<Optional<Id>> change(List<Letter> page) {
+      List<Id> selected = page.stream().filter(filter::matches).map(Letter::id).toList();
+      if (selected.isEmpty()) {
+        return CompletableFuture.completedFuture(
+            page.stream().map(Letter::id).reduce((_, later) -> later));
+      }
+      List<Id> batch = courier.handlers().hasFlowControl() ? selected : selected.subList(0, 1);
+      List<Long> numbers = batch.stream().map(Id::number).toList();
+      return review(new Review(shard(batch.getFirst()), action, numbers, RetryAllowance.NONE))
+          .thenApply(_ -> {
+            count += batch.size();
+            return Optional.of(batch.getLast());
+          });
+    }
+  }
+
+  /** Drops the parked messages of a channel. Fails with a {@link RequestException}. */
+  public CompletableFuture<Purges.Result> dropParked(Handlers.Handler channel) {
+    Optional<Purges> purges = courier.purges();
+    if (purges.isEmpty()) {
+      return CompletableFuture.failedFuture(
+          new RequestException(
+              RefusalReason.CONSTRAINT,
+              "revision 5 of the library parks no messages; set spec.program.libraryRevision to 6"));
+    }
+    if (purges.get().isActive() || tracker.cutover().isActive()) {
+      return CompletableFuture.failedFuture(busy());
+    }
+    CompletableFuture<Purges.Result> result = new CompletableFuture<>();
+    purges.get().start(channel, result::complete);
+    return result;
   }
 
   private int shard(Id id) {
     return id.slot() * shards / Shard.COUNT_MAX;
   }
 
+  private static RequestException busy() {
+    return new RequestException(
+        RefusalReason.BUSY,
+        "a migration or other operations on stored messages are in progress; retry later");
+  }
+
   private CompletableFuture<List<Letter>> review(Review review) {
     if (open.size() >= REVIEWS_MAX || tracker.cutover().isActive()) {
-      return CompletableFuture.failedFuture(
-          new RequestException(
-              RefusalReason.BUSY,
-              "a migration or other operations on dead letters are in progress; retry later"));
+      return CompletableFuture.failedFuture(busy());
     }
     ClientValue session = numbers.draw();
     CompletableFuture<List<Columns>> mail = new CompletableFuture<>();
@@ -166,10 +304,24 @@ public final class DeadLetters {
         letters -> letters.stream().map(one -> letter(review.shard(), one)).toList());
   }
 
+  private List<Value> columns(Review review) {
+    Value kind = Value.of(review.action().kind);
+    List<Value> letters = review.numbers().stream().<Value>map(Value::of).toList();
+    return courier.handlers().hasFlowControl()
+        ? List.of(
+            kind,
+            new Value.SetValue(letters),
+            Value.of(review.allowance().bytes()),
+            Value.of(review.allowance().mayMultiply()))
+        : List.of(kind, letters.getFirst());
+  }
+
   private void send(ClientValue session, Review review, int attempt) {
     CompletableFuture<List<Columns>> mail = open.get(session);
     if (mail != null && attempt < ATTEMPTS_MAX) {
-      sender.accept(session, review);
+      channels
+          .of(session)
+          .send(review.shard(), ServerLinks.ALL, RouterProtocol.REVIEW, columns(review));
       tracker.schedule(RESEND_MILLIS, () -> send(session, review, attempt + 1));
     } else if (mail != null) {
       open.remove(session);
@@ -186,14 +338,18 @@ public final class DeadLetters {
   }
 
   private Letter letter(int shard, Columns stored) {
-    Handler handler = Objects.requireNonNull(handlers.get(stored.number(2)));
-    Value fields =
-        CanonicalValues.decode(stored.bytes(3), handler.fields().stored(), _ -> true).orElseThrow();
+    Handlers.Handler handler = courier.handlers().get(stored.number(2));
+    Layout layout = Objects.requireNonNull(layouts.get(handler.tag()));
+    Value values =
+        CanonicalValues.decode(stored.bytes(3), layout.fields().stored(), _ -> true).orElseThrow();
+    JsonNode fields = JsonValues.write(values, layout.fields());
+    JsonNode key = fields.path(layout.key());
     return new Letter(
         new Id(shard * Shard.COUNT_MAX / shards, stored.number(0)),
         handler.isTimer(),
         handler.name(),
-        JsonValues.write(fields, handler.fields()),
+        key.isTextual() ? key.asText() : key.toString(),
+        fields,
         stored.number(4),
         stored.text(5));
   }

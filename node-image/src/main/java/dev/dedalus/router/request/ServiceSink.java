@@ -5,7 +5,6 @@ import dev.dedalus.client.RefusalReason;
 import dev.dedalus.courier.Columns;
 import dev.dedalus.courier.Courier;
 import dev.dedalus.courier.ReplyMerger;
-import dev.dedalus.courier.ServerLinks;
 import dev.dedalus.courier.ShardStatus;
 import dev.dedalus.courier.Topics;
 import dev.dedalus.frame.WireInput;
@@ -16,11 +15,9 @@ import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.value.Row;
-import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.BitSet;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,7 +33,7 @@ public final class ServiceSink implements RequestSink {
   private static final Answer.Refused OUTBOX_FULL =
       new Answer.Refused(
           RefusalReason.BUSY,
-          "too many messages of this shard wait for their delivery; the request was not sent, retry it later");
+          "too many messages wait for their execution; the request was not sent, retry it later");
 
   private final RequestSink next;
   private final RequestTracker tracker;
@@ -84,12 +81,14 @@ public final class ServiceSink implements RequestSink {
             .filter(Courier::isNeededBy)
             .map(_ ->
                 new Courier(
+                    program,
                     shards,
+                    numbers.rank(),
                     channels.of(self),
-                    numbers::serves,
-                    shard -> credit.shard(shard).exceeded() != null,
+                    credit,
                     tracker::nowMillis));
-    this.deadLetters = courier.map(_ -> new DeadLetters(placement, tracker, numbers, this::review));
+    this.deadLetters =
+        courier.map(one -> new DeadLetters(placement, tracker, numbers, channels, one));
     RouterProtocol.facts(program, RouterProtocol.SENDER)
         .forEach(row -> senders.add(new Columns(row.values()).text(0)));
     for (int number = 0; number < program.requests().size(); number++) {
@@ -100,16 +99,6 @@ public final class ServiceSink implements RequestSink {
       reads = tracker.session(numbers.draw()).orElseThrow();
       reads.connect(_ -> {}, false);
     }
-  }
-
-  private void review(ClientValue session, DeadLetters.Review review) {
-    channels
-        .of(session)
-        .send(
-            review.shard(),
-            ServerLinks.ALL,
-            RouterProtocol.REVIEW,
-            List.of(Value.of(review.action().kind), Value.of(review.number())));
   }
 
   @Override
@@ -157,7 +146,9 @@ public final class ServiceSink implements RequestSink {
                   + "; this request can send a message there, so this attempt was not sent"));
       return true;
     }
-    boolean isFull = courier.orElseThrow().status(tracker.shard(entry, fields)).isOutboxFull();
+    boolean isFull =
+        courier.orElseThrow().refusesSenders()
+            || courier.orElseThrow().status(tracker.shard(entry, fields)).isOutboxFull();
     if (isFull) {
       tracker.counters().refused.increment();
       waiter.ended(id, OUTBOX_FULL);
@@ -223,6 +214,7 @@ public final class ServiceSink implements RequestSink {
               .findFirst();
       isCongested =
           exceededQuota.isPresent()
+              || courier.get().refusesSenders()
               || IntStream.range(0, shards)
                   .mapToObj(courier.get()::status)
                   .anyMatch(ShardStatus::isOutboxFull);

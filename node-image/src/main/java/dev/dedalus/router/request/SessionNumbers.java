@@ -1,5 +1,6 @@
 package dev.dedalus.router.request;
 
+import dev.dedalus.courier.Courier;
 import dev.dedalus.transport.HomeRouter;
 import dev.dedalus.value.Sha256;
 import dev.dedalus.value.Value.ClientValue;
@@ -36,9 +37,9 @@ public final class SessionNumbers {
     return HomeRouter.drawn(router, random.nextLong(), random.nextLong());
   }
 
-  /** Whether it is this router's turn to be the courier of a shard. */
-  boolean serves(int shard) {
-    return shard % routers == router;
+  /** Returns this router's place among the couriers. */
+  Courier.Rank rank() {
+    return new Courier.Rank(router, routers);
   }
 
   /** Returns this router's number, from 0. */

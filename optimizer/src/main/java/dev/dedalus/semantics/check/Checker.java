@@ -282,7 +282,9 @@ public final class Checker {
     return oneNode
         .program()
         .map(typed ->
-            ServiceAnalysis.of(service.written(), source, typed, service.rowRules(), service.revision()).service());
+            ServiceAnalysis.of(
+                    service.written(), source, typed, service.rowRules(), service.revision())
+                .service());
   }
 
   /** Returns the checks and conversions of a program, which may have been read from a plan. */

@@ -5,11 +5,11 @@ import static dev.dedalus.semantics.replicated.Trees.BYTES;
 import static dev.dedalus.semantics.replicated.Trees.CLIENT;
 import static dev.dedalus.semantics.replicated.Trees.ID;
 import static dev.dedalus.semantics.replicated.Trees.INDEX;
-import static dev.dedalus.semantics.replicated.Trees.aggregate;
 import static dev.dedalus.semantics.replicated.Trees.atom;
 import static dev.dedalus.semantics.replicated.Trees.compare;
 import static dev.dedalus.semantics.replicated.Trees.constant;
 import static dev.dedalus.semantics.replicated.Trees.libraryConstant;
+import static dev.dedalus.semantics.replicated.Trees.onlyIf;
 import static dev.dedalus.semantics.replicated.Trees.raft;
 import static dev.dedalus.semantics.replicated.Trees.tuple;
 import static dev.dedalus.semantics.replicated.Trees.variable;
@@ -17,24 +17,21 @@ import static dev.dedalus.semantics.replicated.Trees.variables;
 import static dev.dedalus.syntax.BodyItem.Comparator.EQUAL;
 import static dev.dedalus.syntax.BodyItem.Comparator.GREATER_OR_EQUAL;
 import static dev.dedalus.syntax.BodyItem.Comparator.LESS;
-import static dev.dedalus.syntax.BodyItem.Comparator.LESS_OR_EQUAL;
-import static dev.dedalus.value.Type.Basic.BOOL;
-import static dev.dedalus.value.Type.Basic.INT;
-import static dev.dedalus.value.Type.Basic.STRING;
+import static dev.dedalus.syntax.BodyItem.Comparator.NOT_EQUAL;
 
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Handling;
+import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
-import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Connects a channel or a table of timers to {@code lib/raft/background.ded} and {@code
- * courier.ded}.
+ * Connects a channel or a table of timers to {@code lib/raft/background.ded} and the files that it
+ * includes.
  */
 final class BackgroundRules {
   private static final Term HOME = variable("w");
@@ -42,6 +39,8 @@ final class BackgroundRules {
   private static final Term TARGET = variable("v");
   private static final Term TIME = variable("t");
   private static final Term ERROR = variable("d");
+  private static final Term FLOW = variable("f");
+  private static final Term SENDER = variable("u");
   private static final Term RANK = variable("i");
   private static final Term DEAD = libraryConstant("undeliverable");
 
@@ -68,15 +67,13 @@ final class BackgroundRules {
       rules.handler();
       rules.storage();
       if (letters.handler().trigger() instanceof Handler.Firing firing) {
-        rules.timers(firing.table());
+        new TimerRules(letters, firing.table(), out).generate();
       } else {
         rules.channel(service, channel++);
       }
     }
     service.handlers().stream()
-        .filter(one ->
-            one.trigger() instanceof Handler.Request
-                && one.effects().stream().anyMatch(Handler.Send.class::isInstance))
+        .filter(one -> one.trigger() instanceof Handler.Request && one.sends())
         .forEach(one ->
             out.fact(
                 atom(
@@ -87,24 +84,11 @@ final class BackgroundRules {
     // The library reads these relations even if this service has no rows for them.
     out.fact(atom(RouterProtocol.SENDER, Trees.text(""), -1));
     out.declare(raft("posts"));
-    out.declare(raft("next_due", 0));
-    out.declare(raft("ripe", 0, 0, 0, 0, 0));
-    Type flagged = new Type.Tuple(List.of(INT, BOOL));
-    out.reply(
-        RouterProtocol.STATUS,
-        INT,
-        INT,
-        BOOL,
-        INT,
-        new Type.Tuple(List.of(INT, INT, BOOL)),
-        flagged,
-        flagged);
-    out.reply(RouterProtocol.TIMER_DUE);
-    out.reply(
-        RouterProtocol.MAIL,
-        INT,
-        new Type.SetOf(new Type.Tuple(List.of(INT, INT, INT, Type.Basic.BYTES, INT, STRING))));
-    out.reply(RouterProtocol.RECEIPT, INT, BOOL);
+    if (!service.hasFlowControl()) {
+      out.declare(raft("next_due", 0));
+      out.declare(raft("ripe", 0, 0, 0, 0, 0));
+    }
+    CourierReplies.declare(service.hasFlowControl(), out);
   }
 
   private BodyItem.Literal own(String role, Object... columns) {
@@ -136,17 +120,22 @@ final class BackgroundRules {
   }
 
   private void storage() {
-    List<Term> row = Trees.flatten(Term.class, fields, HOME, NUMBER, TARGET, TIME, ERROR);
+    List<Term> row =
+        Trees.flatten(Term.class, fields, HOME, NUMBER, TARGET, TIME, ERROR, withFlow(FLOW));
+    boolean isChannel = letters.handler().trigger() instanceof Handler.Delivery;
     BodyItem stored = atom(letters.name(), row, ANY, ANY);
-    BodyItem isDead = compare(TARGET, LESS, tuple(0));
+    BodyItem isLocal = compare(TARGET, LESS, tuple(0));
     Term size =
         Trees.compute(
             new Packing(letters.name(), letters.table().columns(), out).size(row),
             Term.Operator.ADD,
             libraryConstant("overhead"));
     Term shard = variable("g");
-    out.derive(raft("posted", DEAD, NUMBER, TIME, size), stored, isDead);
-    if (letters.handler().trigger() instanceof Handler.Delivery) {
+    out.derive(
+        raft("posted", isChannel && letters.hasFlow() ? TARGET : DEAD, NUMBER, TIME, size),
+        stored,
+        isLocal);
+    if (isChannel) {
       out.derive(
           raft("posted", Ownership.shardOf(TARGET), NUMBER, TIME, size),
           stored,
@@ -158,20 +147,39 @@ final class BackgroundRules {
             "enclosed",
             CLIENT,
             shard,
-            tuple(NUMBER, HOME, message.tag(), packing.pack(fields), TIME, ERROR)),
+            tuple(
+                NUMBER, HOME, message.tag(), packing.pack(fields), TIME, ERROR, withFlow(SENDER))),
         raft("encloses", CLIENT, shard, NUMBER),
-        stored);
+        stored,
+        onlyIf(letters.hasFlow(), new BodyItem.Binding(tuple(SENDER, ANY, ANY), FLOW, Span.NONE)));
     out.derive(
         atom(
             Names.of("stale", letters.name()),
             letters.table().key().stream().map(row::get).toList()),
         raft("removes_letter", NUMBER),
         stored);
-    out.derive(
-        atom(Names.of("kept", letters.name()), fields, HOME, NUMBER, DEAD, TIME, ERROR, 0),
-        raft("buries", NUMBER, HOME, TIME, ERROR),
-        trigger);
-    out.derive(trigger, raft("revisits", NUMBER), stored, isDead);
+    String kept = Names.of("kept", letters.name());
+    if (letters.hasFlow()) {
+      List<BodyItem> read = List.of(raft("reads_letter", NUMBER, TARGET), stored);
+      out.derive(
+          atom(kept, row, 0),
+          raft("stores_letter", NUMBER, HOME, TARGET, TIME, ERROR, FLOW),
+          trigger);
+      // A dead letter of revision 5 has no row to fire.
+      out.derive(trigger, read, onlyIf(!isChannel, compare(TARGET, NOT_EQUAL, DEAD)));
+      out.derive(raft("stored_flow", FLOW), read);
+    } else {
+      out.derive(
+          atom(kept, fields, HOME, NUMBER, DEAD, TIME, ERROR, 0),
+          raft("buries", NUMBER, HOME, TIME, ERROR),
+          trigger);
+      out.derive(trigger, raft("revisits", NUMBER), stored, isLocal);
+    }
+  }
+
+  /** Returns the term if the letters have the column {@code raft_flow}. */
+  private List<Term> withFlow(Term term) {
+    return letters.hasFlow() ? List.of(term) : List.of();
   }
 
   private void channel(LoweredService service, int position) {
@@ -198,11 +206,13 @@ final class BackgroundRules {
             slot(),
             TIME,
             Trees.text(""),
+            withFlow(tuple(SENDER, 0, constant(Value.of(false)))),
             RANK),
         numbered,
         raft("commits", entry),
         raft("home", HOME),
-        raft("now", TIME));
+        raft("now", TIME),
+        onlyIf(letters.hasFlow(), raft("key_hash", SENDER)));
     out.derive(raft("posts"), sent);
     out.derive(raft("conflicts", ERROR), raft("forbids_changes", ERROR), sent);
     out.derive(
@@ -222,35 +232,5 @@ final class BackgroundRules {
                     Outcomes.detail("a message on `" + message.name() + "` exceeds 1 MiB")),
                 sent,
                 tooLarge));
-  }
-
-  /**
-   * A firing names its row by the place of its write, so it finds none if the timer has changed
-   * since.
-   */
-  private void timers(ReplicatedService.Table table) {
-    Term due = fields.get(table.due().orElseThrow());
-    Term limit = variable("f");
-    List<Term> place = List.of(variable("a"), variable("o"));
-    BodyItem stored = atom(table.name(), fields, place);
-    BodyItem isDue = compare(due, LESS_OR_EQUAL, TIME);
-    out.derive(
-        raft("next_due", aggregate(Term.AggregateKind.MIN, due)),
-        atom(table.name(), fields.stream().map(x -> x.equals(due) ? x : ANY).toList(), ANY, ANY));
-    out.derive(
-        own("ripe", limit, due, place, Trees.indexWithin(limit)),
-        raft("fires", TIME, limit),
-        stored,
-        isDue);
-    out.derive(
-        raft("ripe", limit, due, message.tag(), place),
-        own("ripe", limit, due, place, RANK),
-        compare(RANK, LESS, limit));
-    out.derive(trigger, raft("firing", message.tag(), place), stored, raft("now", TIME), isDue);
-    out.derive(
-        atom(Names.of("stale", table.name()), table.key().stream().map(fields::get).toList()),
-        trigger,
-        raft("firing", ANY, ANY, ANY),
-        raft("handled", ANY));
   }
 }

@@ -9,6 +9,7 @@ import static dev.dedalus.semantics.replicated.Trees.variable;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.syntax.ParsedProgram;
 import dev.dedalus.syntax.Term;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -77,6 +78,9 @@ public final class Expansion {
     if (written.hasBackground()) {
       BackgroundRules.generate(service, out);
     }
+    if (service.hasFlowControl()) {
+      FlowControlRules.generate(service, out);
+    }
     if (service.handlers().stream().anyMatch(Handler::canWait)) {
       WaitingRules.generate(service, out);
     } else {
@@ -85,13 +89,18 @@ public final class Expansion {
     RuleOrigins.generate(service, out);
     declareInputs(service, out);
     includeLibrary(service, out);
-    return ExpandedProgram.of(
-        service,
-        survives,
-        out,
-        written.hasBackground()
-            ? Trees.flatten(String.class, DURABLE, "high_water", "cancellation", "founded")
-            : DURABLE);
+    return ExpandedProgram.of(service, survives, out, durable(service));
+  }
+
+  private static List<String> durable(LoweredService service) {
+    List<String> tables = new ArrayList<>(DURABLE);
+    if (service.written().hasBackground()) {
+      tables.addAll(List.of("high_water", "cancellation", "founded"));
+    }
+    if (service.hasFlowControl()) {
+      tables.add("held_timer");
+    }
+    return tables;
   }
 
   /** Declares the relations that the library reads, and that not every service derives. */

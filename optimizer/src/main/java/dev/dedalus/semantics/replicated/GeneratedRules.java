@@ -10,7 +10,6 @@ import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
-import dev.dedalus.syntax.TypeName;
 import dev.dedalus.value.Type;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -63,7 +62,7 @@ public final class GeneratedRules {
   }
 
   void typeAlias(String name, Type type) {
-    global(new Declaration.TypeAlias(name, typeName(type), span));
+    global(new Declaration.TypeAlias(name, Trees.typeName(type, span), span));
   }
 
   /** Declares a reply that only routers receive. */
@@ -175,16 +174,8 @@ public final class GeneratedRules {
 
   private List<Declaration.Column> declared(List<Relation.Column> columns) {
     return columns.stream()
-        .map(column -> new Declaration.Column(column.name(), typeName(column.type()), span))
+        .map(column ->
+            new Declaration.Column(column.name(), Trees.typeName(column.type(), span), span))
         .toList();
-  }
-
-  private TypeName typeName(Type type) {
-    return switch (type) {
-      case Type.Basic basic -> new TypeName.Simple(basic.toString(), span);
-      case Type.Tuple tuple ->
-          new TypeName.Tuple(tuple.elements().stream().map(this::typeName).toList(), span);
-      case Type.SetOf set -> new TypeName.SetOf(typeName(set.element()), span);
-    };
   }
 }

@@ -76,6 +76,10 @@ record Handler(Trigger trigger, OptionalInt key, List<ServiceRule> rules, List<E
     return trigger instanceof Request && effects.stream().noneMatch(Change.class::isInstance);
   }
 
+  boolean sends() {
+    return effects.stream().anyMatch(Send.class::isInstance);
+  }
+
   boolean canWait() {
     return trigger instanceof Request request && !request.waits().isEmpty();
   }

@@ -117,6 +117,11 @@ public final class LoweredService {
     return List.copyOf(replies.values());
   }
 
+  /** Whether the service has messages or timers, and a library with flow control. */
+  boolean hasFlowControl() {
+    return written.hasBackground() && written.revision().hasFlowControl();
+  }
+
   boolean hasReads() {
     return handlers.stream().anyMatch(Handler::isRead);
   }

@@ -1,7 +1,7 @@
 package dev.dedalus.semantics.replicated;
 
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.function.FunctionException;
+import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.RejectReply;
@@ -62,7 +62,11 @@ public final class ServiceAnalysis {
    * @param typed its checked {@link OneNodeForm}
    */
   public static Result of(
-      ParsedProgram written, ParsedProgram source, CheckedProgram typed, RowRules rowRules, LibraryRevision revision) {
+      ParsedProgram written,
+      ParsedProgram source,
+      CheckedProgram typed,
+      RowRules rowRules,
+      LibraryRevision revision) {
     return new ServiceAnalysis(source, typed).run(written, rowRules, revision);
   }
 
@@ -133,7 +137,8 @@ public final class ServiceAnalysis {
       checkKeyed(requests);
     }
     return new Result(
-        new ReplicatedService(written, source, typed, rowRules, tables, rules, requests, events, revision),
+        new ReplicatedService(
+            written, source, typed, rowRules, tables, rules, requests, events, revision),
         errors);
   }
 

@@ -24,8 +24,8 @@ public final class ServiceRestrictions {
   /** The expansion adds up to four columns to a relation. */
   static final int ARITY_MAX = Limits.ARITY - 4;
 
-  /** A stored letter has five more columns. */
-  private static final int LETTER_FIELDS_MAX = ARITY_MAX - 5;
+  /** A stored letter has six more columns, to which a snapshot adds three. */
+  private static final int LETTER_FIELDS_MAX = Limits.ARITY - 9;
 
   private static final Set<String> ABOUT_THE_NODE =
       Set.of("self", "ordinal", "incarnation", "shard", "shards");

@@ -4,6 +4,8 @@ import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
+import dev.dedalus.syntax.TypeName;
+import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +34,11 @@ final class Trees {
   /** Returns the variables {@code x1, x2, ..} for some columns. */
   static List<Term> variables(List<Relation.Column> columns) {
     return IntStream.rangeClosed(1, columns.size()).mapToObj(i -> variable("x" + i)).toList();
+  }
+
+  /** Returns a row with wildcards in place of all but some of its terms. */
+  static List<Term> only(List<Term> kept, List<Term> row) {
+    return row.stream().map(term -> kept.contains(term) ? term : ANY).toList();
   }
 
   static Term constant(Value value) {
@@ -102,6 +109,16 @@ final class Trees {
   /** Returns {@code index(; keys)}. */
   static Term indexWithin(Term... keys) {
     return new Term.Aggregate(Term.AggregateKind.INDEX, List.of(), List.of(keys), Span.NONE);
+  }
+
+  static TypeName typeName(Type type, Span span) {
+    return switch (type) {
+      case Type.Basic basic -> new TypeName.Simple(basic.toString(), span);
+      case Type.Tuple tuple ->
+          new TypeName.Tuple(
+              tuple.elements().stream().map(one -> typeName(one, span)).toList(), span);
+      case Type.SetOf set -> new TypeName.SetOf(typeName(set.element(), span), span);
+    };
   }
 
   static Term text(String text) {

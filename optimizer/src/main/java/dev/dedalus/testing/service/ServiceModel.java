@@ -190,13 +190,13 @@ public final class ServiceModel {
                 .toList()));
   }
 
-  /** Returns the firings of all timers, by their deadlines. */
+  /** Returns the firings of the timers that are not suspended, by their deadlines. */
   public NavigableMap<Long, List<Fact>> timers(ServiceState state) {
     NavigableMap<Long, List<Fact>> timers = new TreeMap<>();
     for (Fact row : state.rows()) {
-      ServiceState.table(service, row)
-          .due()
-          .ifPresent(due ->
+      ServiceState.table(service, row).due().stream()
+          .filter(_ -> !state.suspended().contains(row))
+          .forEach(due ->
               timers
                   .computeIfAbsent(
                       ((Value.IntValue) row.row().get(due)).value(), _ -> new ArrayList<>())
@@ -205,9 +205,14 @@ public final class ServiceModel {
     return timers;
   }
 
-  /** Returns the state after a transaction has failed. A timer is gone even then. */
+  /**
+   * Returns the state after a transaction has failed. Its timer is suspended, or in revision 5
+   * gone.
+   */
   public ServiceState afterFailure(ServiceState state, Fact request) {
-    return state.changed(service, firedRow(request).toList(), List.of());
+    return service.revision().hasFlowControl()
+        ? firedRow(request).findFirst().map(state::suspending).orElse(state)
+        : state.changed(service, firedRow(request).toList(), List.of());
   }
 
   private static Stream<Fact> firedRow(Fact request) {

@@ -9,22 +9,38 @@ import dev.dedalus.value.Value;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The rows of all tables of a service.
  *
  * @param rows sorted by table, and then by row
+ * @param suspended the timers among the rows whose transactions have failed. They do not fire.
  */
-public record ServiceState(List<Fact> rows) {
+public record ServiceState(List<Fact> rows, Set<Fact> suspended) {
 
   public ServiceState {
     rows =
         rows.stream()
             .sorted(Comparator.comparing(Fact::relation).thenComparing(Fact::row))
             .toList();
+    suspended = suspended.stream().filter(rows::contains).collect(Collectors.toUnmodifiableSet());
+  }
+
+  /** Creates a state without suspended timers. */
+  public ServiceState(List<Fact> rows) {
+    this(rows, Set.of());
+  }
+
+  /** Returns the state in which a row of timers is suspended. */
+  ServiceState suspending(Fact timer) {
+    Set<Fact> all = new HashSet<>(suspended);
+    all.add(timer);
+    return new ServiceState(rows, all);
   }
 
   /** Returns the state with the {@code init} rows. */
@@ -44,7 +60,7 @@ public record ServiceState(List<Fact> rows) {
                 table(service, fact).deadline().stream()
                     .allMatch(column -> ((Value.IntValue) fact.row().get(column)).value() > now))
             .toList();
-    return living.size() == rows.size() ? this : new ServiceState(living);
+    return living.size() == rows.size() ? this : new ServiceState(living, suspended);
   }
 
   /** Applies the deletions of a command, and then its writes. */
@@ -52,6 +68,8 @@ public record ServiceState(List<Fact> rows) {
     Set<Fact> deleted = Set.copyOf(deletions);
     Map<Fact, Fact> byKey = new HashMap<>();
     writes.forEach(fact -> byKey.merge(key(service, fact), fact, (a, b) -> better(service, a, b)));
+    Set<Fact> unchanged = new HashSet<>(suspended);
+    unchanged.removeIf(timer -> byKey.containsKey(key(service, timer)));
     for (Fact old : rows) {
       if (!deleted.contains(old)) {
         boolean competes = table(service, old).register().isPresent();
@@ -61,7 +79,7 @@ public record ServiceState(List<Fact> rows) {
             (written, kept) -> competes ? better(service, written, kept) : written);
       }
     }
-    return new ServiceState(List.copyOf(byKey.values()));
+    return new ServiceState(List.copyOf(byKey.values()), unchanged);
   }
 
   /** Returns the table and the key columns of a row. */

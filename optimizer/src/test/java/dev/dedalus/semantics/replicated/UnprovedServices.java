@@ -19,7 +19,9 @@ public final class UnprovedServices {
     return Optional.of(source)
         .filter(_ -> ServiceRestrictions.check(source).isEmpty())
         .flatMap(_ -> Checker.checkForErrors(OneNodeForm.of(source), Map.of()).program())
-        .map(typed -> ServiceAnalysis.of(source, source, typed, Checker.rowRules(typed), LibraryRevision.LATEST))
+        .map(typed ->
+            ServiceAnalysis.of(
+                source, source, typed, Checker.rowRules(typed), LibraryRevision.LATEST))
         .filter(analysis -> analysis.errors().isEmpty())
         .map(ServiceAnalysis.Result::service);
   }

@@ -1,0 +1,229 @@
+package dev.dedalus.courier;
+
+import dev.dedalus.courier.Allowances.Pool;
+import dev.dedalus.value.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/**
+ * Bounds the memory that messages and timers take (docs/decisions/0093-receivers-park-messages.md).
+ * Each of their log entries has an <em>allowance</em> for its net growth, and says whether it may
+ * <em>multiply</em>. A transaction that needs more has no effect, and waits for {@link
+ * ParkedRounds}.
+ */
+final class FlowControl implements Scheduler {
+  /** The usual bounds of the allowance of a transaction whose need is unknown. */
+  static final long ALLOWANCE_BYTES_MIN = 1 << 10;
+
+  static final long ALLOWANCE_BYTES_MAX = 64 << 10;
+
+  private static final long OVERDRAFT_BYTES_MAX = 256 << 10;
+
+  final Handlers handlers;
+  final Allowances allowances;
+  final Purges purges;
+
+  private final List<ShardLink> links;
+  private final NodeSpace space;
+  private final BooleanSupplier isResting;
+  private final List<TimerRounds> timers;
+  private final List<ParkedRounds> parked;
+  private Backlog backlog;
+  private Optional<Overdraft> overdraft = Optional.empty();
+
+  /** A delivery without credit, whose letters are still stored at their source too. */
+  private record Overdraft(ShardLink source, long target, long lastNumber, long term) {
+    boolean isRepaid() {
+      return source.leader.term() != term
+          || source.status.flow().firstLetters().getOrDefault(target, Long.MAX_VALUE) > lastNumber;
+    }
+  }
+
+  FlowControl(
+      Handlers handlers,
+      List<ShardLink> links,
+      NodeSpace space,
+      int couriers,
+      BooleanSupplier isResting,
+      LongSupplier clock) {
+    this.handlers = handlers;
+    this.links = links;
+    this.space = space;
+    this.isResting = isResting;
+    this.allowances = new Allowances(space, couriers);
+    this.purges = new Purges(links, clock);
+    this.backlog = Backlog.of(links, space, handlers);
+    this.timers = links.stream().map(link -> new TimerRounds(link, this, clock)).toList();
+    this.parked = links.stream().map(link -> new ParkedRounds(link, this, clock)).toList();
+  }
+
+  Backlog backlog() {
+    return backlog;
+  }
+
+  /**
+   * Whether a transaction may multiply.
+   *
+   * @param grantedBytes the multiplying allowances that precede it in its delivery or round
+   */
+  boolean permits(int stage, long grantedBytes, long allowanceBytes) {
+    long inFlight =
+        allowances.multiplyingBytes(Pool.NEW_WORK) + allowances.multiplyingBytes(Pool.RESUMED_WORK);
+    return backlog.permits(stage, inFlight + grantedBytes, allowanceBytes);
+  }
+
+  /**
+   * Returns how much more may multiply without being known to need it. These allowances are mostly
+   * unused, so they must leave room for those of parked messages.
+   */
+  long speculativeBytes() {
+    return Math.max(0, backlog.spaceBytes() / 32 - allowances.multiplyingBytes(Pool.NEW_WORK));
+  }
+
+  @Override
+  public Value pollColumn(ShardLink link) {
+    return Value.of(purges.isActive());
+  }
+
+  @Override
+  public void reported(ShardLink link) {
+    allowances.reported(link);
+    backlog = Backlog.of(links, space, handlers);
+    overdraft = overdraft.filter(one -> !one.isRepaid());
+    timers.get(link.shard).reported();
+    parked.get(link.shard).reported();
+    startRounds(link);
+  }
+
+  @Override
+  public void timerDue(ShardLink link) {}
+
+  @Override
+  public void advance() {
+    backlog = Backlog.of(links, space, handlers);
+    purges.advance(isResting.getAsBoolean());
+    links.forEach(this::startRounds);
+  }
+
+  private void startRounds(ShardLink link) {
+    if (link.status.isCourier() && !link.leader.isLost() && !isResting.getAsBoolean()) {
+      timers.get(link.shard).advance();
+      parked.get(link.shard).advance();
+    }
+  }
+
+  boolean isResting() {
+    return isResting.getAsBoolean();
+  }
+
+  @Override
+  public boolean mayDeliverTo(ShardLink target) {
+    return true;
+  }
+
+  @Override
+  public boolean refusesSenders() {
+    return !backlog.permits(0, 0, 0);
+  }
+
+  /** A letter needs credit for its own size, which covers its parking, and for its allowance. */
+  @Override
+  public Optional<Admission> admit(ShardLink source, ShardLink target, List<Columns> letters) {
+    long available = allowances.availableBytes(target, Pool.NEW_WORK);
+    List<Columns> covered = prefix(letters, ALLOWANCE_BYTES_MIN, available);
+    if (!covered.isEmpty()) {
+      return Optional.of(withCredit(target, covered, available));
+    }
+    space.refresh(target.shard);
+    boolean willBeCovered =
+        !prefix(letters, ALLOWANCE_BYTES_MIN, allowances.limitBytes(target, Pool.NEW_WORK))
+            .isEmpty();
+    return willBeCovered ? Optional.empty() : withoutCredit(source, target, letters);
+  }
+
+  private static List<Columns> prefix(List<Columns> letters, long allowance, long bytesMax) {
+    long bytes = 0;
+    for (int i = 0; i < letters.size(); i++) {
+      bytes += Deliveries.bytes(letters.get(i)) + allowance;
+      if (bytes > bytesMax) {
+        return letters.subList(0, i);
+      }
+    }
+    return letters;
+  }
+
+  private Admission withCredit(ShardLink target, List<Columns> letters, long available) {
+    long speculative = speculativeBytes();
+    long sizes = letters.stream().mapToLong(Deliveries::bytes).sum();
+    long allowance =
+        Math.clamp(
+            Math.min(available - sizes, speculative) / 8 / letters.size(),
+            ALLOWANCE_BYTES_MIN,
+            ALLOWANCE_BYTES_MAX);
+    long multiplying = 0;
+    List<Value> entries = new ArrayList<>(letters.size());
+    for (Columns letter : letters) {
+      Handlers.Handler handler = handlers.get(letter.number(2));
+      long bytes = Deliveries.bytes(letter) + allowance;
+      boolean mayMultiply =
+          handler.sends()
+              && multiplying + bytes <= speculative
+              && permits(handler.stage(), multiplying, bytes);
+      multiplying += mayMultiply ? bytes : 0;
+      entries.add(entry(letter, allowance, mayMultiply));
+    }
+    Allowances.Reservation reservation =
+        allowances.reserve(target, Pool.NEW_WORK, sizes + allowance * letters.size(), multiplying);
+    boolean needsStatus = multiplying > 0 && speculativeBytes() < backlog.spaceBytes() / 64;
+    return new Admission(
+        entries,
+        receipt -> {
+          reservation.end(receipt);
+          if (needsStatus) {
+            target.pollSoon();
+          }
+        });
+  }
+
+  /**
+   * Outboxes may fill all nodes, and only deliveries can empty them. One small delivery at a time
+   * therefore goes without credit to a node that is no fuller than its source.
+   */
+  private Optional<Admission> withoutCredit(
+      ShardLink source, ShardLink target, List<Columns> letters) {
+    if (overdraft.isPresent()
+        || space.report(target.shard).freeBytes() < space.report(source.shard).freeBytes()) {
+      return Optional.empty();
+    }
+    long bytesMax = Math.min(OVERDRAFT_BYTES_MAX, source.status.flow().outboxBytes() / 32);
+    List<Columns> few = letters.subList(0, Math.max(1, prefix(letters, 0, bytesMax).size()));
+    Optional<Overdraft> mine =
+        Optional.of(
+            new Overdraft(source, target.shard, few.getLast().number(0), source.leader.term()));
+    overdraft = mine;
+    return Optional.of(
+        new Admission(
+            few.stream().map(letter -> entry(letter, 0, false)).toList(),
+            receipt -> {
+              if (!receipt.isApplied() && overdraft.equals(mine)) {
+                overdraft = Optional.empty();
+              }
+            }));
+  }
+
+  private static Value entry(Columns letter, long allowance, boolean mayMultiply) {
+    List<Value> stored = letter.values();
+    return new Value.TupleValue(
+        List.of(
+            stored.get(0),
+            stored.get(1),
+            stored.get(2),
+            stored.get(3),
+            stored.get(6),
+            Value.of(allowance),
+            Value.of(mayMultiply)));
+  }
+}

@@ -1,0 +1,182 @@
+package dev.dedalus.courier;
+
+import dev.dedalus.courier.Allowances.Pool;
+import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.value.Value;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/**
+ * Resumes the parked messages and the held timers of a shard, latest stage first. A round lists the
+ * next fronts of one queue, and gives them the allowances that they last needed.
+ *
+ * <p>A need may be out of date, because the rows or the program have changed. A queue that gets no
+ * room is therefore <em>probed</em> every second: some fronts run with what is available, and must
+ * not multiply.
+ */
+final class ParkedRounds {
+  static final long PROBE_MILLIS = 1_000;
+
+  private static final int TASKS_MAX = 2_048;
+  private static final long ROUND_MILLIS = 250;
+
+  /** Precedes the places of all fronts. */
+  private static final Value START =
+      new Value.TupleValue(List.of(Value.of(Long.MIN_VALUE), Value.of(-1), Value.of(0)));
+
+  private final ShardLink link;
+  private final FlowControl flow;
+  private final LongSupplier clock;
+  private final Map<QueueKey, Queue> queues = new HashMap<>();
+  private boolean isOpen;
+
+  /** Whether the status is older than the last round. */
+  private boolean awaitsStatus;
+
+  private record QueueKey(long tag, boolean multiplies) {}
+
+  /** The fronts of one channel or table that multiply, or those that do not. */
+  private static final class Queue {
+    final Handlers.Handler handler;
+    final boolean multiplies;
+    final BatchSize size = new BatchSize(TASKS_MAX, ROUND_MILLIS);
+    Value cursor = START;
+    long resumeMillis = Long.MIN_VALUE;
+    long probeMillis = Long.MIN_VALUE;
+    long startedMillis = Long.MIN_VALUE;
+    int probes = 1;
+    boolean isProbing;
+    long resumedAt;
+
+    Queue(Handlers.Handler handler, boolean multiplies) {
+      this.handler = handler;
+      this.multiplies = multiplies;
+    }
+  }
+
+  ParkedRounds(ShardLink link, FlowControl flow, LongSupplier clock) {
+    this.link = link;
+    this.flow = flow;
+    this.clock = clock;
+  }
+
+  void reported() {
+    awaitsStatus = false;
+    Map<QueueKey, Queue> known = new HashMap<>(queues);
+    queues.clear();
+    for (ShardStatus.Fronts fronts : link.status.flow().fronts()) {
+      QueueKey key = new QueueKey(fronts.tag(), fronts.multiplies());
+      Queue queue =
+          known.getOrDefault(key, new Queue(flow.handlers.get(key.tag()), key.multiplies()));
+      if (queue.isProbing && !isOpen) {
+        judgeProbe(queue, fronts.resumedAt() != queue.resumedAt);
+      }
+      queue.resumedAt = queue.isProbing ? queue.resumedAt : fronts.resumedAt();
+      queues.put(key, queue);
+    }
+  }
+
+  /** A probe that has executed something is followed at once by a larger one. */
+  private static void judgeProbe(Queue queue, boolean hasExecuted) {
+    queue.isProbing = false;
+    queue.probes = hasExecuted ? Math.min(2 * queue.probes, TASKS_MAX) : 1;
+    queue.probeMillis = hasExecuted ? Long.MIN_VALUE : queue.probeMillis;
+  }
+
+  void advance() {
+    if (isOpen || awaitsStatus || queues.isEmpty() || flow.backlog().isPurging()) {
+      return;
+    }
+    long now = clock.getAsLong();
+    queues.values().stream()
+        .filter(queue -> now >= queue.resumeMillis && (mayRun(queue) || now >= queue.probeMillis))
+        .min(order(now))
+        .ifPresent(this::list);
+  }
+
+  /** A queue that has waited for a second goes first, so that a busy one starves none. */
+  private static Comparator<Queue> order(long now) {
+    return Comparator.comparing((Queue queue) -> queue.startedMillis > now - PROBE_MILLIS)
+        .thenComparing(queue -> -queue.handler.stage())
+        .thenComparing(queue -> queue.startedMillis)
+        .thenComparing(queue -> queue.handler.tag())
+        .thenComparing(queue -> queue.multiplies);
+  }
+
+  private boolean mayRun(Queue queue) {
+    return !queue.multiplies || flow.permits(queue.handler.stage(), 0, 0);
+  }
+
+  private void list(Queue queue) {
+    int limit = mayRun(queue) ? queue.size.get() : Math.min(queue.probes, queue.size.get());
+    isOpen = true;
+    queue.startedMillis = clock.getAsLong();
+    link.call(
+        RouterProtocol.LIST_PARKED,
+        List.of(
+            Value.of(queue.handler.tag()),
+            Value.of(queue.multiplies),
+            queue.cursor,
+            Value.of(limit)),
+        reply -> {
+          isOpen = false;
+          reply.filter(_ -> !flow.isResting()).ifPresent(page -> listed(queue, page, limit));
+        });
+  }
+
+  private void listed(Queue queue, Columns page, int limit) {
+    List<Columns> fronts = page.tuples(1);
+    long now = clock.getAsLong();
+    if (fronts.isEmpty()) {
+      awaitsStatus = queue.cursor.equals(START);
+      queue.cursor = START;
+      advance();
+      return;
+    }
+    ResumedTasks tasks = new ResumedTasks(link, flow, queue.handler, queue.multiplies);
+    int examined = tasks.grant(fronts, page.tuples(2));
+    if (tasks.isEmpty() && now >= queue.probeMillis) {
+      examined = Math.min(queue.probes, fronts.size());
+      tasks.probe(fronts.subList(0, examined));
+      queue.isProbing = true;
+      queue.probeMillis = now + PROBE_MILLIS;
+    }
+    if (examined == fronts.size() && examined < limit) {
+      queue.cursor = START;
+    } else if (examined > 0) {
+      queue.cursor = new Value.TupleValue(fronts.get(examined - 1).values().subList(0, 3));
+    }
+    if (tasks.isEmpty()) {
+      queue.resumeMillis = now + Courier.PAUSE_MILLIS;
+      advance();
+    } else {
+      resume(queue, tasks);
+    }
+  }
+
+  private void resume(Queue queue, ResumedTasks tasks) {
+    Allowances.Reservation reservation =
+        flow.allowances.reserve(link, Pool.RESUMED_WORK, tasks.bytes(), tasks.multiplyingBytes());
+    long sentMillis = clock.getAsLong();
+    isOpen = true;
+    link.call(
+        RouterProtocol.RESUME_PARKED,
+        List.of(tasks.value()),
+        reply -> {
+          Receipt receipt = Receipt.of(reply);
+          long now = clock.getAsLong();
+          reservation.end(receipt);
+          isOpen = false;
+          awaitsStatus = true;
+          if (receipt.isApplied()) {
+            queue.size.took(now - sentMillis, (int) receipt.tasks());
+            link.pollSoon();
+          } else {
+            queue.resumeMillis = now + Courier.PAUSE_MILLIS;
+          }
+        });
+  }
+}

@@ -1,0 +1,92 @@
+package dev.dedalus.courier;
+
+import dev.dedalus.courier.Allowances.Pool;
+import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.value.Value;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * Starts the rounds in which a shard fires its due timers. Without credit, a round has the
+ * allowance 0, which suffices for the timers that delete data.
+ */
+final class TimerRounds {
+  private static final int FIRINGS_MAX = 512;
+  private static final int FIRINGS_WITHOUT_CREDIT = 32;
+  private static final long ROUND_MILLIS = 125;
+
+  private final ShardLink link;
+  private final FlowControl flow;
+  private final LongSupplier clock;
+  private final BatchSize size = newBatchSize();
+  private final boolean canSend;
+  private boolean isOpen;
+
+  /** Whether the status is older than the last round. */
+  private boolean awaitsStatus;
+
+  private long resumeMillis = Long.MIN_VALUE;
+
+  TimerRounds(ShardLink link, FlowControl flow, LongSupplier clock) {
+    this.link = link;
+    this.flow = flow;
+    this.clock = clock;
+    this.canSend = flow.handlers.all().stream().anyMatch(one -> one.isTimer() && one.sends());
+  }
+
+  static BatchSize newBatchSize() {
+    return new BatchSize(FIRINGS_MAX, ROUND_MILLIS);
+  }
+
+  void reported() {
+    awaitsStatus = false;
+  }
+
+  void advance() {
+    ShardStatus status = link.status;
+    if (!isOpen
+        && !awaitsStatus
+        && status.nextDue() <= status.now()
+        && clock.getAsLong() >= resumeMillis) {
+      start();
+    }
+  }
+
+  private void start() {
+    long credit = flow.allowances.availableBytes(link, Pool.NEW_WORK) / 4;
+    long speculative = Math.min(credit, flow.speculativeBytes() / 2);
+    boolean mayMultiply = canSend && speculative > 0 && flow.permits(0, 0, speculative);
+    long bytes = mayMultiply ? speculative : credit;
+    int firings =
+        (int)
+            Math.min(
+                size.get(),
+                Math.max(FIRINGS_WITHOUT_CREDIT, bytes / FlowControl.ALLOWANCE_BYTES_MIN));
+    long allowance = Math.min(bytes / firings, FlowControl.ALLOWANCE_BYTES_MAX);
+    Allowances.Reservation reservation =
+        flow.allowances.reserve(
+            link, Pool.NEW_WORK, allowance * firings, mayMultiply ? allowance * firings : 0);
+    long sentMillis = clock.getAsLong();
+    isOpen = true;
+    link.call(
+        RouterProtocol.FIRE_TIMERS,
+        List.of(Value.of(firings), Value.of(allowance), Value.of(mayMultiply)),
+        reply -> {
+          Receipt receipt = Receipt.of(reply);
+          reservation.end(receipt);
+          ended(receipt, sentMillis);
+        });
+  }
+
+  private void ended(Receipt receipt, long sentMillis) {
+    long now = clock.getAsLong();
+    isOpen = false;
+    awaitsStatus = true;
+    if (receipt.isApplied()) {
+      size.took(now - sentMillis, (int) receipt.tasks());
+      link.pollSoon();
+    } else {
+      resumeMillis = now + Courier.PAUSE_MILLIS;
+    }
+  }
+}

@@ -1,0 +1,130 @@
+package dev.dedalus.semantics.replicated;
+
+import static dev.dedalus.semantics.replicated.Trees.ANY;
+import static dev.dedalus.semantics.replicated.Trees.aggregate;
+import static dev.dedalus.semantics.replicated.Trees.atom;
+import static dev.dedalus.semantics.replicated.Trees.compare;
+import static dev.dedalus.semantics.replicated.Trees.libraryConstant;
+import static dev.dedalus.semantics.replicated.Trees.not;
+import static dev.dedalus.semantics.replicated.Trees.raft;
+import static dev.dedalus.semantics.replicated.Trees.variable;
+import static dev.dedalus.semantics.replicated.Trees.variables;
+import static dev.dedalus.syntax.BodyItem.Comparator.LESS;
+import static dev.dedalus.syntax.BodyItem.Comparator.LESS_OR_EQUAL;
+
+import dev.dedalus.semantics.ReplicatedService;
+import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Term;
+import java.util.List;
+
+/**
+ * Generates the rules that schedule and fire the rows of a table with {@code fires at}. A firing
+ * names its row by the place of its write, so it finds none if the timer has changed since.
+ */
+final class TimerRules {
+  private static final Term TIME = variable("t");
+  private static final Term NUMBER = variable("n");
+  private static final List<Term> PLACE = List.of(variable("a"), variable("o"));
+
+  private final GeneratedRules out;
+  private final LetterTable letters;
+  private final ReplicatedService.Table table;
+  private final Handler.Message message;
+  private final List<Term> fields;
+  private final List<Term> onlyKey;
+  private final Term due;
+  private final BodyItem.Literal trigger;
+  private final BodyItem.Literal stored;
+  private final BodyItem.Literal stale;
+  private final BodyItem isDue;
+
+  TimerRules(LetterTable letters, ReplicatedService.Table table, GeneratedRules all) {
+    this.letters = letters;
+    this.table = table;
+    this.message = letters.handler().trigger().message();
+    this.out = all.at(message.span());
+    this.fields = variables(message.fields());
+    List<Term> key = table.key().stream().map(fields::get).toList();
+    this.onlyKey = Trees.only(key, fields);
+    this.due = fields.get(table.due().orElseThrow());
+    this.trigger = atom(Names.of("trigger", message.name()), fields);
+    this.stored = atom(table.name(), fields, PLACE);
+    this.stale = atom(Names.of("stale", table.name()), key);
+    this.isDue = compare(due, LESS_OR_EQUAL, TIME);
+  }
+
+  void generate() {
+    if (letters.hasFlow()) {
+      firings();
+      suspension();
+      restoration();
+    } else {
+      ofRevision5();
+    }
+  }
+
+  private BodyItem.Literal letter(List<Term> columns, Term number, String target) {
+    return atom(
+        letters.name(), columns, ANY, number, libraryConstant(target), ANY, ANY, ANY, ANY, ANY);
+  }
+
+  private void firings() {
+    BodyItem isActive = not(letter(onlyKey, ANY, "suspending"));
+    BodyItem.Literal held = raft("held_timer", message.tag(), PLACE, ANY, ANY, ANY);
+    out.derive(raft("scheduled", due, PLACE, message.tag()), stored, isActive, not(held));
+    out.derive(
+        trigger, raft("firing", message.tag(), PLACE), stored, raft("now", TIME), isDue, isActive);
+    out.derive(stale, trigger, raft("commits", ANY));
+    out.derive(
+        raft("releases_timer", message.tag(), PLACE),
+        stale,
+        atom(table.name(), onlyKey, PLACE),
+        held);
+  }
+
+  /**
+   * A dead letter ends with its row, and the other way round. A snapshot also replaces rows, but
+   * has the deletions of the letters itself.
+   */
+  private void suspension() {
+    BodyItem letter = letter(onlyKey, NUMBER, "suspending");
+    out.derive(raft("removes_letter", NUMBER), stale, raft("pending", ANY, ANY, ANY), letter);
+    out.derive(stale, raft("drops_letter", NUMBER), letter);
+  }
+
+  /**
+   * Revision 5 has deleted the row of a dead letter. A retry restores it, unless its key has one.
+   */
+  private void restoration() {
+    BodyItem.Literal restored = atom(Names.of("restored", table.name()), fields, NUMBER);
+    Term entry = variable("s");
+    out.derive(
+        restored,
+        raft("restores_timer", NUMBER),
+        letter(fields, NUMBER, "undeliverable"),
+        not(atom(table.name(), onlyKey, ANY, ANY)));
+    out.store(atom(table.name(), fields, entry, 0), restored, raft("applies", entry, ANY));
+    out.derive(stale, restored);
+    out.derive(raft("removes_letter", NUMBER), restored);
+  }
+
+  private void ofRevision5() {
+    Term limit = variable("f");
+    Term rank = variable("i");
+    String ripe = Names.of("ripe", message.name());
+    out.derive(
+        raft("next_due", aggregate(Term.AggregateKind.MIN, due)),
+        atom(table.name(), Trees.only(List.of(due), fields), ANY, ANY));
+    out.derive(
+        atom(ripe, limit, due, PLACE, Trees.indexWithin(limit)),
+        raft("fires", TIME, limit),
+        stored,
+        isDue);
+    out.derive(
+        raft("ripe", limit, due, message.tag(), PLACE),
+        atom(ripe, limit, due, PLACE, rank),
+        compare(rank, LESS, limit));
+    out.derive(trigger, raft("firing", message.tag(), PLACE), stored, raft("now", TIME), isDue);
+    out.derive(stale, trigger, raft("firing", ANY, ANY, ANY), raft("handled", ANY));
+  }
+}
