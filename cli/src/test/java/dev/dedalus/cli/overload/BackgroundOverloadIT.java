@@ -133,7 +133,7 @@ class BackgroundOverloadIT {
   }
 
   @Test
-  void heavyMessagesFailAloneAndTooManyDeadLettersStopOnlySenders() throws IOException {
+  void heavyMessagesFailAloneAndManyDeadLettersStopNothing() throws IOException {
     Deployment.test(
         POST,
         service -> {
@@ -143,16 +143,12 @@ class BackgroundOverloadIT {
             awaitTotal(service, 5_000);
             awaitMetric(service, "dedalus_dead_letters", value -> value == 8);
             service.askUntilServed(spread(30, 900_000, -1));
-            awaitMetric(service, "dedalus_dead_letters", value -> value >= 8 + 19);
-            awaitMetric(service, "dedalus_messages_oldest_seconds", value -> value > 5);
+            awaitMetric(service, "dedalus_dead_letters", value -> value == 8 + 30);
             service.askUntilServed(spread(10, 900_000, 0));
-            service.await(
-                "a refusal",
-                Duration.ofMinutes(1),
-                () -> service.ask(spread(1, 0, 0)).status() == 429);
+            awaitTotal(service, 5_010);
             others.await(10);
           }
-          assertEquals(8 + 19, service.router().metrics().sum("dedalus_dead_letters"));
+          assertEquals(8 + 30, service.router().metrics().sum("dedalus_dead_letters"));
           assertEquals(0, service.failedSteps());
         });
   }

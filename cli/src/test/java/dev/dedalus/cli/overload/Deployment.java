@@ -1,5 +1,7 @@
 package dev.dedalus.cli.overload;
 
+import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.cli.running.DataDirectory;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -42,7 +44,7 @@ final class Deployment implements AutoCloseable {
   private static final Duration START_MAX = Duration.ofMinutes(2);
 
   private final Path directory;
-  private final Path data;
+  private final DataDirectory store;
   private final List<Pod> pods = new CopyOnWriteArrayList<>();
 
   /** Empties the control groups of an interrupted test, so that they can be deleted. */
@@ -57,7 +59,7 @@ final class Deployment implements AutoCloseable {
 
   private Deployment(Path directory) throws IOException {
     this.directory = directory;
-    data = Files.createDirectory(directory.resolve("data"));
+    store = new DataDirectory(Files.createDirectory(directory.resolve("data")));
     Runtime.getRuntime().addShutdownHook(onExit);
   }
 
@@ -86,13 +88,30 @@ final class Deployment implements AutoCloseable {
     delete(directory);
   }
 
+  /** Kills all processes, migrates their data to another manifest, and starts its processes. */
+  void migrate(Manifest manifest) throws Exception {
+    requireNoExit();
+    pods.forEach(Pod::kill);
+    for (Pod pod : pods) {
+      pod.close();
+    }
+    pods.clear();
+    start(manifest);
+  }
+
   private void start(Manifest manifest) throws Exception {
     Release release = Release.selected();
     Path plan = directory.resolve("plan.json");
     Path addresses = directory.resolve("addresses.json");
     Path secret = directory.resolve("transfer.secret");
     release.plan(manifest.write(directory), plan);
+    Files.deleteIfExists(addresses);
+    Files.deleteIfExists(secret);
     TransferSecret.random().write(secret);
+    String json = Files.readString(plan);
+    store.prepare(PlanJson.read(json), List.of(), new Terminal(System.out, System.out, false, "dedalus"));
+    Path data = store.nodes();
+    Path logs = Files.createTempDirectory(directory, "logs-");
     StartRecords records = new StartRecords(data);
     Map<String, String> environment =
         Map.of(
@@ -100,7 +119,6 @@ final class Deployment implements AutoCloseable {
             records.directory().toString(),
             TransferSecret.VARIABLE,
             secret.toString());
-    String json = Files.readString(plan);
     List<String> nodes =
         PlanJson.read(json).placement().nodes().stream().map(PhysicalNode::name).toList();
     for (ProcessSpec process : LocalOptions.of(json, nodes, 1, List.of()).processes()) {
@@ -111,7 +129,7 @@ final class Deployment implements AutoCloseable {
       if (nodes.contains(name)) {
         java.addAll(List.of("--data", data.resolve(name).toString()));
       }
-      pods.add(new Pod(name, java, environment, directory.resolve(name + ".log")));
+      pods.add(new Pod(name, java, environment, logs.resolve(name + ".log")));
     }
     for (Pod pod : pods) {
       await("the ports of " + pod.name(), START_MAX, () -> pod.announcement().isPresent());
@@ -178,6 +196,16 @@ final class Deployment implements AutoCloseable {
     }
   }
 
+  /** Sends a request without a body to a path of the router. */
+  Response post(String path) {
+    return HttpConnection.post(address(), path);
+  }
+
+  /** Returns the sum of a metric of the router. */
+  long gauge(String name) {
+    return (long) router().metrics().sum(name);
+  }
+
   /**
    * Sends a request until it gets a reply other than the {@code busy} of {@code twopc}, for at most
    * 30 s.
@@ -212,7 +240,7 @@ final class Deployment implements AutoCloseable {
   /** Kills a node and deletes its data. */
   void loseDisk(Pod node) throws IOException {
     node.kill();
-    delete(data.resolve(node.name()));
+    delete(store.nodes().resolve(node.name()));
   }
 
   void awaitReady() {
@@ -290,7 +318,7 @@ final class Deployment implements AutoCloseable {
     if (network != null) {
       network.close();
     }
-    delete(data);
+    delete(directory.resolve("data"));
     Runtime.getRuntime().removeShutdownHook(onExit);
   }
 }

@@ -33,11 +33,19 @@ final class HttpConnection implements AutoCloseable {
   }
 
   static Response get(InetSocketAddress address, String path) {
+    return exchange(address, "GET " + path, GRACE);
+  }
+
+  static Response post(InetSocketAddress address, String path) {
+    return exchange(address, "POST " + path, Duration.ofMinutes(1).plus(GRACE));
+  }
+
+  private static Response exchange(InetSocketAddress address, String start, Duration limit) {
     try (HttpConnection connection = new HttpConnection(address)) {
       connection
           .open()
-          .write(("GET " + path + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(UTF_8));
-      connection.socket.setSoTimeout((int) GRACE.toMillis());
+          .write((start + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(UTF_8));
+      connection.socket.setSoTimeout((int) limit.toMillis());
       return connection.read();
     } catch (IOException broken) {
       return new Response(0, broken.toString());

@@ -1,5 +1,6 @@
 package dev.dedalus.cli.process;
 
+import dev.dedalus.courier.Handlers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -66,6 +67,14 @@ class ReleasedWorkflowIT {
     Path plan = Files.copy(data.resolve("plan.json"), work.resolve("plan.json"));
 
     requireCompletion("--data", data.toString(), plan.toString());
+  }
+
+  @Test
+  @Tag("slow-storage")
+  void theDataDirectoryIsUpdatedToTheLatestRevision() throws Exception {
+    requireCompletion("--data", unpack().toString(), FILES.resolve("relay.yaml").toString());
+
+    assertTrue(new Handlers(PlanFile.read(work.resolve("data/plan.json")).program()).hasFlowControl());
   }
 
   @Test
