@@ -58,15 +58,18 @@ public final class ProgramLibrary {
           "lib/raft/courier.ded",
           "lib/raft/election.ded",
           "lib/raft/failures.ded",
+          "lib/raft/installing.ded",
           "lib/raft/joining.ded",
           "lib/raft/machine.ded",
           "lib/raft/pacing.ded",
+          "lib/raft/read-index.ded",
           "lib/raft/reads.ded",
           "lib/raft/repair.ded",
           "lib/raft/replication.ded",
           "lib/raft/requests.ded",
           "lib/raft/server.ded",
           "lib/raft/service.ded",
+          "lib/raft/sessions.ded",
           "lib/raft/snapshots.ded",
           "lib/raft/starting.ded",
           "lib/raft/strict-reads.ded",
@@ -103,6 +106,10 @@ public final class ProgramLibrary {
               "waiting-reads",
               "waiting")
           .collect(Collectors.toUnmodifiableMap(name -> "lib/raft/" + name + ".ded", _ -> 5));
+
+  /** The files that revision 6 added. */
+  private static final List<String> ADDED_IN_6 =
+      List.of("lib/raft/installing.ded", "lib/raft/read-index.ded", "lib/raft/sessions.ded");
 
   private ProgramLibrary() {}
 
@@ -143,7 +150,10 @@ public final class ProgramLibrary {
   /** Returns the text of such a file in a revision, or empty if there is none of this name. */
   public static Optional<String> file(String name, LibraryRevision revision) {
     String folder = name.substring(0, name.lastIndexOf('/') + 1);
-    int added = FILE_ADDED_IN.getOrDefault(name, FOLDER_ADDED_IN.getOrDefault(folder, 0));
+    int added =
+        ADDED_IN_6.contains(name)
+            ? 6
+            : FILE_ADDED_IN.getOrDefault(name, FOLDER_ADDED_IN.getOrDefault(folder, 0));
     return FILES.contains(name) && added <= revision.number()
         ? Optional.of(read(name, revision))
         : Optional.empty();

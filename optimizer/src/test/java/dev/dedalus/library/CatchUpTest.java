@@ -83,7 +83,7 @@ class CatchUpTest {
   @ParameterizedTest
   @EnumSource(names = {"SMALL_ROWS", "MANY_DELETIONS"})
   void aFollowerThatHearsNothingStopsDelayingTheWriters(Writes writes) {
-    for (String phase : List.of("raft::allowance", "raft::rejoined")) {
+    for (String phase : List.of("raft::apply_credit", "raft::learner_match")) {
       Run run = new Run(LibraryRevision.LATEST, writes, 1);
       while (run.group.retained(run.leader, phase).isEmpty()) {
         run.turn();

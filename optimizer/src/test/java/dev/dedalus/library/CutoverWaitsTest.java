@@ -157,11 +157,13 @@ class CutoverWaitsTest {
     assertEquals(2, positions(group));
 
     NodeValue leader = server(group.leader());
-    group.fire(leader, new Fact("raft::lull", group.rows(leader, "raft::untold").getFirst()));
+    group.fire(
+        leader,
+        new Fact("raft::commit_delay", group.rows(leader, "raft::unsent_commit").getFirst()));
 
     assertEquals(before + 2 * 4, group.sent("raft::append_entries").size());
     assertEquals(1, positions(group));
-    assertEquals(List.of(), group.rows(leader, "raft::untold"));
+    assertEquals(List.of(), group.rows(leader, "raft::unsent_commit"));
   }
 
   /** A server that is not hurried wakes up only for its heartbeats. */
@@ -173,17 +175,17 @@ class CutoverWaitsTest {
     group.isolate(follower, true);
     group.call("put", "a", "x");
     group.rounds(9);
-    Fact hurry = new Fact("raft::hurry", Row.EMPTY);
+    Fact hurry = new Fact("raft::fast_timer", Row.EMPTY);
     group.fire(leader, hurry);
-    assertEquals(List.of(Row.EMPTY), group.rows(leader, "raft::hurried"));
-    assertEquals(List.of(Row.EMPTY), group.rows(follower, "raft::hurried"));
+    assertEquals(List.of(Row.EMPTY), group.rows(leader, "raft::needs_fast_timer"));
+    assertEquals(List.of(Row.EMPTY), group.rows(follower, "raft::needs_fast_timer"));
 
     group.isolate(follower, false);
     group.rounds(4);
 
     for (NodeValue node : group.nodes("server")) {
       group.fire(node, hurry);
-      assertEquals(List.of(), group.rows(node, "raft::hurried"), node.toString());
+      assertEquals(List.of(), group.rows(node, "raft::needs_fast_timer"), node.toString());
     }
   }
 
@@ -203,11 +205,11 @@ class CutoverWaitsTest {
     NodeValue leader = server(group.leader());
     long before = group.number(leader, "raft::last_applied");
 
-    group.fire(leader, new Fact("raft::hurry", Row.EMPTY));
+    group.fire(leader, new Fact("raft::fast_timer", Row.EMPTY));
 
     assertEquals(
         List.of(Value.of(before + 1), Value.of(before + 1)),
-        group.rows(leader, "raft::notified").stream().map(row -> row.get(1)).toList());
+        group.rows(leader, "raft::sent_commit").stream().map(row -> row.get(1)).toList());
     return group;
   }
 

@@ -148,13 +148,13 @@ class HandoverTest {
     group.cut(server(0), others, true);
 
     group.fire(server(0), Relation.stopping());
-    assertEquals(List.of(Row.of(server(1))), group.rows(server(0), "raft::heir"));
+    assertEquals(List.of(Row.of(server(1))), group.rows(server(0), "raft::transferee"));
     assertEquals(List.of(0), group.leaders(group.network()));
 
     group.cut(server(0), others, false);
     group.network().lose(server(1), server(0));
-    group.fire(server(0), new Fact("raft::hesitates", Row.of(server(1))));
-    group.fire(server(0), new Fact("raft::hurry", Row.EMPTY));
+    group.fire(server(0), new Fact("raft::transferee_timeout", Row.of(server(1))));
+    group.fire(server(0), new Fact("raft::fast_timer", Row.EMPTY));
     assertTrue(group.leaders(group.network()).getFirst() > 1);
     assertFalse(isBusy(group, server(0)));
   }
@@ -169,7 +169,7 @@ class HandoverTest {
       stopUnderLoad(group, leader);
       group.network().start(leader);
       group.deliver();
-      group.fire(server(group.leader()), new Fact("raft::hurry", Row.EMPTY));
+      group.fire(server(group.leader()), new Fact("raft::fast_timer", Row.EMPTY));
     }
   }
 }

@@ -204,13 +204,14 @@ class HeavyRequestsTest {
     assertTrue(group.number(followers.getFirst(), "raft::term") > term);
   }
 
-  /** Only the compiled engine measures its room, so this variant reports every overrun as that. */
+  /**
+   * Only the compiled engine measures its room, so this variant reports every abandoned command as
+   * that.
+   */
   @Test
   void aCommandWithoutRoomGetsNoReplyAndItsRetryExecutes() {
     Map<String, String> busy =
-        Map.of(
-            "overruns(s, cause, d)     :- failure(cause, d)",
-            "overruns(s, \"busy\", d) :- failure(_, d)");
+        Map.of(":- failure(cause, d), executes(", ":- failure(_, d), cause = \"busy\", executes(");
     RaftCluster group =
         new RaftCluster(
             RaftVariant.placement(ROWS, Map.of(), RaftVariant.LASTING_REPLIES, busy), 1);
@@ -240,7 +241,7 @@ class HeavyRequestsTest {
     tighten(group, List.of(leader));
     group.clocks().advance(1_000);
     group.submitOnce(leader.ordinal(), "fill", 1_000, "y", HOUR_MILLIS);
-    while (group.retained(leader, "raft::overrun").isEmpty()) {
+    while (group.retained(leader, "raft::abandoned_entry").isEmpty()) {
       assertFalse(group.run(1, () -> {}));
     }
     group.network().crash(followers.getLast());

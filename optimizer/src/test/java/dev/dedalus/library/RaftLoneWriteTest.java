@@ -26,10 +26,10 @@ class RaftLoneWriteTest {
   /** Counts the leader's copy, and replies, in a step that does not write the entry. */
   private static final Map<String, String> COUNTS_UNWRITTEN_COPY =
       Map.of(
-          "has_other_work()          :- acknowledges(_, _, _, _, _).",
+          "has_other_work()               :- append_response(_, _, _, _, _).",
 """
-has_other_work() :- acknowledges(_, _, _, _, _), !unwritten(_, _, _).
-result(c, id, 1, no_answer) :- copies(m, _), unwritten(m, _, (c, id, _, _)).
+has_other_work() :- append_response(_, _, _, _, _), !unwritten(_, _, _).
+result(c, id, 1, no_answer) :- replica_count(m, _), unwritten(m, _, (c, id, _, _)).
 """);
 
   private final List<NodeValue> servers = new ArrayList<>();
@@ -105,7 +105,8 @@ result(c, id, 1, no_answer) :- copies(m, _), unwritten(m, _, (c, id, _, _)).
 
     group.fire(leader, new Fact("raft::survey", Row.of(servers.getLast(), Value.of(7))));
 
-    assertEquals(Value.of(unwritten + 1), group.retained(leader, "raft::applicant").first().get(3));
+    assertEquals(
+        Value.of(unwritten + 1), group.retained(leader, "raft::join_request").first().get(3));
   }
 
   @Test

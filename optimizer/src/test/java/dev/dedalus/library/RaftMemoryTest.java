@@ -51,8 +51,8 @@ class RaftMemoryTest {
 
   @Test
   void aFollowerThatAppliesNothingStopsReceivingEntries() {
-    String stalls = "stalls()                  :- held_back().";
-    String stuck = "held_back() :- pending(_, s, _), s > 20, self(me), ordinal(me, 2).";
+    String stalls = "stops_applying()                  :- apply_blocked().";
+    String stuck = "apply_blocked() :- next_to_apply(_, s, _), s > 20, self(me), ordinal(me, 2).";
     RaftCluster group =
         new RaftCluster(
             RaftVariant.placement(

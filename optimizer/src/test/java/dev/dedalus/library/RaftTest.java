@@ -356,8 +356,9 @@ class RaftTest {
   @Test
   @Tag("slow-simulation")
   void aSplitDividesRepliesAndEachShardReturnsToItsPreferredLeader() {
-    // A round has only one heartbeat for each period of the probation, so some periods have none.
-    RaftCluster group = small(Map.of("const probation = 24;", "const probation = 4;"), 1);
+    // A round has only one heartbeat for each period of that delay, so some periods have none.
+    RaftCluster group =
+        small(Map.of("const rebalance_delay = 24;", "const rebalance_delay = 4;"), 1);
     for (int i = 0; i < 20; i++) {
       group.call("put", "k" + i, "v");
     }

@@ -45,8 +45,8 @@ class FirstElectionTest {
     assertFindsHang(
         FirstElection.ofRaft(
             Map.of(
-                ":+ support(t + 1, n), term(t),",
-                ":+ support(t + 1, n), term(t), tail(i, _, _), i >= t,")));
+                ":+ pre_vote_count(t + 1, n), term(t),",
+                ":+ pre_vote_count(t + 1, n), term(t), tail(i, _, _), i >= t,")));
   }
 
   private static void assertFindsHang(FirstElection election) {

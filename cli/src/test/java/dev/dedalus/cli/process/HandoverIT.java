@@ -22,7 +22,7 @@ class HandoverIT {
   void raftElectsASuccessorWithoutAPreVote(@TempDir Path temporary) throws Exception {
     try (Running running = start(temporary, "raft")) {
       List<String> servers = List.of("server-0-0", "server-1-0", "server-2-0");
-      String leader = leader(running, servers, "raft::office");
+      String leader = leader(running, servers, "raft::leader_term");
       List<String> others = servers.stream().filter(name -> !name.equals(leader)).toList();
       double polls = sum(running, others, SENT, "raft::pre_vote");
       double votes = sum(running, others, SENT, "raft::request_vote");

@@ -55,14 +55,14 @@ class ServiceSearchTest {
         "`never raft::replicas_differ::accounts` is violated"),
     A_LEADER_SKIPS_AN_ACKNOWLEDGED_COMMAND(
         "bank",
-        ", !raft::unconfirmed()",
+        ", !raft::inquiry_incomplete()",
         "",
         "`never raft::replicas_differ::\\w+` is violated|the history is not linearizable"
             + "|a command has received different replies"),
     THE_LEADER_TRUSTS_THE_LATEST_CLOCK(
         "cache",
-        "raft::reached(t, n), raft::majority(m), n >= m",
-        "raft::reached(t, _)",
+        "raft::clocks_at_least(t, n), raft::majority(m), n >= m",
+        "raft::clocks_at_least(t, _)",
         "`now` is ahead of the correct clocks");
 
     private final String service;
