@@ -1,5 +1,6 @@
 package dev.dedalus.progress;
 
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
@@ -14,7 +15,8 @@ import java.util.OptionalLong;
 
 /**
  * The relations by which {@code lib/raft} and {@code lib/paxos} refuse and skip a log entry. They
- * are found by their names, because the plans of released revisions cannot declare them.
+ * are found by their names, because the plans of released revisions cannot declare them. The two
+ * libraries share the names {@code refused}, {@code refusal} and {@code log}.
  *
  * @param prefix the name under which the component includes the library
  */
@@ -29,8 +31,11 @@ record LibraryLog(CheckedProgram program, Component component, String prefix, bo
                 program,
                 program.component(component),
                 TableRoles.prefix(position),
-                position.endsWith("::last_applied")))
-        .filter(log -> !log.prefix.isEmpty() && log.has("refused") && log.has("refusal"))
+                position.endsWith("::" + RaftSchema.LAST_APPLIED.local())))
+        .filter(log ->
+            !log.prefix.isEmpty()
+                && log.has(RaftSchema.REFUSED.local())
+                && log.has(RaftSchema.REFUSAL.local()))
         .findFirst();
   }
 
@@ -40,21 +45,23 @@ record LibraryLog(CheckedProgram program, Component component, String prefix, bo
 
   /** Returns the index of the next entry if the shard refuses it, and is not copying a peer. */
   OptionalLong refusedIndex(ShardState shard) {
-    return shard.rowsOf(prefix + "refused", index -> index > 0).stream()
+    return shard.rowsOf(prefix + RaftSchema.REFUSED.local(), index -> index > 0).stream()
         .mapToLong(row -> ((Value.IntValue) row.get(0)).value())
-        .filter(
-            index -> isRaft ? hasRow(shard, "last_applied", index - 1) : hasRow(shard, "at", index))
-        .filter(_ -> !shard.holds(prefix + (isRaft ? "installing" : "pulling")))
+        .filter(index ->
+            isRaft
+                ? hasRow(shard, RaftSchema.LAST_APPLIED.local(), index - 1)
+                : hasRow(shard, "at", index))
+        .filter(_ -> !shard.holds(prefix + (isRaft ? RaftSchema.INSTALLING.local() : "pulling")))
         .findFirst();
   }
 
   /** Whether the log already has the decision to skip a command. */
   boolean isSkipped(ShardState shard, long index) {
-    return isRaft && hasRow(shard, "skip_entry", index);
+    return isRaft && hasRow(shard, RaftSchema.SKIP_ENTRY.local(), index);
   }
 
   Optional<Row> entry(ShardState shard, long index) {
-    return shard.rowsOf(prefix + "log", at -> at == index).stream().findFirst();
+    return shard.rowsOf(prefix + RaftSchema.LOG.local(), at -> at == index).stream().findFirst();
   }
 
   private boolean hasRow(ShardState shard, String relation, long first) {
@@ -63,21 +70,26 @@ record LibraryLog(CheckedProgram program, Component component, String prefix, bo
 
   /** Whether the rules can try a refused command again, as {@code lib/raft} can from revision 5. */
   boolean canRetry() {
-    return isRaft && has("repair");
+    return isRaft && has(RaftSchema.REPAIR.local());
   }
 
   void retry(ShardState shard, long index) {
-    send(shard, "repair", Value.of(index), Value.of(false));
+    send(shard, RaftSchema.REPAIR.local(), Value.of(index), Value.of(false));
   }
 
   /** Lets the rules skip a command, although an absent server may have executed it. */
   void skip(ShardState shard, long index) {
     if (canRetry()) {
-      send(shard, "repair", Value.of(index), Value.of(true));
+      send(shard, RaftSchema.REPAIR.local(), Value.of(index), Value.of(true));
     } else if (isRaft) {
       // A leader of revision 4 skips the command once it has a refusal in the name of every server.
       for (NodeValue server : component.nodes()) {
-        send(shard, "refusal", server, Value.of(index), new Value.SetValue(List.of()));
+        send(
+            shard,
+            RaftSchema.REFUSAL.local(),
+            server,
+            Value.of(index),
+            new Value.SetValue(List.of()));
       }
     } else {
       send(shard, "skip", Value.of(index));

@@ -1,6 +1,7 @@
 package dev.dedalus.replicas;
 
 import dev.dedalus.admin.transfer.ShardHost;
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.LocalWatermarks;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
@@ -36,9 +37,9 @@ import java.util.function.IntPredicate;
  */
 public final class StoredTables implements TableSource {
   /** A server with a row of this table lacks only expired rows. */
-  private static final String EXPIRING = "raft::expiring";
+  private static final String EXPIRING = RaftSchema.EXPIRING.qualified();
 
-  private static final String TIME = "raft::time";
+  private static final String TIME = RaftSchema.TIME.qualified();
 
   private final Placement placement;
   private final StoredState state;

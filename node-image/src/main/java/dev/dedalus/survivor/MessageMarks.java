@@ -1,6 +1,7 @@
 package dev.dedalus.survivor;
 
 import dev.dedalus.function.SlotFunction;
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
@@ -33,15 +34,15 @@ final class MessageMarks {
 
   private long foundedMillis;
 
-  /** Takes a row of a library table, which is named without its prefix. */
-  void add(String table, Columns row) throws IOException {
+  /** Takes a row of a table of the library. */
+  void add(RaftSchema table, Columns row) throws IOException {
     switch (table) {
-      case "founded" -> foundedMillis = row.number(0);
-      case "high_water" -> {
+      case FOUNDED -> foundedMillis = row.number(0);
+      case HIGH_WATER -> {
         executed.merge(row.number(0), row.number(1), Math::max);
         received.merge(row.number(0), row.number(1), Math::max);
       }
-      case "log" -> addCommand(row.tuple(3));
+      case LOG -> addCommand(row.tuple(3));
       default -> {}
     }
   }

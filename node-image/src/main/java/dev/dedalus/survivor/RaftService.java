@@ -1,5 +1,6 @@
 package dev.dedalus.survivor;
 
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.replication.ReplicatedLog;
@@ -18,13 +19,13 @@ import java.util.Map;
  * or {@code raft} of library revision 3.
  */
 public record RaftService(Plan plan, ReplicatedLog log) {
-  private static final Map<String, String> COLUMNS =
+  private static final Map<RaftSchema, String> COLUMNS =
       Map.of(
-          "term", "term",
-          "floor", "last",
-          "installing", "",
-          "tail", "index term volume",
-          "log", "index term volume x");
+          RaftSchema.TERM, "term",
+          RaftSchema.FLOOR, "last",
+          RaftSchema.INSTALLING, "",
+          RaftSchema.TAIL, "index term volume",
+          RaftSchema.LOG, "index term volume x");
 
   /**
    * Recognizes a Raft service by its tables.
@@ -61,8 +62,13 @@ public record RaftService(Plan plan, ReplicatedLog log) {
   }
 
   /** Returns the program's name for a table of the library. */
-  String table(String name) {
-    return TableRoles.prefix(log.position()) + name;
+  String table(RaftSchema relation) {
+    return prefix() + relation.local();
+  }
+
+  /** Returns the prefix under which the program includes the library. */
+  String prefix() {
+    return TableRoles.prefix(log.position());
   }
 
   /** Whether the log entries have times, from which the servers derive revisions. */
@@ -70,7 +76,7 @@ public record RaftService(Plan plan, ReplicatedLog log) {
     return component()
         .relations()
         .keySet()
-        .containsAll(List.of(table("revision"), table("revision_lead")));
+        .containsAll(List.of(table(RaftSchema.REVISION), table(RaftSchema.REVISION_LEAD)));
   }
 
   /** Whether there are several shards, and a channel on which they can send to each other. */

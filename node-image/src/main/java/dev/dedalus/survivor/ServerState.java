@@ -1,5 +1,6 @@
 package dev.dedalus.survivor;
 
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.NodeValue;
@@ -46,7 +47,7 @@ final class ServerState {
   ServerState(RaftService service, NodeValue server) {
     this.service = service;
     this.server = server;
-    this.prefix = service.table("");
+    this.prefix = service.prefix();
     this.hasClock = service.hasClock();
     this.marks = service.exchangesMessages() ? Optional.of(new MessageMarks()) : Optional.empty();
   }
@@ -57,27 +58,30 @@ final class ServerState {
     if (table.equals(service.log().position())) {
       applied = new Columns(rows.row().values()).number(0);
     } else if (table.startsWith(prefix)) {
-      add(table.substring(prefix.length()), new Columns(rows.row().values()));
+      Optional<RaftSchema> known = RaftSchema.named(table.substring(prefix.length()));
+      if (known.isPresent()) {
+        add(known.get(), new Columns(rows.row().values()));
+      }
     }
   }
 
-  private void add(String table, Columns row) throws IOException {
+  private void add(RaftSchema table, Columns row) throws IOException {
     switch (table) {
-      case "installing" -> isInstalling = true;
-      case "floor" ->
+      case INSTALLING -> isInstalling = true;
+      case FLOOR ->
           floor = Optional.of(new Position(row.tuple(0).number(0), row.tuple(0).number(1)));
-      case "tail" -> {
+      case TAIL -> {
         tail = new Position(row.number(1), row.number(0));
         volume = row.number(2);
       }
-      case "log" -> termEnds.merge(row.number(1), row.number(0), Math::max);
+      case LOG -> termEnds.merge(row.number(1), row.number(0), Math::max);
       default -> {}
     }
     if (hasClock) {
       switch (table) {
-        case "log" -> timeMillis = Math.max(timeMillis, row.tuple(3).tuple(3).number(1));
-        case "time" -> timeMillis = Math.max(timeMillis, row.number(0));
-        case "revision_lead" -> revisionLead = row.number(0);
+        case LOG -> timeMillis = Math.max(timeMillis, row.tuple(3).tuple(3).number(1));
+        case TIME -> timeMillis = Math.max(timeMillis, row.number(0));
+        case REVISION_LEAD -> revisionLead = row.number(0);
         default -> {}
       }
     }

@@ -5,6 +5,7 @@ import dev.dedalus.admin.backup.BackupWriter;
 import dev.dedalus.admin.backup.LostQuorum;
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.engine.io.WalSchema;
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
@@ -187,8 +188,8 @@ public final class SurvivorBackup {
       if (service.hasClock()) {
         for (ShardSource source : hosted) {
           Row entry = source.state().stamp(stampMillis(source.state()));
-          snapshot.add(source.shard().index(), service.table("log"), entry);
-          snapshot.add(source.shard().index(), service.table("tail"), entry.slice(0, 3));
+          snapshot.add(source.shard().index(), service.table(RaftSchema.LOG), entry);
+          snapshot.add(source.shard().index(), service.table(RaftSchema.TAIL), entry.slice(0, 3));
         }
       }
       snapshot.write(lifeMillis, to);
@@ -196,7 +197,7 @@ public final class SurvivorBackup {
   }
 
   private void copy(SnapshotFile rows, int shard, SnapshotBuilder snapshot) throws IOException {
-    Set<String> replaced = service.hasClock() ? Set.of(service.table("tail")) : Set.of();
+    Set<String> replaced = service.hasClock() ? Set.of(service.table(RaftSchema.TAIL)) : Set.of();
     while (rows.next() && rows.shard() <= shard) {
       if (rows.shard() == shard && !replaced.contains(rows.relation().name())) {
         snapshot.add(rows);

@@ -2,6 +2,7 @@ package dev.dedalus.cost;
 
 import dev.dedalus.evaluate.sim.Cardinalities;
 import dev.dedalus.evaluate.sim.NetworkListener;
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
@@ -136,7 +137,7 @@ public final class Meter {
     // one.
     double letters =
         placement.part(node.part()).rules().stream()
-            .filter(rule -> rule.rule().head().relation().equals("raft::enclosed"))
+            .filter(rule -> rule.rule().head().relation().equals(RaftSchema.ENCLOSED.qualified()))
             .mapToDouble(rule -> counts.perRequest(nodeCounts.derived(rule.id())))
             .sum();
     received += letters;

@@ -1,6 +1,7 @@
 package dev.dedalus.courier;
 
 import dev.dedalus.encoding.CanonicalBytes;
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Fact;
@@ -38,7 +39,11 @@ public final class Topics {
 
   /** Whether a request of a service changes nothing. */
   public boolean isRead(String request) {
-    return program.components().getFirst().relations().containsKey("raft::read::" + request);
+    return program
+        .components()
+        .getFirst()
+        .relations()
+        .containsKey(RaftSchema.Role.READ.of(request));
   }
 
   /** Returns the topic of the whole request, and then those of the rows that it reads. */

@@ -1,5 +1,6 @@
 package dev.dedalus.replication;
 
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
@@ -51,7 +52,9 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
       return log;
     }
     List<String> transfers =
-        log.transfers().stream().filter(table -> !table.equals("raft::expiring")).toList();
+        log.transfers().stream()
+            .filter(table -> !table.equals(RaftSchema.EXPIRING.qualified()))
+            .toList();
     return new ReplicatedLog(
         log.component(), log.position(), log.initial(), transfers, log.starts(), log.state());
   }
@@ -78,7 +81,7 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
 
   /** Returns the columns of {@code expires at}, which a plan has only in their expanded form. */
   public static SortedSet<String> deadlines(CheckedProgram program) {
-    return columnsOf("raft::earliest", program);
+    return columnsOf(RaftSchema.EARLIEST.qualified(), program);
   }
 
   /** Returns the columns of {@code fires at}, as {@code table.column}. */

@@ -1,5 +1,6 @@
 package dev.dedalus.semantics;
 
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.syntax.Declaration;
 import java.util.List;
 
@@ -32,6 +33,6 @@ public final class StoredAnswers {
    * revision.
    */
   public static boolean excludeReads(CheckedProgram program, String component) {
-    return tables(program, component).contains("raft::unkeyed_replies");
+    return tables(program, component).contains(RaftSchema.UNKEYED_REPLIES.qualified());
   }
 }

@@ -2,6 +2,7 @@ package dev.dedalus.testing;
 
 import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.evaluate.sim.StepFunctionCache;
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
@@ -36,7 +37,7 @@ final class TestSetup {
   private static final long DEFAULT_TIME_SCALE_MILLIS = 100;
 
   /** The timer of {@code lib/raft} after ten periods of which a stored answer expires. */
-  private static final String ANSWER_TIMER = "raft::minute";
+  private static final String ANSWER_TIMER = RaftSchema.MINUTE.qualified();
 
   final Placement placement;
   final CheckedProgram program;
@@ -101,7 +102,7 @@ final class TestSetup {
         timers.values().stream()
             .flatMap(each -> each.values().stream())
             // The keyed timers of lib/raft are long timeouts, which would outnumber its heartbeats.
-            .filter(timer -> timer.after().isEmpty() || !timer.name().startsWith("raft::"))
+            .filter(timer -> timer.after().isEmpty() || !timer.name().startsWith(RaftSchema.PREFIX))
             .mapToLong(Declaration.Timer::periodMillis)
             .sorted()
             .toArray();

@@ -9,6 +9,7 @@ import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.RowChange;
 import dev.dedalus.evaluate.TickListener;
 import dev.dedalus.evaluate.ir.Catalog;
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.query.QueryTable;
 import dev.dedalus.router.request.ProgramCatalogue;
 import dev.dedalus.semantics.CheckedProgram;
@@ -41,9 +42,10 @@ import java.util.stream.Collectors;
  */
 final class RequestTrace {
   /** Both have the client and the id as their second and third columns. */
-  private static final List<String> EXECUTING = List.of("raft::executes", "raft::reader");
+  private static final List<String> EXECUTING =
+      List.of(RaftSchema.EXECUTES.qualified(), RaftSchema.READER.qualified());
 
-  private static final String DEAD_LETTER = "raft::buries";
+  private static final String DEAD_LETTER = RaftSchema.BURIES.qualified();
 
   private final CheckedProgram program;
   private final RecentEntries entries;
@@ -85,7 +87,7 @@ final class RequestTrace {
       rules.put(
           rule.id(),
           new ShownRule(rules.size(), RecentEntries.shortened(Printer.print(rule.shown())), head));
-    } else if (head.matches("raft::(command|read|write|delete|send|reply|answer)::.*")) {
+    } else if (RaftSchema.Role.isCopy(head)) {
       program
           .service()
           .get()

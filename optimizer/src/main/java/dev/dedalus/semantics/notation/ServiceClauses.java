@@ -1,5 +1,6 @@
 package dev.dedalus.semantics.notation;
 
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.semantics.RowRules;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
@@ -39,7 +40,9 @@ record ServiceClauses(Scope scope, boolean isService) {
         program.declarations(Declaration.Component.class).stream()
             .anyMatch(one ->
                 one.form() == Declaration.Form.SERVICE
-                    || one.keeps().orElse(List.of()).contains("raft::unkeyed_replies"));
+                    || one.keeps()
+                        .orElse(List.of())
+                        .contains(RaftSchema.UNKEYED_REPLIES.qualified()));
     List<Declaration.Request> reads =
         program.declarations(Declaration.Request.class).stream()
             .filter(one -> one.handling().spansShards())

@@ -1,5 +1,6 @@
 package dev.dedalus.semantics.replicated;
 
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.RowRules;
 import dev.dedalus.value.DeclaredType;
@@ -11,7 +12,7 @@ import java.util.stream.Collectors;
 public final class Names {
 
   /** The prefix under which {@code lib/raft} is included, and of every generated relation. */
-  public static final String PREFIX = "raft::";
+  public static final String PREFIX = RaftSchema.PREFIX;
 
   static final String COLUMN_PREFIX = "raft_";
 

@@ -1,5 +1,6 @@
 package dev.dedalus.testing.service;
 
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.ObservedRelations;
@@ -107,7 +108,7 @@ public final class ServerTest {
     List<String> server = List.of("a");
     add(
         TestProperties.Kind.EVENTUALLY_NOT,
-        "raft::unready",
+        RaftSchema.PREFIX + "unready",
         server,
         List.of(
             literal(false, servers.name(), server),
@@ -129,7 +130,7 @@ public final class ServerTest {
     }
     List<String> head = new ArrayList<>(List.of("a", "b"));
     head.addAll(row);
-    add(TestProperties.Kind.NEVER, "raft::replicas_differ::" + table, head, body);
+    add(TestProperties.Kind.NEVER, RaftSchema.PREFIX + "replicas_differ::" + table, head, body);
   }
 
   private void add(TestProperties.Kind kind, String name, List<String> head, List<BodyItem> body) {
@@ -155,7 +156,7 @@ public final class ServerTest {
   /** The prefix keeps the variables apart from the author's constants. */
   private static List<Term> variables(List<String> names) {
     return names.stream()
-        .<Term>map(name -> new Term.Variable("raft::test::" + name, Span.NONE))
+        .<Term>map(name -> new Term.Variable(RaftSchema.PREFIX + "test::" + name, Span.NONE))
         .toList();
   }
 }

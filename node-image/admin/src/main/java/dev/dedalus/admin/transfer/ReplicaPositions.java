@@ -1,5 +1,6 @@
 package dev.dedalus.admin.transfer;
 
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.replication.ReplicatedLog;
 import dev.dedalus.value.Value.NodeValue;
 import java.io.IOException;
@@ -27,9 +28,9 @@ import java.util.stream.Stream;
  * <p>The positions come from the copied rows themselves, so nodes of any release can be the source.
  */
 public final class ReplicaPositions {
-  static final String RAFT_TAIL = "raft::tail";
-  private static final String RAFT_POSITION = "raft::last_applied";
-  private static final String RAFT_REFUSED = "raft::refused";
+  static final String RAFT_TAIL = RaftSchema.TAIL.qualified();
+  private static final String RAFT_POSITION = RaftSchema.LAST_APPLIED.qualified();
+  private static final String RAFT_REFUSED = RaftSchema.REFUSED.qualified();
 
   private final List<ReplicatedLog> logs;
   private final SortedSet<NodeValue> nodes = new TreeSet<>();
