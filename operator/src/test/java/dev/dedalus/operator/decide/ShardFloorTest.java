@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.inputs.RecordedState;
+import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.InMemoryProtocol;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -149,7 +150,8 @@ class ShardFloorTest {
     String kv = "program: {library: kv, libraryRevision: %d}, goals: {maxPods: 24}";
     protocol.edit(manifest(kv.formatted(1)));
     String remark = remark(protocol.deploy());
-    assertTrue(remark.contains("would scale") && remark.contains("libraryRevision to 5"), remark);
+    String advice = "libraryRevision to " + LibraryRevision.LATEST.number();
+    assertTrue(remark.contains("would scale") && remark.contains(advice), remark);
 
     protocol.edit(manifest(kv.formatted(3)));
     ReconcileAction.Apply adopted = protocol.migrate();
