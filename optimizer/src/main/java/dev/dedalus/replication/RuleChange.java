@@ -1,5 +1,6 @@
 package dev.dedalus.replication;
 
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
@@ -51,7 +52,9 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
       return log;
     }
     List<String> transfers =
-        log.transfers().stream().filter(table -> !table.equals("raft::expiring")).toList();
+        log.transfers().stream()
+            .filter(table -> !table.equals(RaftSchema.EXPIRING.qualified()))
+            .toList();
     return new ReplicatedLog(
         log.component(), log.position(), log.initial(), transfers, log.starts(), log.state());
   }
@@ -78,14 +81,14 @@ public record RuleChange(CheckedProgram before, CheckedProgram after) {
 
   /** Returns the columns of {@code expires at}, which a plan has only in their expanded form. */
   public static SortedSet<String> deadlines(CheckedProgram program) {
-    return columnsOf("raft::earliest", program);
+    return columnsOf(RaftSchema.EARLIEST.qualified(), program);
   }
 
   /** Returns the columns of {@code fires at}, as {@code table.column}. */
   public static SortedSet<String> timers(CheckedProgram program) {
-    SortedSet<String> columns = columnsOf("raft::scheduled", program);
+    SortedSet<String> columns = columnsOf(RaftSchema.SCHEDULED.qualified(), program);
     // Revision 5 has no such view, and takes the minimum of each table.
-    return columns.isEmpty() ? columnsOf("raft::next_due", program) : columns;
+    return columns.isEmpty() ? columnsOf(RaftSchema.NEXT_DUE.qualified(), program) : columns;
   }
 
   /** Returns the columns of tables from which the first column of a relation is derived. */

@@ -26,7 +26,7 @@ enum FlowMutant {
       "(out_of_turn\\(\\) :- raft::arriving_pair\\(w, r, u\\))",
       "$1, u == 0"),
   A_ROUND_IGNORES_THE_ORDER_OF_A_PAIR(
-      FlowScenario.PAGES,
+      FlowScenario.ORDER_FORCES_A_BACKLOG,
       "repeated or reordered",
       "!raft::first_parked\\(w, r, u, n\\)",
       "$0, n < 0"),

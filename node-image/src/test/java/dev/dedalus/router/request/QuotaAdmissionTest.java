@@ -1,5 +1,7 @@
 package dev.dedalus.router.request;
 
+import java.util.OptionalLong;
+import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -75,6 +77,29 @@ class QuotaAdmissionTest {
     long settled = Objects.requireNonNull(queries.remove(node), "no query").settled();
     credit.granted(node, new QuotaGrant(settled, bytes, exceeded));
     tracker.creditChanged();
+  }
+
+  private void answerHeadroom(String node, long bytes) {
+    long settled = Objects.requireNonNull(queries.remove(node), "no query").settled();
+    credit.granted(node, new QuotaGrant(settled, 1, "", Optional.empty(), OptionalLong.of(bytes)));
+  }
+
+  @Test
+  void theCourierGetsTheLeastHeadroomOnceAllNodesHaveAnsweredALaterQuery() {
+    advance(TimerWheel.TICK_MILLIS);
+    long awaited = credit.report(0).nextNumber();
+    credit.refresh(0);
+    answerHeadroom("a", 700);
+    answerHeadroom("b", -200);
+    assertEquals(credit.reserveBytes() - 200, credit.report(0).freeBytes());
+    answerHeadroom("a", 600);
+    assertTrue(credit.report(0).number() < awaited);
+    answerHeadroom("b", 900);
+    assertTrue(credit.report(0).number() >= awaited);
+    assertEquals(Map.of(), queries);
+
+    advance(10_000);
+    assertEquals(credit.reserveBytes() + 600, credit.report(0).freeBytes());
   }
 
   private void start(long a, long b) {

@@ -88,7 +88,7 @@ final class TimerRules {
    */
   private void suspension() {
     BodyItem letter = letter(onlyKey, NUMBER, "suspending");
-    out.derive(raft("removes_letter", NUMBER), stale, raft("pending", ANY, ANY, ANY), letter);
+    out.derive(raft("removes_letter", NUMBER), stale, raft("next_to_apply", ANY, ANY, ANY), letter);
     out.derive(stale, raft("drops_letter", NUMBER), letter);
   }
 
