@@ -25,11 +25,12 @@ record Columns(List<Value> values) {
   }
 
   /** Decodes a column that holds a packed tuple. */
-  Columns unpack(int column, Type type) throws IOException {
+  Columns unpack(int column, List<Type> types) throws IOException {
     List<Value> results =
-        new Unpack(type, _ -> false)
-            .apply(List.of(values.get(column)))
-            .orElseThrow(() -> new IOException("a log entry does not contain a valid " + type));
+        types.stream()
+            .flatMap(type -> new Unpack(type, _ -> false).apply(List.of(values.get(column))).stream())
+            .findFirst()
+            .orElseThrow(() -> new IOException("a log entry does not contain a valid " + types.getFirst()));
     return of(results.getFirst());
   }
 }

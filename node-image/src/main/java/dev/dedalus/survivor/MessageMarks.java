@@ -19,7 +19,13 @@ final class MessageMarks {
   private static final int ACKNOWLEDGEMENT_KIND = -7;
   private static final int NUMBERS_PER_ENTRY = 4_194_304;
   private static final Type INT = Type.Basic.INT;
-  private static final Type TASK = new Type.Tuple(List.of(INT, INT, INT, Type.Basic.BYTES));
+
+  /** The forms of revisions 6 and 5. A log can have both. */
+  private static final List<Type> TASKS =
+      List.of(
+          new Type.Tuple(List.of(INT, INT, INT, Type.Basic.BYTES, INT, Type.Basic.BOOL)),
+          new Type.Tuple(List.of(INT, INT, INT, Type.Basic.BYTES)));
+
   private static final Type CURSORS =
       new Type.Tuple(List.of(INT, new Type.SetOf(new Type.Tuple(List.of(INT, INT)))));
 
@@ -52,9 +58,9 @@ final class MessageMarks {
       return;
     }
     if (command.number(2) == DELIVERY_KIND) {
-      received.merge(command.tuple(3).unpack(2, TASK).number(1), command.number(1), Math::max);
+      received.merge(command.tuple(3).unpack(2, TASKS).number(1), command.number(1), Math::max);
     } else if (command.number(2) == ACKNOWLEDGEMENT_KIND) {
-      Columns cursors = command.tuple(3).unpack(2, CURSORS);
+      Columns cursors = command.tuple(3).unpack(2, List.of(CURSORS));
       for (Columns cursor : cursors.tuples(1)) {
         acknowledged.merge(
             new Shard((int) cursor.number(0), (int) cursors.number(0)),

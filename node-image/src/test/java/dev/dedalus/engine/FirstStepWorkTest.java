@@ -57,6 +57,26 @@ class FirstStepWorkTest {
         work(placement, component, relations, FEW), work(placement, component, relations, MANY));
   }
 
+  @Test
+  @Tag("tier-2")
+  void theTimersOfAService() throws Exception {
+    Placement placement =
+        TwinNode.placement(
+            """
+            program reminders;
+            request remind(key: int, due: int) -> done;
+            reply done();
+            service server {
+              table alarms(key: int, due: int) key (key) fires at due;
+              table rung(key: int);
+              alarms{key, due} :+ remind{key, due}.
+              rung{key} :+ fired alarms{key}.
+              done{} :~ remind{}.
+            }
+            """);
+    assertEquals(work(placement, "server", "alarms", FEW), work(placement, "server", "alarms", MANY));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {

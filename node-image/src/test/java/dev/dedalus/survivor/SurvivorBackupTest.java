@@ -128,12 +128,15 @@ class SurvivorBackupTest {
     assertEquals(2, backup().shards().size());
   }
 
-  @Test
-  void anUnappliedDeliveryCountsAsReceived() {
+  @ParameterizedTest
+  @CsvSource({"5", "6"})
+  void anUnappliedDeliveryCountsAsReceived(int revision) {
+    Value task =
+        revision == 5
+            ? tuple(0, SOURCE_IN_SHARD_0, 0, Value.bytes(""))
+            : tuple(0, SOURCE_IN_SHARD_0, 7, Value.bytes(""), 1_024, Value.of(true));
     server(0, 0, 1).entries(1);
-    server(0, 1, 1)
-        .entries(1)
-        .entry(1, 2 * NUMBERS, -3, tuple(0, SOURCE_IN_SHARD_0, 0, Value.bytes("")));
+    server(0, 1, 1).entries(1).entry(1, 2 * NUMBERS, -3, task);
     requireRefusal("shard 1 has a message from log entry 2 of shard 0");
   }
 

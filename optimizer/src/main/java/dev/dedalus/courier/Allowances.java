@@ -24,6 +24,8 @@ final class Allowances {
     RESUMED_WORK
   }
 
+  static final long TURN_MILLIS = 2_000;
+
   private static final long UNKNOWN = Long.MAX_VALUE;
 
   private final NodeSpace space;
@@ -90,7 +92,7 @@ final class Allowances {
       account.inLogBytes -= inLogBytes;
       account.appliedBytes.merge(report.nextNumber(), inLogBytes, Long::sum);
       inLogBytes = 0;
-      if (account.unmeasuredBytes(report) > limitBytes(report, pool) / 4) {
+      if (account.unmeasuredBytes(report) > limitBytes(link, report, pool) / 4) {
         space.refresh(link.shard);
       }
     }
@@ -110,18 +112,29 @@ final class Allowances {
     return accounts.computeIfAbsent(new AccountKey(report.firstShard(), pool), _ -> new Account());
   }
 
-  /** Any courier delivers to a node, but only those of its own shards resume work there. */
-  private long limitBytes(NodeSpace.Report report, Pool pool) {
+  /**
+   * Any courier delivers to a node, but only those of its own shards resume work there. They take
+   * turns with half of the free space, so that one large transaction fits however many they are.
+   */
+  private long limitBytes(ShardLink link, NodeSpace.Report report, Pool pool) {
     long free = Math.max(0, report.freeBytes());
+    int rivals = Math.min(couriers, report.shards());
     return switch (pool) {
       case NEW_WORK -> free / 4 / couriers;
-      case RESUMED_WORK -> Math.min(free / 2, free / 4 * 3 / Math.min(couriers, report.shards()));
+      case RESUMED_WORK -> free / 4 / rivals + (isTurnOf(link, rivals) ? free / 2 : 0);
     };
+  }
+
+  /** The second half of a turn is left for the rounds that have begun. */
+  private static boolean isTurnOf(ShardLink link, int rivals) {
+    long now = link.status.now();
+    return rivals == 1
+        || (now / TURN_MILLIS % rivals == link.shard % rivals && now % TURN_MILLIS < TURN_MILLIS / 2);
   }
 
   /** Returns the size of a pool at a shard's node. */
   long limitBytes(ShardLink link, Pool pool) {
-    return limitBytes(space.report(link.shard), pool);
+    return limitBytes(link, space.report(link.shard), pool);
   }
 
   /** Returns the part of that pool that is not reserved. */
@@ -129,7 +142,7 @@ final class Allowances {
     NodeSpace.Report report = space.report(link.shard);
     Account account = account(report, pool);
     return Math.max(
-        0, limitBytes(report, pool) - account.inLogBytes - account.unmeasuredBytes(report));
+        0, limitBytes(link, report, pool) - account.inLogBytes - account.unmeasuredBytes(report));
   }
 
   /** Returns the allowances that permit multiplying, and that no status reflects yet. */

@@ -16,6 +16,7 @@ import java.util.Map;
  *
  * @param spaceBytes the quota and the reserve minus the tables, on the fullest node. All messages
  *     may converge on that node.
+ * @param outboxBytes what these messages would take if they were parked
  * @param latestStage that of the parked messages which are the first of their pair of keys
  */
 record Backlog(
@@ -28,12 +29,13 @@ record Backlog(
     int stage = 0;
     boolean isPurging = false;
     for (ShardLink link : links) {
-      ShardStatus.Flow flow = link.status.flow();
+      ShardStatus status = link.status;
+      ShardStatus.Flow flow = status.flow();
       NodeSpace.Report node = space.report(link.shard);
       long before = spaces.getOrDefault(node.firstShard(), node.freeBytes());
-      spaces.put(node.firstShard(), before + flow.outboxBytes() + flow.parkedBytes());
-      outboxes += flow.outboxBytes();
-      parked += flow.parkedBytes();
+      spaces.put(node.firstShard(), before + LetterMemory.ofOutbox(status) + LetterMemory.ofParked(status));
+      outboxes += LetterMemory.ofOutboxIfParked(status);
+      parked += LetterMemory.ofParked(status);
       isPurging |= flow.isPurging() && !link.leader.isLost();
       for (ShardStatus.Fronts fronts : flow.fronts()) {
         stage = Math.max(stage, handlers.get(fronts.tag()).stage());
@@ -46,7 +48,7 @@ record Backlog(
   /** Whether a stage waits for other messages to finish, which is no stall of its own. */
   boolean yields(int stage, long inFlightBytes) {
     return isPurging
-        || outboxBytes + inFlightBytes > spaceBytes / 8
+        || outboxBytes + LetterMemory.ifParked(inFlightBytes) > spaceBytes / 8
         || (parkedBytes > spaceBytes / 8 && stage < latestStage);
   }
 
@@ -57,6 +59,6 @@ record Backlog(
    */
   boolean permits(int stage, long inFlightBytes, long allowanceBytes) {
     return !yields(stage, inFlightBytes)
-        && outboxBytes + inFlightBytes + parkedBytes + allowanceBytes <= spaceBytes / 4 * 3;
+        && outboxBytes + parkedBytes + LetterMemory.ifParked(inFlightBytes + allowanceBytes) <= spaceBytes / 4 * 3;
   }
 }

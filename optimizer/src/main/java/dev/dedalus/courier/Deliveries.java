@@ -21,9 +21,6 @@ final class Deliveries {
   /** No further delivery leaves while those in flight have this size. */
   static final long IN_FLIGHT_BYTES_MAX = 8L << 20;
 
-  /** What a letter counts as besides its fields, as in {@code lib/raft}. */
-  private static final int OVERHEAD_BYTES = 256;
-
   private static final int LETTERS_MAX = 4_096;
   private static final long RENEWAL_MILLIS = 1_000;
 
@@ -78,11 +75,6 @@ final class Deliveries {
     for (ShardLink source : links) {
       routes.add(links.stream().map(target -> new Route(source, target)).toList());
     }
-  }
-
-  /** Returns the size that a letter of a mail counts as. */
-  static long bytes(Columns letter) {
-    return OVERHEAD_BYTES + letter.bytes(3).length;
   }
 
   long delivered() {
@@ -149,12 +141,15 @@ final class Deliveries {
       return;
     }
     if (canSendTo(route.target)) {
-      route.renewMillis = clock.getAsLong() + RENEWAL_MILLIS;
+      long now = clock.getAsLong();
+      // A route that has long had no room asks for one letter, because the courier keeps no copy.
+      boolean isStuck = route.blockage.filter(one -> now - one.firstMillis() > RENEWAL_MILLIS).isPresent();
+      route.renewMillis = now + RENEWAL_MILLIS;
       route.source.send(
           RouterProtocol.COLLECT,
           Value.of(route.target.shard),
           Value.of(route.cursor),
-          Value.of(route.blockage.isPresent() ? 1 : route.size.get()),
+          Value.of(isStuck ? 1 : route.size.get()),
           Value.of(route.founded));
     } else {
       pause(route);
@@ -196,7 +191,7 @@ final class Deliveries {
   }
 
   private void deliver(Route route, List<Columns> letters, Scheduler.Admission admission) {
-    long bytes = letters.stream().mapToLong(Deliveries::bytes).sum();
+    long bytes = letters.stream().mapToLong(one -> LetterMemory.REPORTED_OVERHEAD + one.bytes(3).length).sum();
     long last = letters.getLast().number(0);
     long firstTag = letters.getFirst().number(2);
     int count = letters.size();

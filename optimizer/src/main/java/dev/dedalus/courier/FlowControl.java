@@ -16,11 +16,11 @@ import java.util.function.LongSupplier;
  */
 final class FlowControl implements Scheduler {
   /** The usual bounds of the allowance of a transaction whose need is unknown. */
-  static final long ALLOWANCE_BYTES_MIN = 1 << 10;
+  static final long ALLOWANCE_BYTES_MIN = 2 << 10;
 
   static final long ALLOWANCE_BYTES_MAX = 64 << 10;
 
-  private static final long OVERDRAFT_BYTES_MAX = 256 << 10;
+  private static final long OVERDRAFT_BYTES_MAX = 1 << 20;
 
   final Handlers handlers;
   final Allowances allowances;
@@ -129,7 +129,7 @@ final class FlowControl implements Scheduler {
     return !backlog.permits(0, 0, 0);
   }
 
-  /** A letter needs credit for its own size, which covers its parking, and for its allowance. */
+  /** A letter needs credit for its parking, and for its allowance. */
   @Override
   public Optional<Admission> admit(ShardLink source, ShardLink target, List<Columns> letters) {
     long available = allowances.availableBytes(target, Pool.NEW_WORK);
@@ -147,7 +147,7 @@ final class FlowControl implements Scheduler {
   private static List<Columns> prefix(List<Columns> letters, long allowance, long bytesMax) {
     long bytes = 0;
     for (int i = 0; i < letters.size(); i++) {
-      bytes += Deliveries.bytes(letters.get(i)) + allowance;
+      bytes += LetterMemory.ifParked(letters.get(i)) + allowance;
       if (bytes > bytesMax) {
         return letters.subList(0, i);
       }
@@ -157,7 +157,7 @@ final class FlowControl implements Scheduler {
 
   private Admission withCredit(ShardLink target, List<Columns> letters, long available) {
     long speculative = speculativeBytes();
-    long sizes = letters.stream().mapToLong(Deliveries::bytes).sum();
+    long sizes = letters.stream().mapToLong(LetterMemory::ifParked).sum();
     long allowance =
         Math.clamp(
             Math.min(available - sizes, speculative) / 8 / letters.size(),
@@ -167,7 +167,7 @@ final class FlowControl implements Scheduler {
     List<Value> entries = new ArrayList<>(letters.size());
     for (Columns letter : letters) {
       Handlers.Handler handler = handlers.get(letter.number(2));
-      long bytes = Deliveries.bytes(letter) + allowance;
+      long bytes = LetterMemory.PENDING_OVERHEAD + letter.bytes(3).length + allowance;
       boolean mayMultiply =
           handler.sends()
               && multiplying + bytes <= speculative
@@ -190,15 +190,17 @@ final class FlowControl implements Scheduler {
 
   /**
    * Outboxes may fill all nodes, and only deliveries can empty them. One small delivery at a time
-   * therefore goes without credit to a node that is no fuller than its source.
+   * therefore goes without credit to a node that is no fuller than its source. A parked message takes
+   * more memory than one in an outbox, so this ends at a second reserve unless the messages finish.
    */
   private Optional<Admission> withoutCredit(
       ShardLink source, ShardLink target, List<Columns> letters) {
-    if (overdraft.isPresent()
-        || space.report(target.shard).freeBytes() < space.report(source.shard).freeBytes()) {
+    long free = space.report(target.shard).freeBytes();
+    boolean growsByParking = free < -space.reserveBytes() && target.status.flow().parkedBytes() > 0;
+    if (overdraft.isPresent() || free < space.report(source.shard).freeBytes() || growsByParking) {
       return Optional.empty();
     }
-    long bytesMax = Math.min(OVERDRAFT_BYTES_MAX, source.status.flow().outboxBytes() / 32);
+    long bytesMax = Math.min(OVERDRAFT_BYTES_MAX, LetterMemory.ofOutbox(source.status) / 32);
     List<Columns> few = letters.subList(0, Math.max(1, prefix(letters, 0, bytesMax).size()));
     Optional<Overdraft> mine =
         Optional.of(

@@ -124,7 +124,8 @@ public final class WorkMeter {
     return granted - fuel;
   }
 
-  private long work() {
+  /** Returns the units of work of the current or the last step. */
+  public long work() {
     return workPerVisit * visits() + surcharge + gauge.surcharge();
   }
 

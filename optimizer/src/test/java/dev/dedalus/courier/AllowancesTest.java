@@ -1,5 +1,8 @@
 package dev.dedalus.courier;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import java.util.HashSet;
+import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.courier.Allowances.Pool;
@@ -60,12 +63,24 @@ class AllowancesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, 1", "4, 1", "2, 16", "4, 4", "16, 8"})
-  void thePoolsOfAllCouriersFitIntoTheFreeSpace(int couriers, int shards) {
+  @CsvSource({"1, 1", "4, 1", "2, 16", "4, 4", "3, 8", "16, 8"})
+  void thePoolsOfAllCouriersFitIntoTheFreeSpaceAndEachGetsHalfOfItInTurn(int couriers, int shards) {
     Allowances each = new Allowances(_ -> new NodeSpace.Report(0, shards, FREE_BYTES, 0, 1), couriers);
-    long total =
-        couriers * each.limitBytes(link, Pool.NEW_WORK)
-            + Math.min(couriers, shards) * each.limitBytes(link, Pool.RESUMED_WORK);
-    assertEquals(Math.min(couriers, shards) == 1 ? FREE_BYTES / 4 * 3 : FREE_BYTES, total);
+    Set<Integer> served = new HashSet<>();
+    int rivals = Math.min(couriers, shards);
+    for (long now = 0; now < rivals * Allowances.TURN_MILLIS; now += Courier.PERIOD_MILLIS) {
+      long total = couriers * each.limitBytes(link, Pool.NEW_WORK);
+      for (int shard = 0; shard < rivals; shard++) {
+        ShardLink own = new ShardLink(shard, (_, _, _, _) -> {}, () -> 0);
+        own.status = new ShardStatus(true, now, 0, 0, false, 0, 0, ShardStatus.Flow.NONE, ShardStatus.Revision5.NONE);
+        long limit = each.limitBytes(own, Pool.RESUMED_WORK);
+        total += limit;
+        if (limit >= FREE_BYTES / 2) {
+          served.add(shard);
+        }
+      }
+      assertTrue(total <= FREE_BYTES, total + " at " + now);
+    }
+    assertEquals(rivals, served.size());
   }
 }

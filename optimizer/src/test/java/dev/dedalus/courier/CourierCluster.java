@@ -1,5 +1,7 @@
 package dev.dedalus.courier;
 
+import java.util.function.ToLongFunction;
+import java.util.function.LongPredicate;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
@@ -256,11 +258,19 @@ final class CourierCluster {
   }
 
   long letterBytes(int shard) {
-    return rows(shard, "raft::letter_bytes").stream().mapToLong(row -> number(row, 1)).sum();
+    return outboxBytes(shard)
+        + bytes(shard, target -> target == RouterProtocol.PARKED_TARGET, LetterMemory.PARKED_OVERHEAD);
   }
 
   long outboxBytes(int shard) {
-    return rows(shard, "raft::letter_bytes").stream().filter(row -> number(row, 0) >= 0).mapToLong(row -> number(row, 1)).sum();
+    return bytes(shard, target -> target >= 0, LetterMemory.PENDING_OVERHEAD);
+  }
+
+  private long bytes(int shard, LongPredicate hasTarget, long overhead) {
+    ToLongFunction<String> sum =
+        view -> rows(shard, view).stream().filter(row -> hasTarget.test(number(row, 0))).mapToLong(row -> number(row, 1)).sum();
+    return sum.applyAsLong("raft::letter_bytes")
+        + sum.applyAsLong("raft::letter_count") * (overhead - LetterMemory.REPORTED_OVERHEAD);
   }
 
   long totalLetterBytes() {

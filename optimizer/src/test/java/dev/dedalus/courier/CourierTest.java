@@ -128,7 +128,7 @@ class CourierTest {
     assertEquals(List.of(), sent);
     freeBytes = 1;
     pass(Courier.PAUSE_MILLIS);
-    assertEquals("[(1, 40, 1, 0)]", take(RouterProtocol.COLLECT).toString());
+    assertEquals("[(1, 40, 32, 0)]", take(RouterProtocol.COLLECT).toString());
   }
 
   @Test

@@ -94,7 +94,7 @@ enum FlowMutant {
   boolean admitsRequest(CourierCluster cluster, Courier courier) {
     return this == REQUESTS_IGNORE_PARKED_MESSAGES
         ? IntStream.range(0, cluster.shards()).mapToLong(cluster::outboxBytes).sum()
-            <= cluster.spaceBytes / 8
+            <= cluster.spaceBytes / 16
         : !courier.refusesSenders();
   }
 
@@ -127,15 +127,17 @@ enum FlowMutant {
     };
   }
 
-  /** A courier that sees hardly any parked bytes never finds three quarters of the space in use. */
-  Row received(CourierCluster cluster, String reply, Row row) {
+  /** A courier that sees no parked messages never finds three quarters of the space in use. */
+  Row received(String reply, Row row) {
     if (this != MESSAGES_MAY_TAKE_ALL_THE_SPACE || !reply.equals(RouterProtocol.STATUS)) {
       return row;
     }
     Columns status = new Columns(row.values());
-    Columns load = status.tuple(7);
-    Columns hidden = with(load, 3, Math.min(load.number(3), cluster.spaceBytes / 64));
-    return Row.of(with(status, 7, new Value.TupleValue(hidden.values())).values());
+    long parked = status.tuples(9).stream().mapToLong(one -> one.number(1)).sum();
+    Columns mail = status.tuple(4);
+    status = with(status, 4, new Value.TupleValue(with(mail, 0, mail.number(0) - parked).values()));
+    status = with(status, 7, new Value.TupleValue(with(status.tuple(7), 3, 0).values()));
+    return Row.of(with(status, 9, new Value.SetValue(List.of())).values());
   }
 
   /** Changes each tuple of a set. */

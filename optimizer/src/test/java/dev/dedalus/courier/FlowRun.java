@@ -17,11 +17,11 @@ import java.util.stream.IntStream;
 
 /**
  * Runs a scenario with the real library and two real couriers, on nodes that hold about 240
- * letters. Shards run at different speeds, split, and lose their leaders. A violation throws a
+ * parked messages. Shards run at different speeds, split, and lose their leaders. A violation throws a
  * {@link WrongAnswerException}.
  */
 final class FlowRun {
-  private static final long LETTER_BYTES = 360;
+  private static final long LETTER_BYTES = LetterMemory.PARKED_OVERHEAD + 100;
   private static final long SPACE_BYTES = 240 * LETTER_BYTES;
 
   /** For the messages of requests, and for deliveries without credit. */
@@ -51,7 +51,7 @@ final class FlowRun {
     this.starts = new ArrayDeque<>(scenario.starts);
     cluster.spaceBytes = scenario == FlowScenario.HALF_FULL_TABLES ? SPACE_BYTES / 2 : SPACE_BYTES;
     cluster.outgoing = (shard, channel, columns) -> mutant.sent(cluster, shard, channel, columns);
-    cluster.incoming = (reply, row) -> mutant.received(cluster, reply, withoutOldSenders(reply, row));
+    cluster.incoming = (reply, row) -> mutant.received(reply, withoutOldSenders(reply, row));
   }
 
   private Row withoutOldSenders(String reply, Row row) {

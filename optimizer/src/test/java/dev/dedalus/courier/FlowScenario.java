@@ -28,8 +28,9 @@ enum FlowScenario {
           .mapToObj(i -> i == 0 ? new Start(2, "post", 1, 12, 0).old() : new Start(2, "leaf", 1, 1, 0))
           .toList(),
       12 * 14 + 9),
+  /** The receivers have their rows from the start, because there is no room for new ones. */
   UPGRADE_ABOVE_THE_QUOTA(
-      List.of(new Start(1, "leaf", 13, 249, 0).old(), new Start(6, "leaf", 78, 249, 0).old()), 498),
+      List.of(new Start(1, "leaf", 13, 500, 0).old(), new Start(6, "leaf", 78, 500, 0).old()), 1_000),
   ORDER_FORCES_A_BACKLOG(List.of(new Start(1, "echo", 1, 25, 0)), 25 * 13, Repair.MEMORY),
   FAN_OUTS_AMONG_POSTS(
       List.of(new Start(2, "post", 1, 30, 0).old(), new Start(1, "relay", 13, 12, 3).old()),
@@ -139,8 +140,8 @@ enum FlowScenario {
         reply done();
         %s
         service server survives 1 {
-          table counters(key: int, received: int, disordered: int) key (key) sharded by key;
-          table latest(key: int, from: int, number: int) key (key, from) sharded by key;
+          table counters(key: int, received: int, disordered: int) key (key) init (13, 0, 0), (78, 0, 0) sharded by key;
+          table latest(key: int, from: int, number: int) key (key, from) init (13, 1, 0), (78, 6, 0) sharded by key;
           table muted(key: int) sharded by key;
           %s
           %s

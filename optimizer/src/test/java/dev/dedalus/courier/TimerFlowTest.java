@@ -169,7 +169,7 @@ class TimerFlowTest {
 
   @Test
   void aTimerThatIsTooLargeStallsAloneUntilThereIsMemory() {
-    cluster.spaceBytes = 200_000;
+    cluster.spaceBytes = 150_000;
     plan(1, "huge", 1, 0);
     plan(2, "send", 1, 1);
     await("the other timer", () -> rows("made", 2) == 1);

@@ -76,8 +76,10 @@ record FlowControlRules(LoweredService service, GeneratedRules out) {
   }
 
   private Term size(Handler.Message message, List<Term> fields) {
-    return withOverhead(
-        new Packing(Names.of("request", message.name()), message.fields(), out).size(fields));
+    return compute(
+        new Packing(Names.of("request", message.name()), message.fields(), out).size(fields),
+        ADD,
+        libraryConstant("letter_overhead"));
   }
 
   /** The hash names a key as the sender or the receiver of a message. */

@@ -65,13 +65,18 @@ class BackgroundSearchTest {
         RELAY,
         WRONG,
         "raft::delivery_end(c, id, (n, w)), raft::known_letter(n, w).",
-        "raft::signs_for(c, id, _, _)."),
+        "raft::accepts_delivery(c, id, _, _)."),
     AN_ACKNOWLEDGEMENT_NAMES_A_SHARD(RELAY, WRONG, "h in g * n / k..(g + 1) * n / k - 1", "h = g"),
     MARKS_GO_TO_ONE_CHILD(
         RELAY,
         WRONG,
         "key (source) keep max(number)",
         "key (source) keep max(number) sharded by source"),
+    A_MESSAGE_OVERTAKES_A_PARKED_ONE(
+        RELAY,
+        WRONG,
+        "raft::arriving_pair(w, r, u), raft::first_parked",
+        "raft::arriving_pair(w, r, u), u == 0, raft::first_parked"),
     A_TIMER_FIRES_IN_BOTH_CHILDREN(
         RELAY,
         FOREIGN,
