@@ -34,8 +34,8 @@ class ServiceSearchTest {
         "the history is not linearizable"),
     A_RETRY_EXECUTES_TWICE(
         "bank",
-        "raft::unkeyed_replies(c, id, _, h, a, v)",
-        "raft::unkeyed_replies(c, id, _, h, a, v), id < 0",
+        "raft::unkeyed_replies(c, id, _, h, code, value)",
+        "raft::unkeyed_replies(c, id, _, h, code, value), id < 0",
         "the history is not linearizable|a command has received different replies"),
     A_READ_USES_ITS_OWN_CLOCK(
         "cache",
