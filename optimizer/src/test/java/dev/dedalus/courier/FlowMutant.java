@@ -121,7 +121,7 @@ enum FlowMutant {
       case A_FULL_OUTBOX_HOLDS_THE_STREAM ->
           unlimited.filter(_ ->
               !cluster.courierList().getFirst().handlers().get(first.number(2)).sends()
-                  || cluster.outboxBytes(shard) <= cluster.spaceBytes / 8);
+                  || cluster.outboxBytes(shard) <= cluster.spaceBytes / 16);
       case EVERY_DELIVERY_NEEDS_CREDIT -> Optional.of(columns).filter(_ -> first.number(5) > 0);
       default -> Optional.of(columns);
     };

@@ -171,12 +171,12 @@ final class Deployment implements AutoCloseable {
     return Objects.requireNonNull(network);
   }
 
-  /** Returns the servers that lead a shard of a service on Raft. */
+  /** Returns the servers that lead a shard on Raft. Up to revision 5, their table is {@code office}. */
   List<Pod> leaders() {
     return nodes().stream()
         .filter(pod ->
             pod.metrics().sums("dedalus_rows_carried", "relation").entrySet().stream()
-                .anyMatch(rows -> rows.getKey().endsWith("office") && rows.getValue() > 0))
+                .anyMatch(rows -> rows.getKey().matches(".*::(leader_term|office)") && rows.getValue() > 0))
         .toList();
   }
 

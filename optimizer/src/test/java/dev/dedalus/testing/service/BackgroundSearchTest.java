@@ -98,8 +98,8 @@ class BackgroundSearchTest {
     A_DUPLICATE_TAKES_A_JOB_AFTER_ITS_DEADLINE(
         QUEUE,
         "a command (is executed with different stamps|has received different replies)",
-        "raft::replies(k, c, id, _, h, a, v).",
-        "raft::replies(k, c, id, _, h, a, v), !forgets(a).\n"
+        "raft::replies(k, c, id, _, h, code, value).",
+        "raft::replies(k, c, id, _, h, code, value), !forgets(code).\n"
             + "forgets(a) :- raft::may_wait(_, _, _, _, t), raft::waiting_reply(t, a, _).");
 
     private final String service;
