@@ -35,6 +35,7 @@ public final class PlanReader {
           "program",
           "parameters",
           PlanTree.DURABILITY,
+          PlanTree.COURIER,
           "goals",
           "workload",
           "steps",
@@ -67,6 +68,7 @@ public final class PlanReader {
     Replay replay = replay(program, json.field("steps"));
     Placement placement = replay.placement();
     compareSharding(json, placement);
+    compareCourier(json, program);
     compare(json.field("components"), withoutLoads(json), PlanTree.components(placement));
     compare(json, "channels", PlanTree.channels(placement));
     JsonNode gates = json.node().path("gates");
@@ -191,6 +193,19 @@ public final class PlanReader {
           PlanTree.SHARDING,
           "the program and the steps produce "
               + (expected.isMissingNode() ? "no shards" : expected));
+    }
+  }
+
+  private static void compareCourier(JsonCursor json, CheckedProgram program)
+      throws PlanFormatException {
+    ObjectNode derived = JsonNodeFactory.instance.objectNode();
+    PlanTree.courier(derived, program);
+    JsonNode expected = derived.path(PlanTree.COURIER);
+    if (!expected.equals(json.node().path(PlanTree.COURIER))) {
+      throw new PlanFormatException(
+          PlanTree.COURIER,
+          "for this program, this version expects "
+              + (expected.isMissingNode() ? "no such field" : expected));
     }
   }
 

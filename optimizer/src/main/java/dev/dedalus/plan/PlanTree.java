@@ -9,8 +9,10 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.CourierVersion;
 import dev.dedalus.syntax.Printer;
 import java.util.List;
+import java.util.Optional;
 
 /** What a plan runs, as JSON trees: what the hash covers and a reader compares. */
 final class PlanTree {
@@ -21,6 +23,9 @@ final class PlanTree {
 
   /** The key that describes the shards; omitted if there is only one. */
   static final String SHARDING = "sharding";
+
+  /** The key of a plan whose routers need flow control for messages and timers. */
+  static final String COURIER = "courier";
 
   private static final String LOG = "Log";
 
@@ -56,6 +61,16 @@ final class PlanTree {
   static void sharding(ObjectNode json, Placement placement) {
     if (placement.shards() > 1) {
       json.putObject(SHARDING).put("shards", placement.shards()).put("hash", ShardScheme.HASH);
+    }
+  }
+
+  /**
+   * Adds the version of the courier protocol, unless it is the first. Routers of release 5 would
+   * accept the program and fail to carry its messages, but they refuse an unknown key.
+   */
+  static void courier(ObjectNode json, CheckedProgram program) {
+    if (CourierVersion.of(program).equals(Optional.of(CourierVersion.FLOW_CONTROL))) {
+      json.put(COURIER, 2);
     }
   }
 

@@ -6,6 +6,7 @@ import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
+import dev.dedalus.semantics.CourierVersion;
 import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;
@@ -56,6 +57,9 @@ public final class RecentFeatures {
 
   /** Returns the names of the features in the text of a plan, in alphabetical order. */
   public static List<String> of(CheckedProgram program) {
+    if (CourierVersion.of(program).equals(Optional.of(CourierVersion.FLOW_CONTROL))) {
+      return List.of("revision 6 of lib/raft, with flow control for messages and timers");
+    }
     RecentFeatures features =
         new RecentFeatures(new DeclaredTypes(program.source().declarations()));
     program.source().declarations().forEach(features::declaration);

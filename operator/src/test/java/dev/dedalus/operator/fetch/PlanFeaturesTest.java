@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.build.PlanConfigMap;
 import dev.dedalus.plan.ProgramText;
+import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -16,14 +18,35 @@ import org.junit.jupiter.api.Test;
 class PlanFeaturesTest {
   private static final String NEEDS = ". The plan needs the image of the operator's version for ";
 
+  private static final String RELAY =
+      """
+      program p;
+      request ask(n: int) sharded by n -> done;
+      reply done();
+      channel tell(n: int) sharded by n;
+      service c {
+        table seen(n: int) sharded by n;
+        tell{n} :~ ask{n}.
+        done{}  :~ ask{}.
+        seen{n} :+ tell{n}.
+      }
+      """;
+
   private static String hint(String program) {
+    return hint(program, LibraryRevision.LATEST);
+  }
+
+  private static String hint(String program, LibraryRevision revision) {
     ObjectNode plan = JsonNodeFactory.instance.objectNode();
     plan.putObject("parameters");
     plan.putArray("steps");
     plan.put(
         "program",
         ProgramText.of(
-            Checker.check(Parser.parse("p.ded", program).program().orElseThrow(), Map.of())
+            Checker.check(
+                    Parser.parse("p.ded", program).program().orElseThrow(),
+                    Map.of(),
+                    new LibraryFiles(revision))
                 .program()
                 .orElseThrow()));
     return PlanFeatures.hint(
@@ -72,6 +95,15 @@ class PlanFeaturesTest {
                                 self::clock(w, _), !self::failed(), !self::stopping().
             }
             """));
+  }
+
+  @Test
+  void onlyMessagesOfRevision6NeedItsImage() {
+    assertEquals(
+        NEEDS + "revision 6 of lib/raft, with flow control for messages and timers", hint(RELAY));
+    assertEquals(
+        NEEDS + "revision 5 of lib/raft, on which replicated components run",
+        hint(RELAY, new LibraryRevision(5)));
   }
 
   @Test
