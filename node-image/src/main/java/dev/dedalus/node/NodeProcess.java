@@ -104,7 +104,6 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     this.host = host;
     this.settings = settings;
     this.wal = kept;
-
     this.barrier = kept.<DurabilityBarrier>map(one -> one).orElse(DurabilityBarrier.NOTHING);
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     counters = new NodeCounters(registry, log::warn);
@@ -129,7 +128,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     readiness.register(registry);
     recovery = new RecoveryProgress(settings, guard, network, readiness, barrier);
     executors = new RuleExecutorFactory(settings, relations, paced, counters, barrier, log::warn);
-    executors.watchDisk(quota::isDiskOverfull);
+    executors.watch(quota);
     if (kept.flatMap(NodeWal::migration).isPresent()) {
       network.setLoading(true);
       network.listen();
@@ -380,6 +379,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
       recover(reason);
       return;
     }
+    quota.measureIfDue(stepLoop());
     stepLoop().checkLogs(progress);
     recovery.update();
     throttle.update();

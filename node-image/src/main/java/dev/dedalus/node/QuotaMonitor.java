@@ -1,10 +1,12 @@
 package dev.dedalus.node;
 
 import dev.dedalus.admin.health.StorageStatus;
+import dev.dedalus.evaluate.SendGuard;
 import dev.dedalus.health.Log;
 import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.quota.HeapGauge;
 import dev.dedalus.quota.NodeQuota;
+import dev.dedalus.quota.SendingQuota;
 import dev.dedalus.quota.Usage;
 import dev.dedalus.semantics.StoredAnswers;
 import dev.dedalus.transport.QuotaGrant;
@@ -34,6 +36,7 @@ final class QuotaMonitor implements AutoCloseable {
           Thread.ofPlatform().daemon().name("disk").factory());
   private final Optional<WriteAheadLog> wal;
   private final NodeQuota quota;
+  private final SendingQuota sending = new SendingQuota();
   private final List<String> answerTables;
 
   /** The size of the node's files plus the free space; negative until it has been measured. */
@@ -74,13 +77,26 @@ final class QuotaMonitor implements AutoCloseable {
   /** Updates the quota between two steps. */
   void measure(StepLoop steps) {
     steps.reclaim();
-    update(steps.peakStateBytes());
+    Optional<Usage> memory = update(steps.peakStateBytes());
     if (steps.hasStarted()) {
       stateBytes = quota.memoryUsedBytes();
+      sending.update(memory, quota.exceeded().isPresent(), isDiskOverfull());
     }
     if (!answerTables.isEmpty() && steps.hasStarted()) {
       quota.updateAnswers(steps.answerUsage(answerTables));
     }
+  }
+
+  /** Updates the quota after a pass, if the {@link #sendGuard} needs that. */
+  void measureIfDue(StepLoop steps) {
+    if (sending.isMeasurementDue() && steps.hasStarted()) {
+      measure(steps);
+    }
+  }
+
+  /** Returns the guard for the messages of all shards. */
+  SendGuard sendGuard() {
+    return sending;
   }
 
   /**
@@ -94,16 +110,19 @@ final class QuotaMonitor implements AutoCloseable {
     return quota.exceeded();
   }
 
-  private void update(OptionalLong counted) {
-    quota.updateMemory(
+  /** Returns the usage of the memory, if it is known. */
+  private Optional<Usage> update(OptionalLong counted) {
+    Optional<Usage> memory =
         counted.isPresent()
             ? Optional.of(Usage.ofMemory(counted.getAsLong(), heapBytes))
-            : heap.measure());
+            : heap.measure();
+    quota.updateMemory(memory);
     long capacity = capacityBytes;
     if (wal.isPresent() && capacity >= 0) {
       quota.updateDisk(
           Usage.ofDisk(wal.get().durableBytes(), wal.get().isShortOfSpace() ? 0 : capacity));
     }
+    return memory;
   }
 
   /**

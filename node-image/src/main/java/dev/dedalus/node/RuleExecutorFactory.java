@@ -8,6 +8,7 @@ import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.engine.io.NetworkContext;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.engine.plan.NotCompiledException;
+import dev.dedalus.evaluate.SendGuard;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepLimits;
@@ -51,6 +52,7 @@ final class RuleExecutorFactory {
   private final Consumer<String> log;
   private final PartCompiler compiler;
   private BooleanSupplier diskOverfull = () -> false;
+  private SendGuard sendGuard = SendGuard.NONE;
   private boolean recovering;
   private Optional<Shard> failed = Optional.empty();
 
@@ -92,6 +94,7 @@ final class RuleExecutorFactory {
     }
     counters.interpreted.set(0);
     compiled.forEach(shard -> shard.budget().watchDisk(diskOverfull));
+    compiled.forEach(shard -> shard.budget().guardSends(sendGuard));
     int[] requests =
         settings.placement().program().requests().stream()
             .map(Request::relation)
@@ -150,9 +153,10 @@ final class RuleExecutorFactory {
         network);
   }
 
-  /** Sets the condition under which later executors defer requests with large writes. */
-  void watchDisk(BooleanSupplier isOverfull) {
-    diskOverfull = isOverfull;
+  /** Makes later executors defer the large writes and the messages that a quota cannot hold. */
+  void watch(QuotaMonitor quota) {
+    diskOverfull = quota::isDiskOverfull;
+    sendGuard = quota.sendGuard();
   }
 
   /** Sets whether the relation of {@code recovers from peers as} holds in later executors. */
@@ -193,7 +197,8 @@ final class RuleExecutorFactory {
             : perShard(_ -> new InterpretedDurableState(List.of(), 0, new ChangeBuffer()));
     return perShard(at ->
         new InterpretedExecutor(
-            StepFunction.of(placement, settings.node(), steps(life).withShard(shards.get(at))),
+            StepFunction.of(placement, settings.node(), steps(life).withShard(shards.get(at)))
+                .withSendGuard(sendGuard),
             new KeyedTimers(periods),
             states.get(at)));
   }

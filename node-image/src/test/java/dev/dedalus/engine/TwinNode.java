@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.NodeState;
+import dev.dedalus.evaluate.SendGuard;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.StepFunction;
@@ -29,8 +30,8 @@ final class TwinNode {
   private final Placement placement;
   private final PhysicalNode node;
   private final StepSettings settings;
-  private final StepFunction function;
   private final DurableStateReplay log;
+  private StepFunction function;
   private CompiledNode compiled;
   private NodeState state;
 
@@ -39,7 +40,11 @@ final class TwinNode {
   }
 
   TwinNode(String program, StepSettings settings) {
-    this.placement = placement(program);
+    this(placement(program), settings);
+  }
+
+  TwinNode(Placement placement, StepSettings settings) {
+    this.placement = placement;
     this.node = placement.nodes().getFirst();
     this.settings = settings;
     this.function = StepFunction.of(placement, node, settings);
@@ -51,12 +56,14 @@ final class TwinNode {
   }
 
   static Placement placement(String program) {
+    return placement(program, new LibraryFiles());
+  }
+
+  static Placement placement(String program, LibraryFiles library) {
     var parsed = Parser.parse("twin.ded", program);
     var checked =
         Checker.check(
-            parsed.program().orElseThrow(() -> new AssertionError(parsed)),
-            Map.of(),
-            new LibraryFiles());
+            parsed.program().orElseThrow(() -> new AssertionError(parsed)), Map.of(), library);
     return Placement.asWritten(checked.program().orElseThrow(() -> new AssertionError(checked)));
   }
 
@@ -110,6 +117,12 @@ final class TwinNode {
     compiled = CompiledNode.of(placement, node, settings);
     log.start(compiled);
     step(List.of());
+  }
+
+  /** Gives both engines a guard, which each of them asks. */
+  void guardSends(SendGuard guard) {
+    function = function.withSendGuard(guard);
+    compiled.budget().guardSends(guard);
   }
 
   CheckedProgram program() {

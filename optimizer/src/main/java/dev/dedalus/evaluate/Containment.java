@@ -3,6 +3,7 @@ package dev.dedalus.evaluate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.CourierVersion;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.BodyItem;
@@ -37,12 +38,23 @@ import java.util.function.Predicate;
  * @param requests the name of a request, by the relation through which it reaches the contained
  *     rules
  * @param readsFull whether the rules read {@code self::full}
+ * @param guardedSends the contained relations with the messages of a transaction, if deliveries and
+ *     firings need a {@link SendGuard}. From library revision 6 on, the rules limit them instead.
  */
 public record Containment(
-    Set<String> relations, NavigableMap<String, String> requests, boolean readsFull) {
+    Set<String> relations,
+    NavigableMap<String, String> requests,
+    boolean readsFull,
+    List<String> guardedSends) {
+
+  /** The relation that has a row while a tick applies a delivery or a firing. */
+  public static final String BACKGROUND = "raft::handles";
+
+  private static final String POSTS = "raft::posts";
 
   /** For rules that get no signals from the engine. */
-  static final Containment NONE = new Containment(Set.of(), Collections.emptyNavigableMap(), false);
+  static final Containment NONE =
+      new Containment(Set.of(), Collections.emptyNavigableMap(), false, List.of());
 
   static Containment of(Placement placement, Part part) {
     Set<String> relations = hasBudget(placement, part) ? contained(part.rules()) : Set.of();
@@ -61,7 +73,23 @@ public record Containment(
             .forEach(name -> requests.put(rule.reads(name) ? name : head(rule), name));
       }
     }
-    return new Containment(relations, requests, placement.readsSignal(part, Relation.FULL));
+    return new Containment(
+        relations,
+        requests,
+        placement.readsSignal(part, Relation.FULL),
+        guardedSends(placement, part, relations));
+  }
+
+  private static List<String> guardedSends(Placement placement, Part part, Set<String> contained) {
+    if (!CourierVersion.of(placement.program()).equals(Optional.of(CourierVersion.UNLIMITED))) {
+      return List.of();
+    }
+    return part.rules().stream()
+        .filter(rule -> head(rule).equals(POSTS))
+        .flatMap(rule -> reads(rule, contained).stream())
+        .map(BodyItem.Literal::relation)
+        .distinct()
+        .toList();
   }
 
   /** Names the requests of a tick, in which the given relations have rows. */

@@ -126,6 +126,15 @@ public final class LimitErrors {
         Limit.BUSY, "the " + resource + " has no room for the request at present", List.of());
   }
 
+  /** Returns the error for a delivery or a firing that a {@link SendGuard} has refused. */
+  public StepException noRoomForMessages() {
+    return new StepException(
+        Limit.BUSY,
+        "the storage quota has no room for its messages, so it is tried again later; see"
+            + " docs/operate/troubleshooting.md#messages-or-timers-are-stuck",
+        List.of());
+  }
+
   /** Returns the id and the text of the rule with this number, which is negative for none. */
   public Optional<String> describe(int rule) {
     return numbered(rule).map(one -> one.id() + " " + quote(one.shown()));

@@ -55,7 +55,7 @@ final class ReferenceEvaluator {
   private List<RowChange> carried = new ArrayList<>();
   private List<RowChange> changes = new ArrayList<>();
   private TickListener listener = TickListener.NONE;
-  private StepSignals signals = new StepSignals(Containment.NONE);
+  private StepSignals signals = new StepSignals(Containment.NONE, SendGuard.NONE);
   private long step;
   private boolean hasTicked;
 
@@ -332,6 +332,7 @@ final class ReferenceEvaluator {
             folds.renumber(rule, derivations);
       }
     }
+    signals.checkSends(this);
     add(signalled, -1);
     signals.endTick(work);
     derivations.report(rules.ruleIds(), listener);

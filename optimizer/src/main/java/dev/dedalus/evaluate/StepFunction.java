@@ -26,6 +26,7 @@ public final class StepFunction {
   private final GateChannels gates;
   private final boolean readsClock;
   private final Containment containment;
+  private final SendGuard sendGuard;
 
   private StepFunction(
       CompiledRules rules,
@@ -34,8 +35,10 @@ public final class StepFunction {
       InitialRows init,
       GateChannels gates,
       boolean readsClock,
-      Containment containment) {
+      Containment containment,
+      SendGuard sendGuard) {
     this.containment = containment;
+    this.sendGuard = sendGuard;
     this.rules = rules;
     this.constantRules = constantRules;
     this.gates = gates;
@@ -76,7 +79,8 @@ public final class StepFunction {
         InitialRows.of(placement, node),
         GateChannels.of(placement, part.name()),
         placement.readsClock(part),
-        Containment.of(placement, part));
+        Containment.of(placement, part),
+        SendGuard.NONE);
   }
 
   /**
@@ -96,7 +100,8 @@ public final class StepFunction {
         InitialRows.of(placement, node),
         gates,
         readsClock,
-        containment);
+        containment,
+        sendGuard);
   }
 
   /**
@@ -110,7 +115,14 @@ public final class StepFunction {
         init,
         gates,
         readsClock,
-        containment);
+        containment,
+        sendGuard);
+  }
+
+  /** Returns this function with a guard for the messages of deliveries and firings. */
+  public StepFunction withSendGuard(SendGuard guard) {
+    return new StepFunction(
+        rules, constantRules, limits, init, gates, readsClock, containment, guard);
   }
 
   /** Returns the ids of the rules that steps evaluate. The others derive only constant rows. */
@@ -199,7 +211,8 @@ public final class StepFunction {
       listener.constants(rules.constants());
     }
     // A cost estimate must not count a request that was abandoned.
-    StepSignals signals = new StepSignals(limits.fixed() ? Containment.NONE : containment);
+    StepSignals signals =
+        new StepSignals(limits.fixed() ? Containment.NONE : containment, sendGuard);
     BufferedTicks buffer = new BufferedTicks();
     boolean isDirect =
         listener.equals(TickListener.NONE) || signals.containment().relations().isEmpty();

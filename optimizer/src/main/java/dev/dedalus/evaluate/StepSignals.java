@@ -1,5 +1,6 @@
 package dev.dedalus.evaluate;
 
+import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -16,7 +17,11 @@ import java.util.TreeMap;
 final class StepSignals {
   private static final Fact FULL = new Fact(Relation.FULL, Row.EMPTY);
 
+  /** The memory of an interpreted message without its values, as the quota counts it. */
+  private static final long MESSAGE_BYTES = 8 << 10;
+
   private final Containment containment;
+  private final SendGuard sendGuard;
   private final NavigableMap<Long, Abandonment> abandoned = new TreeMap<>();
   private long fullFromTick = Long.MAX_VALUE;
   private long tick;
@@ -24,7 +29,8 @@ final class StepSignals {
   /** The percentage of the budget that the current tick has offered, or 0. */
   private long percent;
 
-  StepSignals(Containment containment) {
+  StepSignals(Containment containment, SendGuard sendGuard) {
+    this.sendGuard = sendGuard;
     this.containment = containment;
   }
 
@@ -64,6 +70,38 @@ final class StepSignals {
   /** Whether the current tick has a request that can be abandoned. */
   boolean hasRequest() {
     return percent > 0;
+  }
+
+  /**
+   * Checks the messages of a tick whose rules have all run.
+   *
+   * @throws StepException if the tick's delivery or firing must wait for room
+   */
+  void checkSends(ReferenceEvaluator evaluator) {
+    if (!isGuarded(evaluator)) {
+      return;
+    }
+    List<Row> messages =
+        containment.guardedSends().stream().flatMap(sent -> evaluator.rows(sent).stream()).toList();
+    long valueBytes =
+        messages.stream()
+            .flatMap(row -> row.values().stream())
+            .mapToLong(value -> CanonicalBytes.of(value).length)
+            .sum();
+    if (!messages.isEmpty()
+        && !sendGuard.tryAdmit(messages.size(), MESSAGE_BYTES * messages.size() + 4 * valueBytes)) {
+      throw evaluator.rules().errors().noRoomForMessages();
+    }
+  }
+
+  private boolean isGuarded(ReferenceEvaluator evaluator) {
+    // A repetition of the step passes through ticks that the guard has already admitted.
+    return !containment.guardedSends().isEmpty()
+        && hasRequest()
+        && abandoned.ceilingKey(tick) == null
+        && !evaluator.rows(Containment.BACKGROUND).isEmpty()
+        && evaluator.rows(Relation.BUDGET).stream()
+            .allMatch(offer -> offer.get(1).equals(Value.of(true)));
   }
 
   /** Ends the tick's request, so that a later failure is not attributed to it. */

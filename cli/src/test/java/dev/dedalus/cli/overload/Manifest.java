@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * A service with one router, and without rewrites other than sharding.
@@ -14,7 +15,7 @@ import java.util.Map;
  * @param program the field {@code spec.program}
  * @param proxied whether the links between the processes pass a {@link PartitionedNetwork}
  */
-record Manifest(String name, Map<String, String> program, int shards, boolean proxied) {
+record Manifest(String name, Map<String, Object> program, int shards, boolean proxied) {
   static Manifest library(String name) {
     return new Manifest(name, Map.of("library", name), 1, false);
   }
@@ -27,13 +28,19 @@ record Manifest(String name, Map<String, String> program, int shards, boolean pr
     return new Manifest(name, program, count, proxied);
   }
 
+  Manifest withLibraryRevision(int revision) {
+    Map<String, Object> pinned = new TreeMap<>(program);
+    pinned.put("libraryRevision", revision);
+    return new Manifest(name, pinned, shards, proxied);
+  }
+
   Manifest withProxies() {
     return new Manifest(name, program, shards, true);
   }
 
   boolean isShardable() {
     return ProgramLibrary.text(name)
-        .orElse(program.getOrDefault("inline", ""))
+        .orElse(program.getOrDefault("inline", "").toString())
         .lines()
         .anyMatch(line -> line.matches("request .* sharded by .*"));
   }

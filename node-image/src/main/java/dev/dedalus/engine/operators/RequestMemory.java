@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the bytes of one request: its rows and values in the heap, and the values that it writes.
@@ -26,10 +27,18 @@ final class RequestMemory {
   /** A retry with more work must not fill the disk, but allows for differences between replicas. */
   private static final long PERCENT_MAX = 200;
 
+  /** More than a stored message adds to the quota's usage, without its values. */
+  private static final long ROW_BYTES = 1 << 10;
+
   private final List<MemoryOwner> relations = new ArrayList<>();
   private final Table[] written;
   private final int[][] writtenHandles;
   private final int[] writingRules;
+  private final Table[] guardedSends;
+
+  /** Null if no messages are guarded. */
+  private final @Nullable Table background;
+
   private final NodeMemory node;
   private final BlobPool blobs;
   private final StepBudget budget;
@@ -57,6 +66,9 @@ final class RequestMemory {
             .mapToObj(store -> stores.columns(store).handles())
             .toArray(int[][]::new);
     this.writingRules = Arrays.stream(outputs).map(contained::ruleOf).toArray();
+    this.guardedSends =
+        Arrays.stream(contained.guardedSends()).mapToObj(stores::table).toArray(Table[]::new);
+    this.background = guardedSends.length == 0 ? null : stores.table(contained.background());
     this.node = stores.memory();
     this.blobs = blobs;
     this.budget = budget;
@@ -118,6 +130,25 @@ final class RequestMemory {
     if (mayWait && newBytes > SMALL_BYTES) {
       requireRoom(newBytes);
     }
+    if (mayWait && background != null && background.top > 0) {
+      requireRoomForMessages(writtenBytes);
+    }
+  }
+
+  private void requireRoomForMessages(long writtenBytes) {
+    long messages = rows(guardedSends);
+    if (messages > 0
+        && !budget.sendGuard().tryAdmit(messages, ROW_BYTES * rows(written) + 2 * writtenBytes)) {
+      throw errors.noRoomForMessages();
+    }
+  }
+
+  private static long rows(Table[] tables) {
+    long rows = 0;
+    for (Table table : tables) {
+      rows += table.top;
+    }
+    return rows;
   }
 
   private void requireRoom(long newBytes) {

@@ -4,6 +4,7 @@ import dev.dedalus.engine.storage.Capacity;
 import dev.dedalus.engine.storage.Table;
 import dev.dedalus.evaluate.Abandonment;
 import dev.dedalus.evaluate.LimitErrors;
+import dev.dedalus.evaluate.SendGuard;
 import dev.dedalus.evaluate.StepAllowance;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.WorkMeter;
@@ -58,6 +59,7 @@ public final class StepBudget implements WorkMeter.Gauge {
   private @Nullable RequestMemory request;
   private final List<Abandonment> abandoned = new ArrayList<>();
   private BooleanSupplier diskOverfull = () -> false;
+  private SendGuard sendGuard = SendGuard.NONE;
 
   public StepBudget(Catalog catalog, LimitErrors errors, NodeMemory memory) {
     this.catalog = catalog;
@@ -289,6 +291,15 @@ public final class StepBudget implements WorkMeter.Gauge {
   /** Sets the condition under which requests with large writes must wait. */
   public void watchDisk(BooleanSupplier isOverfull) {
     diskOverfull = isOverfull;
+  }
+
+  /** Sets the guard for the messages of deliveries and firings. */
+  public void guardSends(SendGuard guard) {
+    sendGuard = guard;
+  }
+
+  SendGuard sendGuard() {
+    return sendGuard;
   }
 
   /** Sets the listener for each interval of work in a step with arrivals, counted from 0. */

@@ -1,5 +1,6 @@
 package dev.dedalus.engine.plan;
 
+import dev.dedalus.evaluate.Containment;
 import dev.dedalus.evaluate.StepRules;
 import dev.dedalus.evaluate.ir.Catalog;
 import dev.dedalus.evaluate.ir.PlainItem;
@@ -10,9 +11,9 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The stores of the {@link dev.dedalus.evaluate.Containment contained relations}. They are all
- * transient, even if they are recursive, and are evaluated one after another. The engine can thus
- * clear them before any other rule has read them.
+ * The stores of the {@link Containment contained relations}. They are all transient, even if they
+ * are recursive, and are evaluated one after another. The engine can thus clear them before any
+ * other rule has read them.
  */
 public final class ContainedStores {
   private final StepRules given;
@@ -76,6 +77,18 @@ public final class ContainedStores {
         .filter(stores::contains)
         .distinct()
         .toArray();
+  }
+
+  /** Returns the stores of the {@link Containment#guardedSends guarded messages}, if any. */
+  public int[] guardedSends() {
+    return given.containment().guardedSends().stream()
+        .mapToInt(relation -> given.store(relation).orElseThrow())
+        .toArray();
+  }
+
+  /** Returns the store that marks a delivery or a firing, if there are guarded messages. */
+  public int background() {
+    return given.store(Containment.BACKGROUND).orElseThrow();
   }
 
   /** Returns the number of a rule that derives a store. */

@@ -1,0 +1,158 @@
+package dev.dedalus.engine;
+
+import static dev.dedalus.engine.TwinNode.request;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.evaluate.ClockReading;
+import dev.dedalus.evaluate.Message;
+import dev.dedalus.evaluate.StepRules;
+import dev.dedalus.evaluate.StepSettings;
+import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.LibraryFiles;
+import dev.dedalus.semantics.RouterProtocol;
+import dev.dedalus.value.Fact;
+import dev.dedalus.value.Row;
+import dev.dedalus.value.Value;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Both engines hold back the deliveries and firings of library revision 5 that a guard refuses. */
+@Tag("tier-2")
+class SendGuardTest {
+  private static final String PROGRAM =
+      """
+      program spread;
+      request start(by: int, count: int in 0..9) sharded by by -> done;
+      request schedule(by: int, count: int in 0..9) sharded by by -> done;
+      reply done();
+      channel post(by: int, count: int) sharded by by;
+      channel note(by: int, n: int) sharded by by;
+      service hub survives 0 {
+        table executed(count: int, by: int) sharded by by;
+        table alarms(by: int, count: int, due: int) key (by) fires at due sharded by by;
+        post{by, count: n}        :~ start{by, count}, n in 0..count.
+        alarms{by, count, due: 1} :+ schedule{by, count}.
+        done{}                    :~ start{}.
+        done{}                    :~ schedule{}.
+        executed{by, count}       :+ post{by, count}.
+        note{by, n}               :~ post{by, count}, n in 1..count.
+        executed{by, count: -n}   :+ note{by, n}.
+        executed{by, count}       :+ fired alarms{by, count}.
+        note{by, n}               :~ fired alarms{by, count}, n in 1..count.
+      }
+      """;
+  private static final int ELECTION_ROUNDS = 10;
+  private static final Placement REVISION_5 = placement(new LibraryRevision(5));
+
+  private final TwinNode server = new TwinNode(REVISION_5, StepSettings.STANDARD);
+  private long messagesMax;
+  private long millis = 1_000;
+
+  private static Placement placement(LibraryRevision revision) {
+    return TwinNode.placement(PROGRAM, new LibraryFiles(revision));
+  }
+
+  @BeforeEach
+  void elect() {
+    server.guardSends((messages, _) -> messages <= messagesMax);
+    for (int round = 0; round < ELECTION_ROUNDS; round++) {
+      settle(new Fact("raft::watch", Row.EMPTY));
+    }
+  }
+
+  @Test
+  void aRefusedMessageAndThoseBehindItStayPending() {
+    reply(request("start", 1, 1, 7, 3), "done");
+    Fact delivery = delivery();
+    assertFalse(isExecuted(delivery));
+    assertEquals(List.of(0L), executed(), "neither a request nor a silent message is guarded");
+
+    messagesMax = 1;
+    assertFalse(isExecuted(delivery));
+    assertEquals(List.of(0L, 1L), executed());
+
+    messagesMax = 3;
+    assertTrue(isExecuted(delivery));
+    assertEquals(List.of(0L, 1L, 2L, 3L), executed());
+    assertEquals(1 + 2 + 3, server.compiled().rows(RouterProtocol.LETTERS + "note").size());
+  }
+
+  @Test
+  void aRefusedTimerStaysDue() {
+    reply(request("schedule", 1, 1, 7, 2), "done");
+    settle(request(RouterProtocol.POLL_STATUS, true, 8));
+    assertEquals(List.of(), executed());
+
+    messagesMax = 2;
+    settle(request(RouterProtocol.POLL_STATUS, true, 8));
+    assertEquals(List.of(2L), executed());
+  }
+
+  @Test
+  void flowControlNeedsNoGuard() {
+    Placement latest = placement(LibraryRevision.LATEST);
+    assertEquals(
+        List.of(),
+        StepRules.of(latest, latest.nodes().getFirst(), StepSettings.STANDARD)
+            .containment()
+            .guardedSends());
+  }
+
+  /** Collects the pending messages, as a courier would. */
+  private Fact delivery() {
+    Row mail = reply(request(RouterProtocol.COLLECT, 0, 0, 8, 0), RouterProtocol.MAIL);
+    List<Value> letters =
+        ((Value.SetValue) mail.get(1))
+            .elements().stream()
+                .<Value>map(letter ->
+                    new Value.TupleValue(((Value.TupleValue) letter).elements().subList(0, 4)))
+                .toList();
+    return request(RouterProtocol.DELIVER, 1, new Value.SetValue(letters));
+  }
+
+  private boolean isExecuted(Fact delivery) {
+    return reply(delivery, RouterProtocol.RECEIPT).get(1).equals(Value.of(true));
+  }
+
+  private List<Long> executed() {
+    return server.compiled().rows("executed").stream()
+        .map(row -> ((Value.IntValue) row.get(0)).value())
+        .sorted()
+        .toList();
+  }
+
+  private Row reply(Fact arrival, String relation) {
+    List<Message> replies = settle(arrival);
+    return replies.stream()
+        .filter(reply -> reply.relation().endsWith(relation))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(replies))
+        .row();
+  }
+
+  /** Runs steps until the server sends itself nothing more, and returns its replies. */
+  private List<Message> settle(Fact first) {
+    List<Message> replies = new ArrayList<>();
+    Deque<Fact> arrivals = new ArrayDeque<>(List.of(first));
+    while (!arrivals.isEmpty()) {
+      millis++;
+      ClockReading clock = new ClockReading(millis, millis);
+      for (Message sent : server.sends(clock.addedTo(List.of(arrivals.remove())))) {
+        if (sent instanceof Message(_, Value.ClientValue _, _)) {
+          replies.add(sent);
+        } else {
+          arrivals.add(new Fact(sent.relation(), sent.row()));
+        }
+      }
+    }
+    return replies;
+  }
+}
