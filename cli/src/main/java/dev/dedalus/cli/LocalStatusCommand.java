@@ -55,6 +55,10 @@ import picocli.CommandLine.Parameters;
           + " samples and answered none in between. A severely overloaded shard can appear stalled"
           + " for a moment.",
       "",
+      "For a service with channels or timers, the output shows the pending and parked messages"
+          + " and the dead letters, if there are any. It also names a channel that is stalled for"
+          + " lack of memory, which does not change the exit status.",
+      "",
       "Exits with status 3 if a process is not ready. With --watch, exits with status 0 "
           + "after Ctrl-C."
     })

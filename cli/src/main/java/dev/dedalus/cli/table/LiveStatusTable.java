@@ -1,10 +1,13 @@
 package dev.dedalus.cli.table;
 
+import dev.dedalus.admin.health.MessageStall;
+import dev.dedalus.admin.watch.MessageBacklog;
 import dev.dedalus.admin.watch.PlanOutline;
 import dev.dedalus.admin.watch.ShardLoad;
 import dev.dedalus.admin.watch.StatusSnapshot;
 import dev.dedalus.admin.watch.StatusSnapshot.Member;
 import dev.dedalus.placement.ShardRange;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -37,11 +40,14 @@ public final class LiveStatusTable {
           Numbers.whole(snapshot.traffic().unanswered()),
           state(snapshot));
     }
-    String late =
+    String notes =
         pictures.stream()
-            .flatMap(one -> late(one).lines().map(line -> one.protocol() + ": " + line + "\n"))
+            .flatMap(one ->
+                (backlog(one.messages()) + problems(one))
+                    .lines()
+                    .map(line -> one.protocol() + ": " + line + "\n"))
             .collect(Collectors.joining());
-    return table.text() + (late.isEmpty() ? "" : "\n" + late);
+    return table.text() + (notes.isEmpty() ? "" : "\n" + notes);
   }
 
   private static String state(StatusSnapshot snapshot) {
@@ -50,6 +56,9 @@ public final class LiveStatusTable {
     }
     if (snapshot.move().isPresent()) {
       return "migrating to another plan";
+    }
+    if (!snapshot.messages().stalled().isEmpty()) {
+      return "messages stalled";
     }
     long stalled =
         snapshot.shards().stream().filter(one -> one.state() == ShardLoad.State.STALLED).count();
@@ -72,6 +81,7 @@ public final class LiveStatusTable {
     text.append(latency(traffic.p50Micros())).append(" (p50), ");
     text.append(latency(traffic.p99Micros())).append(" (p99), ");
     text.append(Numbers.whole(traffic.unanswered())).append(" requests in flight\n");
+    text.append(backlog(snapshot.messages()).indent(2));
     snapshot
         .move()
         .ifPresent(move -> text.append("  migrating to another plan: ").append(move).append('\n'));
@@ -79,8 +89,31 @@ public final class LiveStatusTable {
     if (!snapshot.shards().isEmpty()) {
       text.append('\n').append(shards(plan, snapshot.shards()));
     }
-    String late = late(snapshot);
-    return text.append(late.isEmpty() ? "" : "\n" + late).toString();
+    String problems = problems(snapshot);
+    return text.append(problems.isEmpty() ? "" : "\n" + problems).toString();
+  }
+
+  /** One line with the numbers that are not 0, or an empty string. */
+  private static String backlog(MessageBacklog messages) {
+    List<String> counts = new ArrayList<>();
+    if (messages.pending() > 0) {
+      counts.add("pending messages: " + Numbers.whole(messages.pending()));
+    }
+    if (!messages.parked().isEmpty()) {
+      counts.add(
+          messages.parked().entrySet().stream()
+              .map(parked -> Numbers.whole(parked.getValue()) + " of `" + parked.getKey() + "`")
+              .collect(Collectors.joining(", ", "parked: ", "")));
+    }
+    if (messages.deadLetters() > 0) {
+      counts.add("dead letters: " + Numbers.whole(messages.deadLetters()));
+    }
+    return counts.isEmpty() ? "" : String.join("; ", counts) + "\n";
+  }
+
+  private static String problems(StatusSnapshot snapshot) {
+    List<String> stalled = snapshot.messages().stalled();
+    return late(snapshot) + (stalled.isEmpty() ? "" : MessageStall.describe(stalled) + "\n");
   }
 
   private static String parts(StatusSnapshot snapshot) {

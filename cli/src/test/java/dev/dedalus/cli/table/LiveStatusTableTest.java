@@ -1,5 +1,6 @@
 package dev.dedalus.cli.table;
 
+import dev.dedalus.admin.watch.MessageBacklog;
 import dev.dedalus.admin.watch.PlanOutline;
 import dev.dedalus.admin.watch.ShardLoad;
 import dev.dedalus.admin.watch.StatusSnapshot;
@@ -10,8 +11,10 @@ import dev.dedalus.cli.Golden;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class LiveStatusTableTest {
@@ -34,6 +37,15 @@ class LiveStatusTableTest {
 
   private static StatusSnapshot picture(
       String name, Optional<PlanOutline> plan, Optional<String> move, List<ShardLoad> shards) {
+    return picture(name, plan, move, shards, MessageBacklog.NONE);
+  }
+
+  private static StatusSnapshot picture(
+      String name,
+      Optional<PlanOutline> plan,
+      Optional<String> move,
+      List<ShardLoad> shards,
+      MessageBacklog messages) {
     List<Part> parts =
         List.of(
             new Part(
@@ -67,6 +79,7 @@ class LiveStatusTableTest {
         plan.isPresent() ? parts : List.of(),
         List.of(),
         shards,
+        messages,
         traffic,
         List.of(),
         List.of());
@@ -98,6 +111,23 @@ class LiveStatusTableTest {
     Golden.check(
         "status/shards.txt",
         LiveStatusTable.of(snapshot) + "\n" + LiveStatusTable.of(List.of(snapshot)));
+  }
+
+  @Test
+  void aServiceShowsItsBacklogAndItsStall() throws IOException {
+    StatusSnapshot stalled =
+        service(
+            "gossip",
+            new MessageBacklog(
+                612_000, new TreeMap<>(Map.of("jobs", 3L, "tell", 90_000L)), 2, List.of("tell")));
+    StatusSnapshot failing = service("bank", new MessageBacklog(0, new TreeMap<>(), 1, List.of()));
+    Golden.check(
+        "status/messages.txt",
+        LiveStatusTable.of(stalled) + "\n" + LiveStatusTable.of(List.of(failing, stalled)));
+  }
+
+  private static StatusSnapshot service(String name, MessageBacklog messages) {
+    return picture(name, Optional.of(PLAN), Optional.empty(), List.of(), messages);
   }
 
   @Test

@@ -68,6 +68,7 @@ public final class ProtocolMonitor {
         now.map(target -> assembler.parts(target.plan())).orElse(List.of()),
         now.map(target -> ChannelRates.of(target.plan(), tracks)).orElse(List.of()),
         now.map(target -> ShardLoad.of(target.plan().shards(), tracks.values())).orElse(List.of()),
+        MessageBacklog.of(tracks.values()),
         traffic,
         history.traffic(),
         history.marks());

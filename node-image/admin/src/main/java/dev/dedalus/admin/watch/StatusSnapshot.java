@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param parts those of the plan, and last the routers as one more, {@link PlanOutline#ROUTER}
  * @param channels between parts, in their order; those within a part too
  * @param shards by index; empty if the plan is not sharded
+ * @param messages those between the keys of a service
  * @param traffic now
  * @param history of the last hour, oldest first
  * @param marks of the last hour, oldest first
@@ -27,6 +28,7 @@ public record StatusSnapshot(
     List<Part> parts,
     List<Channel> channels,
     List<ShardLoad> shards,
+    MessageBacklog messages,
     Traffic traffic,
     List<Traffic> history,
     List<Mark> marks) {

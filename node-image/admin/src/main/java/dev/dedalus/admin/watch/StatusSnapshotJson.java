@@ -38,6 +38,9 @@ public final class StatusSnapshotJson {
       channel.relations().forEach(one.putArray("relations")::add);
     }
     snapshot.shards().forEach(shard -> json.withArrayProperty("shards").add(shard(shard)));
+    if (!snapshot.messages().equals(MessageBacklog.NONE)) {
+      json.set("messages", messages(snapshot.messages()));
+    }
     json.set("plan", outline(snapshot.plan()));
     json.set("base", outline(snapshot.base()));
     json.set("history", history(snapshot));
@@ -85,6 +88,15 @@ public final class StatusSnapshotJson {
     put(json, "requestsPerSecond", shard.requestsPerSecond());
     put(json, "repliesPerSecond", shard.repliesPerSecond());
     return json.put("unanswered", shard.unanswered());
+  }
+
+  private static ObjectNode messages(MessageBacklog backlog) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("pending", backlog.pending());
+    backlog.parked().forEach(json.putObject("parked")::put);
+    json.put("deadLetters", backlog.deadLetters());
+    backlog.stalled().forEach(json.putArray("stalled")::add);
+    return json;
   }
 
   private static ObjectNode outline(Optional<PlanOutline> outline) {

@@ -77,6 +77,32 @@ class ProtocolMonitorTest {
   }
 
   @Test
+  void aMessageCountsOnceHoweverManyRoutersReportIt() {
+    assertFalse(StatusSnapshotJson.of(look(1, protocol.at(1))).has("messages"));
+    SortedMap<String, HealthReading> readings = with(2, "router-0", backlog(100, 7, 0));
+    readings.put("router-1", backlog(90, 8, 1));
+    StatusSnapshot snapshot = look(2, readings);
+    assertEquals(
+        "{\"pending\":108,\"parked\":{\"tell\":100},\"deadLetters\":3,\"stalled\":[\"tell\"]}",
+        StatusSnapshotJson.of(snapshot).path("messages").toString());
+    assertTrue(snapshot.isReady());
+  }
+
+  private static HealthReading backlog(int inShard0, int inShard1, int stalled) {
+    return SampleProtocol.says(
+        2,
+        1_000_000,
+        "dedalus_messages_pending{shard=\"0\"} " + inShard0,
+        "dedalus_messages_pending{shard=\"1\"} " + inShard1,
+        "dedalus_dead_letters{shard=\"0\"} 1",
+        "dedalus_dead_letters{shard=\"1\"} 2",
+        "dedalus_messages_parked{channel=\"credit\"} 0",
+        "dedalus_messages_parked{channel=\"tell\"} " + inShard0,
+        "dedalus_messages_stalled{channel=\"credit\"} 0",
+        "dedalus_messages_stalled{channel=\"tell\"} " + stalled);
+  }
+
+  @Test
   void aProcessThatStartsAgainIsAMark() {
     look(1, protocol.at(1));
     StatusSnapshot silent = look(3, with(3, LEADER, SampleProtocol.silent(3)));
