@@ -1,6 +1,5 @@
 package dev.dedalus.router;
 
-import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.TlsStatus;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
@@ -188,7 +187,7 @@ final class RouterProcess
         () -> isStopping ? STOPPING : waitsFor,
         Optional::empty,
         () -> new TlsStatus(peerTls.map(PeerTls::status), settings.security().status()),
-        new LinkProbe(network, loop).addTo(() -> ProgressStatus.RUNNING),
+        new LinkProbe(network, loop).addTo(() -> RouterProgress.of(registry)),
         registry::scrape);
   }
 

@@ -1,6 +1,7 @@
 package dev.dedalus.operator;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.dedalus.admin.health.MessageStall;
 import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.ObjectLabels;
@@ -13,9 +14,12 @@ import io.fabric8.kubernetes.api.model.Pod;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Interprets what the nodes have reported about their progress. */
+/** Interprets what the nodes and routers have reported about their progress. */
 final class ProgressProblems {
   private ProgressProblems() {}
 
@@ -42,10 +46,30 @@ final class ProgressProblems {
             .map(PodProblem::pod)
             .toList();
     return fetched.withProblems(
-        Stream.concat(
+        Stream.of(
                 reported.stream(),
-                fetched.problems().stream().filter(problem -> !explained.contains(problem.pod())))
+                fetched.problems().stream().filter(problem -> !explained.contains(problem.pod())),
+                stall(pods, answers).stream())
+            .flatMap(Function.identity())
             .toList());
+  }
+
+  /** The message names no router and no size, so that it changes only with the channels. */
+  private static Optional<PodProblem> stall(List<Pod> pods, PodAnswers answers) {
+    SortedSet<String> channels = new TreeSet<>();
+    SortedSet<String> routers = new TreeSet<>();
+    for (Pod pod : pods) {
+      List<String> stalled = answers.of(pod).map(PodAnswer::stalledChannels).orElse(List.of());
+      if (!stalled.isEmpty()) {
+        channels.addAll(stalled);
+        routers.add(pod.getMetadata().getName());
+      }
+    }
+    return routers.stream()
+        .findFirst()
+        .map(router ->
+            new PodProblem(
+                router, Optional.of(Reason.MessagesStalled), MessageStall.describe(channels)));
   }
 
   private static Optional<PodProblem> problem(Report report, Fetched fetched) {

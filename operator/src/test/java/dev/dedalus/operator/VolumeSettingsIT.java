@@ -4,9 +4,12 @@ import static dev.dedalus.operator.VolumeFixture.NAME;
 import static dev.dedalus.operator.VolumeFixture.assertContains;
 import static dev.dedalus.operator.VolumeFixture.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.StorageStatus;
+import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.ObjectLabels;
@@ -274,6 +277,35 @@ class VolumeSettingsIT {
     operator.touch("store-peers");
     operator.await(
         NAME, ready -> ready.getStatus().trueCondition(ConditionType.Degraded).isEmpty());
+  }
+
+  @Test
+  void stalledMessagesDegradeAProtocolThatStaysReady() throws Exception {
+    volumes.run(spec(6, ""));
+    StorageStatus intact = new StorageStatus(StorageStatus.State.INTACT, Optional.empty(), "");
+    operator.disks.put(POD, intact.withQuotaExceeded(Optional.of("memory: 9 of 8")));
+    operator.progress.put(
+        "store-router-0", ProgressStatus.RUNNING.withStalledChannels(List.of("tell", "jobs")));
+    operator.touch("store-peers");
+    ProtocolResource stalled =
+        operator.await(
+            NAME,
+            protocol ->
+                protocol
+                    .getStatus()
+                    .trueCondition(ConditionType.Degraded)
+                    .filter(one -> one.reason().equals(Reason.MessagesStalled.name()))
+                    .filter(one -> one.message().contains("quota is exceeded too"))
+                    .isPresent());
+    assertTrue(stalled.getStatus().trueCondition(ConditionType.Ready).isPresent());
+    String message = OperatorFixture.condition(stalled, ConditionType.Degraded).message();
+    assertContains(message, "`jobs`, `tell`", "memory limit", "corrected program", "parked");
+    assertFalse(message.contains("9 of 8"), "a changing size would cause status writes");
+    operator.awaitEvent(Reason.MessagesStalled.name(), "`tell`");
+
+    operator.progress.put("store-router-0", ProgressStatus.RUNNING);
+    operator.touch("store-peers");
+    assertContains(volumes.await(ConditionType.Degraded, Reason.QuotaExceeded), "9 of 8");
   }
 
   @Test

@@ -236,6 +236,13 @@ public enum Reason {
       Degraded,
       "The node image is of an earlier release, and ignores `spec.requestBudget`.",
       "Set `spec.plan.nodeImage` to `Follow`, or remove the budget."),
+  MessagesStalled(
+      Degraded,
+      "The messages of a channel, or the timers of a table, have made no progress for 30 seconds"
+          + " for lack of memory. None is lost, and the protocol stays ready.",
+      "Raise the memory limit, apply a corrected program, or drop the parked messages. See"
+          + " [Messages or timers are"
+          + " stuck](../operate/troubleshooting.md#messages-or-timers-are-stuck)."),
   QuotaExceeded(
       Degraded,
       "A node has exceeded its storage quota, so the routers may reject requests.",

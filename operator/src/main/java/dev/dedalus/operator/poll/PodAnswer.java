@@ -53,6 +53,11 @@ public record PodAnswer(
     return nodes.keySet();
   }
 
+  /** The channels and tables of timers that a router reports as stalled. */
+  public List<String> stalledChannels() {
+    return progress.map(ProgressStatus::stalledChannels).orElse(List.of());
+  }
+
   /** Whether the process has neither answered nor been ready, like one that was never asked. */
   boolean isBlank() {
     return !wasReady && tls instanceof TlsStatus.Silent && storage.isEmpty() && progress.isEmpty();
@@ -66,6 +71,7 @@ public record PodAnswer(
         reportsConnections(),
         unreachable(),
         longUnreachable(),
+        stalledChannels(),
         progress.map(one -> List.of(one.state(), one.cause().isPresent(), one.lossId())),
         storage.map(disk -> List.of(disk.state(), disk.loss(), disk.quotaExceeded().isPresent())));
   }

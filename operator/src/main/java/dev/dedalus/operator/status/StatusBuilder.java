@@ -332,7 +332,7 @@ public final class StatusBuilder {
         inputs.problems().stream().filter(PodProblem::noHost).skip(PodProblems.SHOWN_MAX).toList();
     return inputs.problems().stream()
         .filter(problem -> !problem.is(Reason.ShardsUnavailable) && !unnamed.contains(problem))
-        .filter(problem -> !isRepetition(problem))
+        .filter(problem -> !problem.is(Reason.MessagesStalled) && !isRepetition(problem))
         .map(PodProblem::message)
         .reduce((one, other) -> one + "; " + other)
         .map(all -> ": " + all)
@@ -374,6 +374,8 @@ public final class StatusBuilder {
         && readiness.current()
         && wasComplete()) {
       conditions.add(ConditionType.Degraded, true, Reason.PodsMissing, late());
+    } else if (hasProblem(Reason.MessagesStalled)) {
+      conditions.add(ConditionType.Degraded, true, Reason.MessagesStalled, stall());
     } else if (hasProblem(Reason.QuotaExceeded)) {
       String remedy = "; delete data, or raise the memory limit or spec.durability.size";
       conditions.add(
@@ -394,6 +396,14 @@ public final class StatusBuilder {
           Reason.AsPlanned,
           "no field conflict, unschedulable pod or lost pod was found");
     }
+  }
+
+  /** Leaves out the usage of the nodes, which would change the message in every reconcile. */
+  private String stall() {
+    return problems(Reason.MessagesStalled)
+        + (hasProblem(Reason.QuotaExceeded)
+            ? ". A storage quota is exceeded too, so the routers may reject requests"
+            : "");
   }
 
   /** The same plan was ready once, and has not been since it lost a pod. */

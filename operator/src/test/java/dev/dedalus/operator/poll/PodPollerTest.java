@@ -35,6 +35,7 @@ class PodPollerTest {
   private Instant now = Instant.EPOCH;
   private List<Pod> pods = List.of(pod(0, true));
   private StorageStatus disk = INTACT;
+  private Optional<ProgressStatus> progress = Optional.empty();
   private int lists;
   private final PodPoller poller =
       new PodPoller(
@@ -43,7 +44,7 @@ class PodPollerTest {
             return pods;
           },
           new ScriptedProbe(
-              _ -> new TlsStatus.Unsupported(), _ -> Optional.of(disk), _ -> Optional.empty()),
+              _ -> new TlsStatus.Unsupported(), _ -> Optional.of(disk), _ -> progress),
           polls::add,
           () -> now);
 
@@ -77,6 +78,22 @@ class PodPollerTest {
       pass(PodPoller.IDLE);
       assertEquals(List.of(STORE), told);
     }
+  }
+
+  @Test
+  void aStallAndItsEndAreFoundWithoutAReconcile() {
+    progress = Optional.of(ProgressStatus.RUNNING);
+    poller.answers(STORE, pods);
+    pass(Duration.ZERO);
+    told.clear();
+
+    progress = Optional.of(ProgressStatus.RUNNING.withStalledChannels(List.of("tell")));
+    pass(PodPoller.PERIOD);
+    pass(PodPoller.PERIOD);
+    assertEquals(List.of(STORE), told);
+    progress = Optional.of(ProgressStatus.RUNNING);
+    pass(PodPoller.PERIOD);
+    assertEquals(List.of(STORE, STORE), told);
   }
 
   @Test

@@ -23,13 +23,16 @@ import java.util.TreeMap;
  * @param lossId the ID with which an administrator can skip the blocking command
  * @param unreachable for how many seconds the process has had no connection to a node, by the
  *     node's name; absent before the process has a network, and in earlier releases
+ * @param stalledChannels the channels and tables of timers that a router sees stalled for lack of
+ *     memory. They leave the process ready.
  */
 public record ProgressStatus(
     State state,
     String message,
     Optional<String> cause,
     Optional<String> lossId,
-    Optional<Map<String, Long>> unreachable) {
+    Optional<Map<String, Long>> unreachable,
+    List<String> stalledChannels) {
   /** The path on the health port. */
   public static final String PATH = "/progress";
 
@@ -50,15 +53,24 @@ public record ProgressStatus(
     UNSUPPORTED
   }
 
+  public ProgressStatus {
+    stalledChannels = stalledChannels.stream().sorted().toList();
+  }
+
   /** Creates a status that says nothing about connections. */
   public ProgressStatus(
       State state, String message, Optional<String> cause, Optional<String> lossId) {
-    this(state, message, cause, lossId, Optional.empty());
+    this(state, message, cause, lossId, Optional.empty(), List.of());
   }
 
   /** Returns a copy with the unreachable nodes. */
   public ProgressStatus withUnreachable(Map<String, Long> seconds) {
-    return new ProgressStatus(state, message, cause, lossId, Optional.of(seconds));
+    return new ProgressStatus(state, message, cause, lossId, Optional.of(seconds), stalledChannels);
+  }
+
+  /** Returns a copy with the stalled channels. */
+  public ProgressStatus withStalledChannels(List<String> channels) {
+    return new ProgressStatus(state, message, cause, lossId, unreachable, channels);
   }
 
   /** Returns a status without a cause or a loss ID. */
@@ -100,7 +112,8 @@ public record ProgressStatus(
               json.path("message").asText(),
               Optional.ofNullable(json.path("cause").textValue()),
               Optional.ofNullable(json.path("lossId").textValue()),
-              Optional.ofNullable(json.get("unreachable")).map(ProgressStatus::seconds)));
+              Optional.ofNullable(json.get("unreachable")).map(ProgressStatus::seconds),
+              json.path("stalledChannels").valueStream().map(JsonNode::asText).toList()));
     } catch (JsonProcessingException | IllegalArgumentException invalid) {
       return Optional.empty();
     }
@@ -119,6 +132,7 @@ public record ProgressStatus(
     cause.ifPresent(text -> json.put("cause", text));
     lossId.ifPresent(id -> json.put("lossId", id));
     unreachable.ifPresent(nodes -> nodes.forEach(json.putObject("unreachable")::put));
+    stalledChannels.forEach(channel -> json.withArrayProperty("stalledChannels").add(channel));
     return json.toString();
   }
 }
