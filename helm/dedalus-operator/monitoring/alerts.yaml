@@ -99,6 +99,14 @@ groups:
       summary: "{{ $labels.namespace }}/{{ $labels.pod }} has exceeded its {{ $labels.resource }} quota."
       runbook_url: "docs/operate/troubleshooting.md#a-node-is-near-its-quota"
 
+  - alert: DedalusMessagesStalled
+    expr: max by (namespace, protocol, channel) (dedalus_messages_stalled) == 1
+    for: 1m
+    labels: {severity: critical}
+    annotations:
+      summary: "The messages or timers of {{ $labels.channel }} in {{ $labels.namespace }}/{{ $labels.protocol }} are stalled for lack of memory."
+      runbook_url: "docs/operate/troubleshooting.md#messages-or-timers-are-stuck"
+
   - alert: DedalusMessagesDelayed
     expr: max by (namespace, protocol) (dedalus_messages_oldest_seconds) > 60
     for: 5m

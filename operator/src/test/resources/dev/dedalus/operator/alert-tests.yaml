@@ -170,6 +170,19 @@ tests:
     expr: count by (protocol) (ALERTS{alertname="DedalusDeadLetters", alertstate="firing"})
     exp_samples: [{labels: '{protocol="bad"}', value: 1}]
 
+- name: stalled messages
+  interval: 1m
+  input_series:
+  - {series: 'dedalus_messages_stalled{namespace="shop", protocol="bad", pod="bad-router-0", channel="tell"}', values: 1+0x20}
+  - {series: 'dedalus_messages_stalled{namespace="shop", protocol="bad", pod="bad-router-1", channel="tell"}', values: 1+0x20}
+  - {series: 'dedalus_messages_stalled{namespace="shop", protocol="bad", pod="bad-router-2", channel="tell"}', values: 0+0x20}
+  - {series: 'dedalus_messages_stalled{namespace="shop", protocol="bad", pod="bad-router-0", channel="credit"}', values: 0+0x20}
+  - {series: 'dedalus_messages_stalled{namespace="shop", protocol="brief", pod="brief-router-0", channel="tell"}', values: 0+0x9 1 0+0x9}
+  promql_expr_test:
+  - eval_time: 10m
+    expr: count by (protocol, channel) (ALERTS{alertname="DedalusMessagesStalled", alertstate="firing"})
+    exp_samples: [{labels: '{protocol="bad", channel="tell"}', value: 1}]
+
 - name: migration
   interval: 1m
   input_series:
