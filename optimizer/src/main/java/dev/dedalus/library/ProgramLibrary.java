@@ -58,10 +58,12 @@ public final class ProgramLibrary {
           "lib/raft/deliveries.ded",
           "lib/raft/election.ded",
           "lib/raft/failures.ded",
+          "lib/raft/installing.ded",
           "lib/raft/joining.ded",
           "lib/raft/machine.ded",
           "lib/raft/pacing.ded",
           "lib/raft/parking.ded",
+          "lib/raft/read-index.ded",
           "lib/raft/reads.ded",
           "lib/raft/repair.ded",
           "lib/raft/replication.ded",
@@ -70,6 +72,7 @@ public final class ProgramLibrary {
           "lib/raft/rounds.ded",
           "lib/raft/server.ded",
           "lib/raft/service.ded",
+          "lib/raft/sessions.ded",
           "lib/raft/snapshots.ded",
           "lib/raft/starting.ded",
           "lib/raft/strict-reads.ded",
@@ -110,7 +113,7 @@ public final class ProgramLibrary {
               "waiting-reads",
               "waiting"),
           6,
-          List.of("deliveries", "parking", "reviews", "rounds"));
+          List.of("deliveries", "installing", "parking", "read-index", "reviews", "rounds", "sessions"));
 
   private static final Map<String, Integer> FILE_ADDED_IN =
       ADDED_RAFT_FILES.entrySet().stream()
@@ -158,7 +161,8 @@ public final class ProgramLibrary {
   /** Returns the text of such a file in a revision, or empty if there is none of this name. */
   public static Optional<String> file(String name, LibraryRevision revision) {
     String folder = name.substring(0, name.lastIndexOf('/') + 1);
-    int added = FILE_ADDED_IN.getOrDefault(name, FOLDER_ADDED_IN.getOrDefault(folder, 0));
+    int added =
+FILE_ADDED_IN.getOrDefault(name, FOLDER_ADDED_IN.getOrDefault(folder, 0));
     return FILES.contains(name) && added <= revision.number()
         ? Optional.of(read(name, revision))
         : Optional.empty();

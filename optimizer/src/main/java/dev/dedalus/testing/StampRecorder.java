@@ -1,5 +1,6 @@
 package dev.dedalus.testing;
 
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.evaluate.TickListener;
 import dev.dedalus.evaluate.ir.Catalog;
 import dev.dedalus.placement.PhysicalNode;
@@ -32,15 +33,15 @@ final class StampRecorder {
   private static final Set<String> WATCHED =
       Set.of(
           EXECUTED,
-          "raft::executes",
+          RaftSchema.EXECUTES.qualified(),
           "raft::withheld",
-          "raft::handled",
-          "raft::buries",
-          "raft::current",
-          "raft::letter_of_entry",
-          "raft::lacks_room",
+          RaftSchema.HANDLED.qualified(),
+          RaftSchema.BURIES.qualified(),
+          RaftSchema.CURRENT.qualified(),
+          RaftSchema.LETTER_OF_ENTRY.qualified(),
+          RaftSchema.LACKS_ROOM.qualified(),
           "raft::now",
-          "raft::revision",
+          RaftSchema.REVISION.qualified(),
           Relation.ABANDONED);
 
   private final List<Use> uses = new ArrayList<>();
@@ -101,7 +102,7 @@ final class StampRecorder {
       @Override
       public void tickEnded() {
         next.tickEnded();
-        if (Stream.of("raft::withheld", "raft::lacks_room", Relation.ABANDONED)
+        if (Stream.of("raft::withheld", RaftSchema.LACKS_ROOM.qualified(), Relation.ABANDONED)
             .noneMatch(rows::containsKey)) {
           record(shard, node.logical(), rows);
         }
@@ -110,8 +111,8 @@ final class StampRecorder {
   }
 
   private void record(Shard shard, NodeValue server, Map<String, Row> tick) {
-    Row executes = tick.get("raft::executes");
-    Row entry = tick.containsKey("raft::handled") ? tick.get("raft::current") : executes;
+    Row executes = tick.get(RaftSchema.EXECUTES.qualified());
+    Row entry = tick.containsKey(RaftSchema.HANDLED.qualified()) ? tick.get(RaftSchema.CURRENT.qualified()) : executes;
     if (entry == null) {
       return;
     }
@@ -120,7 +121,7 @@ final class StampRecorder {
     Stamp stamp =
         new Stamp(
             number(tick.getOrDefault("raft::now", none), 0),
-            number(tick.getOrDefault("raft::revision", none), 0));
+            number(tick.getOrDefault(RaftSchema.REVISION.qualified(), none), 0));
     Optional<Fact> background =
         tick.entrySet().stream()
             .filter(one -> one.getKey().startsWith(RouterProtocol.TRIGGER))
@@ -140,11 +141,11 @@ final class StampRecorder {
             id,
             background,
             background.isPresent() ? number(entry, 4) : 0,
-            tick.containsKey("raft::letter_of_entry")
-                ? number(tick.get("raft::letter_of_entry"), 1)
+            tick.containsKey(RaftSchema.LETTER_OF_ENTRY.qualified())
+                ? number(tick.get(RaftSchema.LETTER_OF_ENTRY.qualified()), 1)
                 : 0,
             stamp,
-            tick.containsKey("raft::buries"),
+            tick.containsKey(RaftSchema.BURIES.qualified()),
             executes == null));
   }
 

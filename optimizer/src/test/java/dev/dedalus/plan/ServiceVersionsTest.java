@@ -1,5 +1,7 @@
 package dev.dedalus.plan;
 
+import static java.util.stream.Collectors.joining;
+import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,10 +38,14 @@ class ServiceVersionsTest {
       """;
 
   private static CheckResult check(String text) {
+    return check(text, LibraryRevision.LATEST);
+  }
+
+  private static CheckResult check(String text, LibraryRevision revision) {
     return Checker.check(
         Parser.parse("store.ded", text).program().orElseThrow(),
         Map.of(),
-        new LibraryFiles(LibraryRevision.LATEST));
+        new LibraryFiles(revision));
   }
 
   private static DurableSchema schema(String text) {
@@ -176,8 +182,11 @@ class ServiceVersionsTest {
   }
 
   private static DurableSchema withLetters(String columns, String key, String statements) {
-    return schema(
-        """
+    return schema(letters(columns, key, statements));
+  }
+
+  private static String letters(String columns, String key, String statements) {
+    return """
         program p; request go(k: int) sharded by k -> done; reply done();
         channel m(%s) sharded by %s;
         service db {
@@ -185,7 +194,24 @@ class ServiceVersionsTest {
           done{} :~ go{}. reject("invalid", "") :~ m{}. reject("invalid", "") :~ fired t{}. %3$s
         }
         """
-            .formatted(columns, key, statements));
+            .formatted(columns, key, statements);
+  }
+
+  @Test
+  void theWidestLettersOfRevision5MoveToTheLatestOneAndCanBeConvertedOnTheWay() {
+    String columns =
+        IntStream.range(1, 23).mapToObj(i -> ", a" + i + ": int").collect(joining("", "k: int", ""));
+    CheckedProgram released = check(letters(columns, "k", ""), new LibraryRevision(5)).program().orElseThrow();
+    DurableSchema before = DurableSchema.of(Placement.asWritten(released));
+    String converts = "converts m(%s) to m{k}; converts t(%1$s) to t{k};".formatted(columns);
+    CheckedProgram updated = check(letters(columns, "k", "")).program().orElseThrow();
+
+    for (DurableSchema after :
+        List.of(DurableSchema.of(Placement.asWritten(updated)), withLetters("k: int", "k", converts))) {
+      assertEquals(Optional.empty(), SchemaChange.between(before, after).refusal(List.of()));
+    }
+    assertEquals(Set.of("t.k"), RuleChange.timers(released));
+    assertEquals(Set.of("t.k"), RuleChange.timers(updated));
   }
 
   @Test

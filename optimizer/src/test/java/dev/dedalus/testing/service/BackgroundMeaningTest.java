@@ -1,5 +1,7 @@
 package dev.dedalus.testing.service;
 
+import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.library.LibraryVariant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -104,6 +106,18 @@ class BackgroundMeaningTest {
         failure(
             withRule("update reminders{key: 7, due: d + 100} :+ fired reminders{key: 7, due: d}."),
             "remind(7, 100); wait 550ms; census(); eventually five() :- counts{| from: 7, notes: 5}."));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"5, !server::reminders{key: 7}", "6, server::reminders{key: 7}"})
+  void aFailedTimerFiresOnlyOnceAndKeepsItsRowFromRevision6On(int revision, String row) {
+    String text =
+        withRule("reject(\"invalid\", \"\") :~ fired reminders{key: 7}.")
+            + "test t { remind(7, 100); wait 1s; census(); eventually ok() :- counts{id: 2}, %s. }".formatted(row);
+    Placement placement = LibraryVariant.onRevision(text, Map.of(), new LibraryRevision(revision));
+    assertEquals(
+        Optional.empty(),
+        TestRunner.run(placement, Checker.tests(placement.program()).getLast(), 1, 5, _ -> {}).failure());
   }
 
   private static String withRule(String rule) {
