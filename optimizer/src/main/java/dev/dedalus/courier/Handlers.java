@@ -1,5 +1,7 @@
 package dev.dedalus.courier;
 
+import dev.dedalus.semantics.CourierVersion;
+import java.util.Optional;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Row;
@@ -40,7 +42,7 @@ public final class Handlers {
               stage == null ? 0 : (int) stage.number(1),
               stage != null && stage.flag(2)));
     }
-    this.hasFlowControl = !stages.isEmpty();
+    this.hasFlowControl = CourierVersion.of(program).equals(Optional.of(CourierVersion.FLOW_CONTROL));
   }
 
   /** Whether the program has revision 6 of the library or a later one. */
