@@ -2,9 +2,10 @@ package dev.dedalus.operator;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.operator.plan.HarmfulFunction;
+import dev.dedalus.operator.plan.HarmfulFunction.Harm;
 import dev.dedalus.operator.plan.PlannerMemory;
 import dev.dedalus.operator.plan.PlannerProcess;
 import dev.dedalus.operator.validate.Validated;
@@ -21,8 +22,6 @@ import org.junit.jupiter.api.parallel.Isolated;
 @NeedsCluster
 @Isolated("it measures time")
 class PlannerIsolationBenchmark {
-  private static final String NAMESPACE = "isolation";
-
   /** Each of 1,000 branches forwards every price to all others. */
   private static final String MESSAGE_LOOP =
       """
@@ -67,25 +66,40 @@ class PlannerIsolationBenchmark {
     assertTrue(worst <= 3, worst + " s longer");
   }
 
+  /** The planner process dies, so the edit gets a cold one. */
+  @Test
+  void anEditBesideAnExhaustedHeapIsPlannedWithinFifteenSeconds(TestCluster cluster)
+      throws Exception {
+    editBeside(
+        cluster,
+        "greedy",
+        HarmfulFunction.spec(Harm.ALLOCATE),
+        ConditionType.Stalled,
+        Reason.PlanningOutOfMemory);
+  }
+
+  /** The loop's search is long, and ends at the limits of the simulation with a plan. */
   @Test
   void anEditBesideAMessageLoopIsPlannedWithinFifteenSeconds(TestCluster cluster) throws Exception {
-    try (var fixture = new OperatorFixture(cluster, NAMESPACE)) {
+    editBeside(cluster, "loop", MESSAGE_LOOP, ConditionType.PlanAccepted, Reason.Certified);
+  }
+
+  private static void editBeside(
+      TestCluster cluster, String name, String spec, ConditionType outcome, Reason reason)
+      throws Exception {
+    String namespace = "isolation-" + name;
+    try (var fixture = new OperatorFixture(cluster, namespace)) {
       fixture.stopOperator();
-      try (var operator = OperatorProcess.startWithFunctions(cluster.kubeconfig(), NAMESPACE)) {
+      try (var operator = OperatorProcess.startWithFunctions(cluster.kubeconfig(), namespace)) {
         propose(fixture, 4);
-        fixture.apply("loop", MESSAGE_LOOP);
-        fixture.await("loop", loop -> loop.getStatus().observedGeneration() == 1);
+        fixture.apply(name, spec);
+        fixture.await(name, harmful -> harmful.getStatus().observedGeneration() == 1);
         long start = System.nanoTime();
         propose(fixture, 8);
         double edit = secondsSince(start);
-        System.err.printf("figure: the edit was planned after %.1f s%n", edit);
-        ProtocolResource stalled =
-            fixture.await(
-                "loop", loop -> loop.getStatus().trueCondition(ConditionType.Stalled).isPresent());
-        System.err.printf(
-            "figure: the loop stalled after %.1f s: %s%n",
-            secondsSince(start),
-            OperatorFixture.condition(stalled, ConditionType.Stalled).message());
+        System.err.printf("figure: the edit beside %s was planned after %.1f s%n", name, edit);
+        fixture.await(name, outcome, reason);
+        System.err.printf("figure: %s was %s after %.1f s%n", name, reason, secondsSince(start));
         assertTrue(operator.isAlive(), operator::log);
         assertTrue(edit <= 15, edit + " s");
       }

@@ -7,6 +7,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +17,16 @@ import org.jspecify.annotations.Nullable;
  * <p>A job that has used a twelfth of the budget is preempted if a new job waits. It starts again
  * when no new job is left, and is then preempted at once. To prevent starvation, a job that has
  * lost a whole budget in this way runs to its end.
+ *
+ * <p>A check is usually followed by a search. A preempted job waits briefly for that search,
+ * because preempting it again can kill the planner process, and the search would then run in a cold
+ * JVM.
  */
 final class PlanningQueue {
   private static final int SLICES = 12;
+
+  /** The wait for the job that follows an urgent one is the budget divided by this number. */
+  private static final int FOLLOW_UP_WAITS = 30;
 
   /** Elapsed time counts a tenth, which ends a job that blocks, but spares one on a busy host. */
   private static final int WAITS_MAX = 10;
@@ -28,9 +36,11 @@ final class PlanningQueue {
   private final LongSupplier cpuNanos;
   private final Deque<Job> fresh = new ArrayDeque<>();
   private final Deque<Job> preempted = new ArrayDeque<>();
+  private boolean expectsFollowUp;
 
   /** Work that can be stopped and started again. */
   abstract static class Job {
+    private boolean isUrgent;
     private boolean isCancelled;
     private long lostNanos;
 
@@ -53,6 +63,8 @@ final class PlanningQueue {
     } catch (RejectedExecutionException full) {
       return false;
     }
+    job.isUrgent = isUrgent;
+    notifyAll();
     return isUrgent ? fresh.offerFirst(job) : fresh.offerLast(job);
   }
 
@@ -70,7 +82,23 @@ final class PlanningQueue {
   }
 
   private synchronized @Nullable Job next() {
-    return fresh.isEmpty() ? preempted.poll() : fresh.poll();
+    if (expectsFollowUp && !preempted.isEmpty()) {
+      awaitFresh();
+    }
+    Job job = fresh.isEmpty() ? preempted.poll() : fresh.poll();
+    expectsFollowUp = job != null && job.isUrgent;
+    return job;
+  }
+
+  private synchronized void awaitFresh() {
+    long deadline = System.nanoTime() + budgetNanos / FOLLOW_UP_WAITS;
+    try {
+      while (fresh.isEmpty() && deadline - System.nanoTime() > 0) {
+        TimeUnit.NANOSECONDS.timedWait(this, deadline - System.nanoTime());
+      }
+    } catch (InterruptedException stopping) {
+      Thread.currentThread().interrupt();
+    }
   }
 
   /** Returns false if the job has to run again. */

@@ -120,6 +120,46 @@ class AsyncPlannerTest {
   }
 
   @Test
+  void aPreemptedSearchWaitsForTheSearchThatFollowsACheck() {
+    AsyncPlanner planner = planner(Duration.ofHours(1));
+    List<String> runs = new ArrayList<>();
+    Thread worker = Thread.currentThread();
+    Runnable reconcile =
+        () -> {
+          while (worker.getState() != Thread.State.TIMED_WAITING && worker.isAlive()) {
+            Thread.onSpinWait();
+          }
+          planner.ask(OTHER, "edit", _ -> logged(runs, "search"));
+        };
+    planner.ask(
+        ASKER,
+        "long",
+        cancellation -> {
+          if (runs.isEmpty()) {
+            planner.check(
+                OTHER,
+                "edit",
+                _ -> {
+                  runs.add("check");
+                  Thread.ofPlatform().daemon().start(reconcile);
+                  return new CheckOutcome.Failed(Reason.SpecInvalid, "a test");
+                });
+          }
+          PlanOutcome outcome = logged(runs, "long");
+          cpuTime = cpuTime.plusMinutes(6);
+          cancellation.throwIfCancelled();
+          return outcome;
+        });
+    runAll();
+    assertEquals(List.of("long", "check", "search", "long"), runs);
+  }
+
+  private PlanOutcome logged(List<String> runs, String name) {
+    runs.add(name);
+    return plan();
+  }
+
+  @Test
   void aCheckPrecedesSearchesAndItsFailureIsRetriedOnlyAfterAnEdit() {
     AsyncPlanner planner = planner(Duration.ofMinutes(1));
     Function<CancellationToken, CheckOutcome> check =
