@@ -163,7 +163,7 @@ final class TuneCommand implements Callable<Integer> {
           Tuning tuning = Adviser.tune(plan, texts, profile, limit, terminal::progress);
           boolean isAtLimit = tuning.advice().isEmpty() && tuning.isComplete();
           return new TuneReport(
-              tuning, reading.manifest(), isAtLimit ? limits(plan, profile) : List.of());
+              tuning, reading.manifest(), isAtLimit ? limits(plan, profile, limit.total()) : List.of());
         });
   }
 
@@ -182,11 +182,17 @@ final class TuneCommand implements Callable<Integer> {
     }
   }
 
-  private static List<String> limits(Plan plan, MachineProfile profile) {
-    List<String> limits = new ArrayList<>(List.of(LimitDiagnosis.remedy(plan, profile)));
-    ObstacleSearch.of(plan, profile)
-        .forEach(obstacle ->
-            limits.add(obstacle.summary() + ": " + String.join("; ", obstacle.details())));
+  /** Returns what limits the plan, as far as it is found in time. */
+  static List<String> limits(Plan plan, MachineProfile profile, CancellationToken cancellation) {
+    List<String> limits = new ArrayList<>();
+    try {
+      limits.add(LimitDiagnosis.remedy(plan, profile, cancellation));
+      ObstacleSearch.of(plan, profile, cancellation)
+          .forEach(obstacle ->
+              limits.add(obstacle.summary() + ": " + String.join("; ", obstacle.details())));
+    } catch (PlanningStoppedException late) {
+      limits.add("The time ran out during the search for the limit. Raise --timeout.");
+    }
     return limits;
   }
 

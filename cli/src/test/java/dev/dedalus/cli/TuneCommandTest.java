@@ -2,14 +2,23 @@ package dev.dedalus.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.dedalus.advice.source.TextDiff;
+import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.PlanFormatException;
+import dev.dedalus.plan.PlanJson;
+import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.plan.search.ObstacleSearch;
+import dev.dedalus.plan.search.PlanningStoppedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -59,6 +68,19 @@ class TuneCommandTest {
     assertEquals(0, again.path("edits").size());
     assertTrue(again.path("unedited").path("speedUp").asDouble() > 2, again.toString());
     assertFalse(again.path("limits").isEmpty());
+  }
+
+  @Test
+  void theSearchForTheLimitEndsWithTheTime() throws IOException, PlanFormatException {
+    Plan plan = PlanJson.read(Outcome.of("plan", manifest(PROGRAM).toString()).out());
+    List<String> found = TuneCommand.limits(plan, MachineProfile.SHIPPED, CancellationToken.NONE);
+    assertTrue(found.getLast().contains("the one row of `last`"), found::toString);
+    assertEquals(
+        List.of("The time ran out during the search for the limit. Raise --timeout."),
+        TuneCommand.limits(plan, MachineProfile.SHIPPED, () -> true));
+    assertThrows(
+        PlanningStoppedException.class,
+        () -> ObstacleSearch.of(plan, MachineProfile.SHIPPED, () -> true));
   }
 
   @Test

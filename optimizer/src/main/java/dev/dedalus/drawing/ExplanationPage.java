@@ -6,6 +6,7 @@ import dev.dedalus.plan.Prediction;
 import dev.dedalus.plan.explain.CostedPlacement;
 import dev.dedalus.plan.explain.ExplainedPlan;
 import dev.dedalus.plan.explain.ShardNotes;
+import dev.dedalus.plan.search.Obstacle;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -41,9 +42,10 @@ public final class ExplanationPage {
     }
     plan.unusedPods().ifPresent(limit -> body.add(note("Unused pods", limit)));
     plan.outlook().ifPresent(found -> body.add(outlook(found)));
+    List<Obstacle> sequential = plan.findSequentialRules();
     List<Markup> sections = new ArrayList<>();
     for (Part part : plan.shown().placement().parts()) {
-      sections.add(PartSection.of(plan, part, interpreted, advice));
+      sections.add(PartSection.of(plan, part, interpreted, advice, sequential));
     }
     sections.add(PartSection.ofRouters(plan));
     String layout = sections.size() > COLUMNS ? "many" : "few";

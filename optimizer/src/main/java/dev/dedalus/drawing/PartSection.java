@@ -38,9 +38,14 @@ final class PartSection {
    *
    * @param interpreted why rules are not compiled, by part
    * @param advice of the whole program
+   * @param sequential the obstacles of all parts
    */
   static Markup of(
-      ExplainedPlan plan, Part part, Map<String, String> interpreted, List<Advice> advice) {
+      ExplainedPlan plan,
+      Part part,
+      Map<String, String> interpreted,
+      List<Advice> advice,
+      List<Obstacle> sequential) {
     PartSection section = new PartSection(plan, part);
     int instances = plan.plan().program().component(part.component()).instances();
     String of = part.name().equals(part.component()) ? "" : ", part of " + part.component();
@@ -59,7 +64,7 @@ final class PartSection {
     }
     return all.add(section.advice(advice))
         .add(section.steps())
-        .add(section.obstacles())
+        .add(section.obstacles(sequential))
         .add(section.channels(), section.rules());
   }
 
@@ -169,14 +174,14 @@ final class PartSection {
         : List.of(Markup.of("h3").text("Rewrites"), Markup.of("ol").add(steps));
   }
 
-  private List<Markup> obstacles() {
+  private List<Markup> obstacles(List<Obstacle> sequential) {
     List<RefusalGroup> all =
         plan.obstacles().stream().filter(group -> group.component().equals(part.name())).toList();
     List<RefusalGroup> helping =
         all.stream().filter(RefusalGroup::wouldHelp).limit(OBSTACLES_SHOWN).toList();
     List<RefusalGroup> others = all.stream().filter(each -> !helping.contains(each)).toList();
     List<Markup> shown = new ArrayList<>();
-    for (Obstacle obstacle : plan.sequential()) {
+    for (Obstacle obstacle : sequential) {
       if (obstacle.part().equals(part.name())) {
         shown.add(Markup.of("h3").text("Obstacle"));
         shown.add(Markup.of("p").text(obstacle.summary() + ":"));

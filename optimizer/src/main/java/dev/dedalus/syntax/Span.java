@@ -38,6 +38,11 @@ public record Span(int line, int column, int length, Optional<IncludedText> incl
     return included.map(file -> file.name() + ":" + line);
   }
 
+  /** Returns {@code line:column}, or {@code file:line:column} in an included file. */
+  public String start() {
+    return includedLine().orElse(Integer.toString(line)) + ":" + column;
+  }
+
   @Override
   public boolean equals(Object other) {
     return other instanceof Span;

@@ -104,8 +104,7 @@ final class OneNodeRun {
 
   /** Returns the key under which {@link RunCoverage#firedRules} lists a rule of the source. */
   static String key(Rule rule) {
-    Span span = rule.span();
-    return span.includedLine().orElse(Integer.toString(span.line())) + ":" + span.column();
+    return rule.span().start();
   }
 
   /**

@@ -22,7 +22,6 @@ import java.util.Optional;
  * @param costs what a request costs each node that runs: routers first
  * @param steps the rewrites, in order
  * @param obstacles the refused rewrites, the most important first
- * @param sequential the rules that keep the busiest parts from being partitioned
  * @param profile the prices of the machine that all of this was predicted for
  */
 public record ExplainedPlan(
@@ -32,13 +31,11 @@ public record ExplainedPlan(
     List<NodeCost> costs,
     List<ExplainedStep> steps,
     List<RefusalGroup> obstacles,
-    List<Obstacle> sequential,
     MachineProfile profile) {
   public ExplainedPlan {
     costs = List.copyOf(costs);
     steps = List.copyOf(steps);
     obstacles = List.copyOf(obstacles);
-    sequential = List.copyOf(sequential);
   }
 
   /**
@@ -75,13 +72,17 @@ public record ExplainedPlan(
         NodeCost.of(after.orElse(before), profile),
         ExplainedStep.of(plan),
         RefusalGroup.of(plan.refusals(), plan.predicted().loadMicrosPerRequest()),
-        ObstacleSearch.of(plan, profile),
         profile);
   }
 
   /** What runs. */
   public CostedPlacement shown() {
     return after.orElse(before);
+  }
+
+  /** Searches for the rules that keep the busiest parts from being partitioned. This is slow. */
+  public List<Obstacle> findSequentialRules() {
+    return ObstacleSearch.of(plan, profile, CancellationToken.NONE);
   }
 
   /** Explains why the plan has fewer pods than its budget, if it does. This takes a simulation. */

@@ -114,11 +114,12 @@ final class PlanSummary {
   }
 
   private void addObstacles() {
-    for (Obstacle obstacle : explained.sequential()) {
+    List<Obstacle> sequential = explained.findSequentialRules();
+    for (Obstacle obstacle : sequential) {
       add("Obstacle:", obstacle.summary() + ":");
       obstacle.details().forEach(cause -> lines.addAll(Paragraph.of(" ".repeat(12) + "- ", cause)));
     }
-    if (explained.sequential().isEmpty()) {
+    if (sequential.isEmpty()) {
       refusal().ifPresent(reason -> add("Obstacle:", reason));
     }
   }

@@ -32,20 +32,22 @@ public final class LimitDiagnosis {
   private final Goals goals;
   private final MachineProfile profile;
   private final int budget;
+  private final CancellationToken cancellation;
   private final Optional<SearchState> structure;
   private final Optional<ShardCostModel> shardModel;
 
   /** Another size of the plan, with its throughput relative to the plan's. */
   private record Resized(long pods, int routers, int shards, double gain) {}
 
-  private LimitDiagnosis(Plan plan, MachineProfile profile, int budget) {
+  private LimitDiagnosis(
+      Plan plan, MachineProfile profile, int budget, CancellationToken cancellation) {
     this.plan = plan;
     this.goals = plan.goals();
     this.profile = profile;
     this.budget = budget;
+    this.cancellation = cancellation;
     PlanningProblem task =
-        new PlanningProblem(
-            plan.program(), plan.workload(), goals, profile, CancellationToken.NONE);
+        new PlanningProblem(plan.program(), plan.workload(), goals, profile, cancellation);
     this.structure =
         isSharded()
             ? Optional.empty()
@@ -77,6 +79,15 @@ public final class LimitDiagnosis {
    * @throws dev.dedalus.evaluate.StepException if the program does not get quiet under the workload
    */
   public static String remedy(Plan plan, MachineProfile profile) {
+    return remedy(plan, profile, CancellationToken.NONE);
+  }
+
+  /**
+   * Like {@link #remedy(Plan, MachineProfile)}, but can be cancelled.
+   *
+   * @throws PlanningStoppedException if the search is cancelled
+   */
+  public static String remedy(Plan plan, MachineProfile profile, CancellationToken cancellation) {
     if (plan.warning().isPresent()) {
       return "The planner now refuses a step of this plan. Plan the program again.";
     }
@@ -92,7 +103,7 @@ public final class LimitDiagnosis {
       return "The plan needs no more pods to meet its throughput goal.";
     }
     long budget = GoalBounds.isAny(goals) ? GoalBounds.of(goals).pods() : plan.predicted().pods();
-    return new LimitDiagnosis(plan, profile, Math.toIntExact(budget)).limit();
+    return new LimitDiagnosis(plan, profile, Math.toIntExact(budget), cancellation).limit();
   }
 
   private String limit() {
@@ -121,7 +132,7 @@ public final class LimitDiagnosis {
     }
     Goals larger = goals.within(OptionalDouble.empty(), pods);
     PlanResult result =
-        Planner.plan(plan.program(), plan.workload(), larger, profile, CancellationToken.NONE);
+        Planner.plan(plan.program(), plan.workload(), larger, profile, cancellation);
     if (!(result instanceof PlanResult.Planned(Plan next))) {
       return Optional.empty();
     }

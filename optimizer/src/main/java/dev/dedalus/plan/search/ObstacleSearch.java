@@ -76,11 +76,13 @@ public final class ObstacleSearch {
   /**
    * Returns the obstacles of the busiest parts of a plan. A part has none if it could be
    * partitioned, is at a gate, or consists of generated rules.
+   *
+   * @throws PlanningStoppedException if the search is cancelled
    */
-  public static List<Obstacle> of(Plan plan, MachineProfile profile) {
+  public static List<Obstacle> of(
+      Plan plan, MachineProfile profile, CancellationToken cancellation) {
     PlanningProblem task =
-        new PlanningProblem(
-            plan.program(), plan.workload(), plan.goals(), profile, CancellationToken.NONE);
+        new PlanningProblem(plan.program(), plan.workload(), plan.goals(), profile, cancellation);
     return plan.placement().parts().stream()
         .filter(part ->
             plan.placement().shards() == 1
@@ -232,8 +234,6 @@ public final class ObstacleSearch {
 
   private static String place(CheckedRule rule) {
     Span span = rule.shown().span();
-    return span.line() == 0
-        ? rule.id()
-        : span.includedLine().orElse(Integer.toString(span.line())) + ":" + span.column();
+    return span.line() == 0 ? rule.id() : span.start();
   }
 }

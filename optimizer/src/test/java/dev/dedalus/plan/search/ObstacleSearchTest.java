@@ -78,6 +78,7 @@ class ObstacleSearchTest {
     CheckedProgram program = Programs.checked(text);
     return ObstacleSearch.of(
         Planner.base(program, Workload.equalShares(program), Aims.pods(20)),
-        MachineProfile.SHIPPED);
+        MachineProfile.SHIPPED,
+        CancellationToken.NONE);
   }
 }
