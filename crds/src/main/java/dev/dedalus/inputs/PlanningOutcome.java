@@ -1,5 +1,6 @@
 package dev.dedalus.inputs;
 
+import java.util.function.Function;
 import dev.dedalus.advice.Advice;
 import dev.dedalus.advice.Adviser;
 import dev.dedalus.advice.Tuning;
@@ -62,13 +63,20 @@ public record PlanningOutcome(
     return new PlanningOutcome(Optional.of(base), List.of());
   }
 
-  /** A plan that meets the goals of what was read. */
+  /**
+   * Searches for a plan that meets the goals. If the throughput is out of reach, it also searches
+   * for edits of the program, which can take 20 seconds.
+   */
   public static PlanningOutcome search(ReadResult reading, Inputs inputs) {
-    return search(reading, inputs, CancellationToken.NONE);
+    Function<Plan, Optional<Tuning>> adviser =
+        best ->
+            EditableTexts.of(reading, Set.of())
+                .map(texts -> Adviser.tuneBriefly(best, texts, inputs.profile(), CancellationToken.NONE));
+    return plan(reading, inputs, CancellationToken.NONE, adviser).withSpareRouter(inputs.profile());
   }
 
   /**
-   * Searches for a plan until the search finishes or is cancelled. A spare pod may become a second
+   * Searches for a plan until the search finishes or is cancelled, but never for edits. A spare pod may become a second
    * router ({@link Planner#withSpareRouter}).
    *
    * @throws dev.dedalus.plan.search.PlanningStoppedException if the search was cancelled
@@ -93,9 +101,13 @@ public record PlanningOutcome(
    */
   public static PlanningOutcome searchWithoutSpare(
       ReadResult reading, Inputs inputs, CancellationToken cancellation) {
+    return plan(reading, inputs, cancellation, _ -> Optional.empty());
+  }
+
+  private static PlanningOutcome plan(
+      ReadResult reading, Inputs inputs, CancellationToken cancellation, Function<Plan, Optional<Tuning>> adviser) {
     return of(
         reading,
-        inputs.profile(),
         reading.source(),
         () ->
             Planner.plan(
@@ -104,7 +116,7 @@ public record PlanningOutcome(
                 inputs.goals(),
                 inputs.profile(),
                 cancellation),
-        cancellation);
+        adviser);
   }
 
   /** The plan that a list of steps makes, each checked as usual. */
@@ -125,21 +137,19 @@ public record PlanningOutcome(
     }
     return of(
         reading,
-        inputs.profile(),
         text,
         () ->
             GateDurabilityCheck.check(
                 Planner.follow(
                     inputs.program(), inputs.workload(), inputs.goals(), inputs.profile(), read)),
-        CancellationToken.NONE);
+        _ -> Optional.empty());
   }
 
   private static PlanningOutcome of(
       ReadResult reading,
-      MachineProfile profile,
       SourceText steps,
       Supplier<PlanResult> planner,
-      CancellationToken cancellation) {
+      Function<Plan, Optional<Tuning>> adviser) {
     PlanResult result;
     try {
       result = planner.get();
@@ -152,10 +162,10 @@ public record PlanningOutcome(
       case PlanResult.Planned planned ->
           new PlanningOutcome(Optional.of(planned.plan()), List.of());
       case PlanResult.Unreachable goal -> {
-        Optional<Tuning> advice = advice(reading, goal, profile, cancellation);
+        Optional<Tuning> advice = isThroughput(goal) ? adviser.apply(goal.best()) : Optional.empty();
         yield new PlanningOutcome(
             Optional.of(goal.best()),
-            List.of(unreachable(reading, goal, advice.map(Tuning::advice).orElse(List.of()))),
+            List.of(unreachable(reading, goal, advice)),
             advice);
       }
       case PlanResult.StepRefused step ->
@@ -164,22 +174,26 @@ public record PlanningOutcome(
   }
 
   private static Finding unreachable(
-      ReadResult reading, PlanResult.Unreachable goal, List<Advice> advice) {
+      ReadResult reading, PlanResult.Unreachable goal, Optional<Tuning> advice) {
     String path = ManifestGoals.path(reading.manifest(), goal.goal());
     Span spot = reading.manifest().map(manifest -> spot(manifest.place(path))).orElse(Span.NONE);
     String change = isLibraryProgram(reading) ? goal.helpWithoutEdits() : goal.help();
     String help = path.endsWith("minPods") ? change.replace("maxPods", "minPods") : change;
     String adoption =
-        goal.goal().equals("throughputPerSecond")
+        isThroughput(goal)
             ? ShardedRevision.hint(reading).map(hint -> "; " + hint).orElse("")
             : "";
+    String edits =
+        advice
+            .map(found -> sentence(found.advice()))
+            .orElse(isThroughput(goal) && !isLibraryProgram(reading) ? "; dedalus tune searches for edits that allow more" : "");
     return Finding.error(
         reading.source(),
         PlanningCode.UNREACHABLE_GOAL.code(),
         spot,
         path,
         goal.message(),
-        help + adoption + sentence(advice));
+        help + adoption + edits);
   }
 
   private static boolean isLibraryProgram(ReadResult reading) {
@@ -189,15 +203,8 @@ public record PlanningOutcome(
         .isPresent();
   }
 
-  /** Searches for edits that would increase the throughput. */
-  private static Optional<Tuning> advice(
-      ReadResult reading,
-      PlanResult.Unreachable goal,
-      MachineProfile profile,
-      CancellationToken cancellation) {
-    return EditableTexts.of(reading, Set.of())
-        .filter(_ -> goal.goal().equals("throughputPerSecond"))
-        .map(texts -> Adviser.tuneBriefly(goal.best(), texts, profile, cancellation));
+  private static boolean isThroughput(PlanResult.Unreachable goal) {
+    return goal.goal().equals("throughputPerSecond");
   }
 
   private static String sentence(List<Advice> advice) {

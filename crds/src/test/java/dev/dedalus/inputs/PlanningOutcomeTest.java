@@ -1,5 +1,6 @@
 package dev.dedalus.inputs;
 
+import dev.dedalus.plan.search.CancellationToken;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -60,6 +61,27 @@ class PlanningOutcomeTest {
     assertEquals("DED-0704", finding.code());
     assertTrue(
         finding.message().matches(".*work limit exceeded.*fits.*% 4 == 3.*"), finding::message);
+  }
+
+  @Test
+  @Tag("tier-2")
+  void onlyCommandsSearchForEditsIfAGoalIsUnreachable() {
+    ReadResult reading =
+        read(
+            """
+            goals: {maxPods: 12, throughput: 700000}, program: {inline: "program versions; \
+            request put(id: int, key: string) -> done; reply done(id: int); \
+            component store { table last(n: int) init (0) keep max(n); \
+            table data(key: string, n: int) key (key) keep max(n); \
+            last(n + 1) :+ put(_, _, _), last(n). data(k, n) :- put(_, _, k), last(n). \
+            done@c(id) :~ put(c, id, k), data(k, _). }"}\
+            """);
+    PlanningOutcome ofOperator =
+        PlanningOutcome.search(reading, inputs(reading), CancellationToken.NONE);
+    assertEquals(Optional.empty(), ofOperator.advice());
+    String help = ofOperator.findings().getFirst().help().orElseThrow();
+    assertTrue(help.endsWith("; dedalus tune searches for edits that allow more"), help);
+    assertTrue(PlanningOutcome.search(reading, inputs(reading)).advice().isPresent());
   }
 
   @Test
