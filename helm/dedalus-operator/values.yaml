@@ -5,7 +5,8 @@ image:
   digest: ""
   pullPolicy: IfNotPresent
 
-# The image of the nodes and routers of every protocol.
+# The image of the nodes and routers of every protocol. Plans get the newest rewrites only if its tag equals the
+# operator's, so set both tags beside digests.
 nodeImage:
   repository: dedalus/dedalus-node
   tag: ""

@@ -43,7 +43,7 @@ import java.util.TreeMap;
 public final class InMemoryProtocol {
   private static final OperatorSettings SETTINGS =
       new OperatorSettings(
-          Samples.IMAGE, "dedalus/operator:test", Duration.ofMinutes(5), Samples.PLATFORM, false);
+          Samples.IMAGE, "example/operator:1", Duration.ofMinutes(5), Samples.PLATFORM, false);
 
   private final Map<String, PlanResource> plans = new TreeMap<>();
   private final Map<String, ConfigMap> configMaps = new TreeMap<>();

@@ -5,7 +5,7 @@ import dev.dedalus.operator.build.Platform;
 import dev.dedalus.plan.RecentFeatures;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 
 /**
  * The installation's settings that affect plans and the objects built from them.
@@ -22,17 +22,14 @@ public record OperatorSettings(
     Duration planningBudget,
     Platform platform,
     boolean refusesOpenProtocols) {
-  private static final Set<String> RELEASED_TAGS = Set.of("0.1.0-SNAPSHOT", "0.4.0", "0.5.0");
-
   /**
-   * Returns the rewrites that the node image lacks, if its tag names an earlier release than the
-   * operator's.
+   * Returns the rewrites that the node image may lack. Only the operator's own tag shows that the
+   * image is not of an earlier release; a digest or another tag could name any image.
    */
   public List<String> unsupportedRewrites() {
-    String tag = tag(nodeImage);
-    return RELEASED_TAGS.contains(tag) && !tag.equals(tag(operatorImage))
-        ? RecentFeatures.REWRITES
-        : List.of();
+    return tag(nodeImage).isPresent() && tag(nodeImage).equals(tag(operatorImage))
+        ? List.of()
+        : RecentFeatures.REWRITES;
   }
 
   /** Whether the node image has all rewrites of a plan, as far as its tag tells. */
@@ -41,7 +38,10 @@ public record OperatorSettings(
         .noneMatch(rewrite -> plan.steps().stream().anyMatch(step -> step.startsWith(rewrite)));
   }
 
-  private static String tag(String image) {
-    return image.replaceFirst("@.*", "").replaceFirst(".*:", "");
+  private static Optional<String> tag(String image) {
+    String name = image.replaceFirst("@.*", "").replaceFirst(".*/", "");
+    return Optional.of(name.indexOf(':'))
+        .filter(colon -> colon >= 0)
+        .map(colon -> name.substring(colon + 1));
   }
 }

@@ -5,11 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.operator.InMemoryProtocol;
 import dev.dedalus.operator.Samples;
+import dev.dedalus.operator.build.Platform;
+import dev.dedalus.operator.plan.OperatorSettings;
+import dev.dedalus.plan.RecentFeatures;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The node image of an earlier release gets no plan with a step that it cannot replay. */
 class ReleasedImageTest {
@@ -17,10 +23,11 @@ class ReleasedImageTest {
   private static final Path PROGRAM =
       Path.of("../optimizer/src/test/resources/dev/dedalus/testing/two-roles.ded");
 
-  @Test
-  void aRunningPlanStaysAndTheNextPlanGetsTheOperatorsImage() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {RELEASED, "mirror/node:stable", "registry:1/node@sha256:1", "node"})
+  void aRunningPlanStaysAndTheNextPlanGetsTheOperatorsImage(String image) throws IOException {
     InMemoryProtocol protocol = new InMemoryProtocol(manifest(8, "Keep"));
-    protocol.setNodeImage(RELEASED);
+    protocol.setNodeImage(image);
     PlanContent before = protocol.deploy().plan().getSpec().current();
     assertEquals(List.of(), before.steps());
 
@@ -39,6 +46,17 @@ class ReleasedImageTest {
     protocol.deploy();
     protocol.setNodeImage(RELEASED);
     assertEquals(Samples.IMAGE, protocol.deploy().plan().getSpec().current().nodeImage());
+  }
+
+  @Test
+  void pinnedImagesAreOfOneVersionOnlyIfTheirTagsSaySo() {
+    assertEquals(RecentFeatures.REWRITES, unsupported("node@sha256:1", "operator@sha256:2"));
+    assertEquals(List.of(), unsupported("node:6@sha256:1", "registry:5/operator:6@sha256:2"));
+  }
+
+  private static List<String> unsupported(String nodeImage, String operatorImage) {
+    return new OperatorSettings(nodeImage, operatorImage, Duration.ZERO, Platform.KUBERNETES, false)
+        .unsupportedRewrites();
   }
 
   private static String manifest(int pods, String policy) throws IOException {
