@@ -132,13 +132,24 @@ class AdministrationE2E {
     store.awaitReady("copy");
     store.requireAll("copy");
 
-    // The volumes have recorded the identity of the copy, and refuse that of the original.
+    // The operator refuses the identity of the original while the copy runs.
     String original = store.field("ded/" + NAME, "{.metadata.uid}").strip();
+    String own = store.field("ded/copy", "{.metadata.uid}").strip();
     store.kubectl("annotate", "ded/copy", "dedalus.dev/deployment=" + original);
     store.kubectl("patch", "ded/copy", "--type=merge", "--patch=spec: {" + RESTART + "}");
-    String refusal = "belongs to deployment " + store.field("ded/copy", "{.metadata.uid}").strip();
-    protocol.await(
-        refusal, () -> store.field("ded/copy", "{.status.waitingFor}").contains(refusal));
+    awaitInCopy("ready pods belong to deployment " + own);
+    store.requireAll("copy");
+
+    // After a hibernation, the volumes themselves refuse it.
+    store.kubectl("patch", "ded/copy", "--type=merge", "--patch=spec: {hibernated: true}");
+    store.kubectl(
+        "wait", "--for=delete", "pods", "-l", "dedalus.dev/protocol=copy", "--timeout=3m");
+    store.kubectl("patch", "ded/copy", "--type=merge", "--patch=spec: {hibernated: false}");
+    awaitInCopy("belongs to deployment " + own + ", but this node");
+  }
+
+  private void awaitInCopy(String text) throws Exception {
+    protocol.await(text, () -> store.field("ded/copy", "{.status}").contains(text));
   }
 
   @Test

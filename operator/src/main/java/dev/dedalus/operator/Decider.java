@@ -3,6 +3,7 @@ package dev.dedalus.operator;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.apply.InterruptionNotice;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.decide.PlanSelector;
@@ -28,6 +29,7 @@ import dev.dedalus.operator.validate.OpenAccessRefusal;
 import dev.dedalus.operator.validate.ProgramChecks;
 import dev.dedalus.operator.validate.Validated;
 import dev.dedalus.operator.validate.Validation;
+import dev.dedalus.operator.volumes.DeploymentIdentity;
 import dev.dedalus.operator.volumes.StartGuard;
 import dev.dedalus.operator.volumes.VolumeDecision;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -83,10 +85,18 @@ record Decider(
   private Optional<Validated> validate(Observation observed) {
     Fetched fetched = observed.fetched();
     Optional<Validated> validated =
-        Validation.of(fetched, observed.volumes().initialRevision(fetched), checks);
+        Validation.of(fetched, observed.volumes().initialRevision(fetched), checks)
+            .map(spec -> checkIdentity(spec, fetched));
     return settings.refusesOpenProtocols()
         ? validated.map(spec -> OpenAccessRefusal.apply(spec, fetched))
         : validated;
+  }
+
+  private static Validated checkIdentity(Validated validated, Fetched fetched) {
+    return DeploymentIdentity.refusal(fetched)
+        .filter(_ -> validated instanceof Validated.Valid)
+        .<Validated>map(message -> new Validated.Invalid(Reason.SpecInvalid, message))
+        .orElse(validated);
   }
 
   /** Selects a plan, unless existing volumes require another plan or forbid it. */

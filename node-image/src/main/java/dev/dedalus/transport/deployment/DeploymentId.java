@@ -9,15 +9,11 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.regex.Pattern;
 
 /** The identity of a deployment. It outlasts migrations, and is not part of a backup. */
 public record DeploymentId(String text) {
   /** The name of the file that holds an identity as one line. */
   public static final String FILE = "deployment";
-
-  private static final int LENGTH_MAX = 128;
-  private static final Pattern FORM = Pattern.compile("[a-z0-9-]{1," + LENGTH_MAX + "}");
 
   public DeploymentId {
     if (!isValid(text)) {
@@ -26,7 +22,7 @@ public record DeploymentId(String text) {
   }
 
   static boolean isValid(String text) {
-    return FORM.matcher(text).matches();
+    return DeploymentVariable.isValid(text);
   }
 
   /** Returns the identity of a new deployment. */
@@ -57,7 +53,8 @@ public record DeploymentId(String text) {
     }
     String content;
     try (InputStream in = Files.newInputStream(file)) {
-      content = new String(in.readNBytes(2 * LENGTH_MAX), StandardCharsets.US_ASCII);
+      content =
+          new String(in.readNBytes(2 * DeploymentVariable.LENGTH_MAX), StandardCharsets.US_ASCII);
     } catch (IOException unreadable) {
       throw new IOException("cannot read " + file + ": " + unreadable, unreadable);
     }
@@ -68,9 +65,8 @@ public record DeploymentId(String text) {
     String line = content.replaceFirst("\\r?\\n\\z", "");
     if (!isValid(line)) {
       throw new IOException(
-          ("%s does not hold a deployment's identity. It must be one line of 1 to %d lowercase"
-                  + " letters, digits and hyphens.")
-              .formatted(source, LENGTH_MAX));
+          "%s does not hold a deployment's identity. It must be one line of %s."
+              .formatted(source, DeploymentVariable.FORM));
     }
     return new DeploymentId(line);
   }

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
@@ -23,9 +25,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What happens to volumes and to the status when users delete things. */
@@ -190,6 +194,43 @@ class DataSafetyTest {
       cluster.awaitReady();
     }
     assertEquals(Set.of(cluster.protocol().getMetadata().getUid()), identities(cluster));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Not_An_Id, lowercase letters", "another, ready pods belong to deployment"})
+  void aWrongIdentityRestartsNoPodAndIsNotRecorded(String identity, String cause) {
+    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    Set<String> own = identities(cluster);
+    List<String> pods = cluster.uids(Pod.class, "");
+    annotate(cluster, identity);
+    assertTrue(cluster.awaitReason(ConditionType.Stalled, Reason.SpecInvalid).contains(cause));
+    cluster.settle();
+    assertEquals(pods, cluster.uids(Pod.class, ""));
+
+    annotate(cluster, null);
+    cluster.settle();
+    assertEquals(Optional.empty(), cluster.condition(ConditionType.Stalled));
+    assertEquals(own, identities(cluster));
+  }
+
+  @Test
+  void theAnnotationSetsTheIdentityOfStoppedPods() {
+    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    cluster.edit("hibernated: true");
+    cluster.await(() -> cluster.uids(Pod.class, "").isEmpty());
+    annotate(cluster, "another");
+    cluster.edit("hibernated: false");
+    cluster.awaitReady();
+    assertEquals(Set.of("another"), identities(cluster));
+  }
+
+  private static void annotate(SimulatedCluster cluster, @Nullable String identity) {
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    patch
+        .putObject("metadata")
+        .putObject("annotations")
+        .put(DeploymentIdentity.ANNOTATION, identity);
+    cluster.store.merge(cluster.protocol(), patch);
   }
 
   private static Set<String> identities(SimulatedCluster cluster) {
