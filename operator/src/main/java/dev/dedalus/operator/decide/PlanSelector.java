@@ -128,9 +128,19 @@ public final class PlanSelector {
         yield choose(fetched, valid, recorded.get(), running);
       }
       case PlanOutcome.Made made ->
-          inPlace(fetched, valid, made.content(), running)
+          refusal(valid, made.content(), running)
+              .or(() -> inPlace(fetched, valid, made.content(), running))
               .orElseGet(() -> choose(fetched, valid, store.record(fetched, valid, made), running));
     };
+  }
+
+  /** Keeps the running plan if the next one would be slower for a cause that no goal states. */
+  private static Optional<ReconcileAction> refusal(
+      Validated.Valid valid, PlanContent next, Optional<PlanResource> running) {
+    return running
+        .map(plan -> plan.getSpec().plan())
+        .flatMap(now -> ClientPartitions.refusal(valid, now, next))
+        .map(verdict -> keep(verdict, running, valid.spec()));
   }
 
   private static boolean isOf(Optional<PlanResource> recorded, PlanOutcome.Made made) {

@@ -7,6 +7,9 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.ShardScheme;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.Relation;
+import dev.dedalus.value.Type;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -16,12 +19,14 @@ import java.util.TreeMap;
  *
  * @param workload the share of each request
  * @param sharded whether the program declares {@code sharded by}
+ * @param clientColumns the columns of type {@code client} in each request and channel
  * @param shardedSchema the schema with two shards, if the program is sharded and durable
  */
 public record ProgramSummary(
     Map<String, JsonNode> parameters,
     Map<String, Double> workload,
     boolean sharded,
+    Map<String, List<String>> clientColumns,
     Optional<DurableSchema> shardedSchema) {
   static ProgramSummary of(Inputs inputs) {
     CheckedProgram program = inputs.program();
@@ -34,9 +39,24 @@ public record ProgramSummary(
         parameters,
         workload,
         sharded,
+        clientColumns(program),
         sharded && program.durable()
             ? Optional.of(DurableSchema.of(Placement.asWritten(program).withShards(2)))
             : Optional.empty());
+  }
+
+  private static Map<String, List<String>> clientColumns(CheckedProgram program) {
+    Map<String, List<String>> columns = new TreeMap<>();
+    program
+        .globals()
+        .forEach((name, relation) ->
+            columns.put(
+                name,
+                relation.columns().stream()
+                    .filter(column -> column.type() == Type.Basic.CLIENT)
+                    .map(Relation.Column::name)
+                    .toList()));
+    return columns;
   }
 
   /** Returns the schema with two or more shards, if the program can store sharded data. */
