@@ -8,6 +8,7 @@ import dev.dedalus.cli.bench.BenchTarget;
 import dev.dedalus.cli.bench.Comparison;
 import dev.dedalus.cli.bench.KeyDistribution;
 import dev.dedalus.cli.bench.RequestMix;
+import dev.dedalus.cli.input.StoredPlan;
 import dev.dedalus.cli.local.CpuQuotas;
 import dev.dedalus.cli.running.BenchedProtocol;
 import dev.dedalus.cli.running.CpuQuotaSetup;
@@ -318,6 +319,7 @@ final class BenchCommand implements Callable<Integer> {
   }
 
   private void compare(ProgramLoader.Prepared prepared) throws CommandException {
+    StoredPlan.requireEstimate(prepared.plan(), "compare with the unoptimized program");
     Plan base = Planner.base(prepared.plan(), prepared.inputs().profile());
     double factor = predicted(prepared.plan()) / predicted(base);
     boolean together =

@@ -1,5 +1,6 @@
 package dev.dedalus.cli;
 
+import dev.dedalus.cli.input.StoredPlan;
 import dev.dedalus.cli.table.Explanation;
 import dev.dedalus.cli.table.ExplanationOptions;
 import dev.dedalus.cli.terminal.CommandException;
@@ -46,11 +47,7 @@ final class ExplainCommand implements Callable<Integer> {
     boolean enough = prepared.filter(ProgramLoader.Prepared::isEnough).isPresent();
     if (prepared.isPresent() && (enough || output.format() != Explanation.Format.json)) {
       ProgramLoader.Prepared found = prepared.get();
-      if (!found.plan().predicted().isEstimated()) {
-        throw CommandException.input(
-            "cannot explain the costs of this program, because a node fails in the cost simulation;"
-                + " `dedalus plan` without --base shows the error");
-      }
+      StoredPlan.requireEstimate(found.plan(), "explain the costs of this program");
       terminal.print(
           Explanation.of(
               found.plan(), found.inputs().profile(), found.texts(), found.advice(), output));

@@ -156,6 +156,10 @@ final class TuneCommand implements Callable<Integer> {
     MachineProfile profile = source.profile();
     PlanningOutcome planning = plan(reading, inputs.get().on(profile), limit);
     loader.report(planning.findings());
+    if (planning.plan().isPresent()) {
+      StoredPlan.warn(planning.plan().get(), terminal);
+      StoredPlan.requireEstimate(planning.plan().get(), "tune this program");
+    }
     return planning
         .plan()
         .filter(_ -> planning.findings().isEmpty())
@@ -163,7 +167,9 @@ final class TuneCommand implements Callable<Integer> {
           Tuning tuning = Adviser.tune(plan, texts, profile, limit, terminal::progress);
           boolean isAtLimit = tuning.advice().isEmpty() && tuning.isComplete();
           return new TuneReport(
-              tuning, reading.manifest(), isAtLimit ? limits(plan, profile, limit.total()) : List.of());
+              tuning,
+              reading.manifest(),
+              isAtLimit ? limits(plan, profile, limit.total()) : List.of());
         });
   }
 

@@ -35,10 +35,15 @@ class PlanCommandTest {
   void theUnoptimizedProgramNeedsNoCostEstimate() throws IOException {
     String file = FOLDER.resolve("made-up-load.ded").toString();
     Golden.check("plan/unestimated.txt", done("plan", "--base", "--output", "text", file));
-    wrong("made-up-load", "plan", file);
-    Outcome explained = Outcome.of("explain", "--base", file);
-    assertEquals(1, explained.status());
-    assertTrue(explained.errors().contains("cannot explain the costs"), explained.errors());
+    Outcome planned = Outcome.of("plan", "--output", "text", file);
+    assertEquals(0, planned.status());
+    Golden.check("plan/unestimated.txt", planned.out());
+    Golden.check("plan/made-up-load.txt", planned.errors());
+    for (String command : List.of("explain --base", "explain", "tune", "bench --compare")) {
+      Outcome refused = Outcome.of((command + " " + file).split(" ", -1));
+      assertEquals(1, refused.status());
+      assertTrue(refused.errors().contains("fails in the cost simulation"), refused.errors());
+    }
   }
 
   @Test

@@ -1,6 +1,5 @@
 package dev.dedalus.inputs;
 
-import java.util.function.Function;
 import dev.dedalus.advice.Advice;
 import dev.dedalus.advice.Adviser;
 import dev.dedalus.advice.Tuning;
@@ -24,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -57,6 +57,7 @@ public record PlanningOutcome(
     }
     Plan base =
         best.plan()
+            .filter(plan -> plan.predicted().isEstimated())
             .map(plan -> Planner.base(plan, inputs.profile()))
             .orElseGet(
                 () -> Planner.unestimated(inputs.program(), inputs.workload(), inputs.goals()));
@@ -71,13 +72,14 @@ public record PlanningOutcome(
     Function<Plan, Optional<Tuning>> adviser =
         best ->
             EditableTexts.of(reading, Set.of())
-                .map(texts -> Adviser.tuneBriefly(best, texts, inputs.profile(), CancellationToken.NONE));
+                .map(texts ->
+                    Adviser.tuneBriefly(best, texts, inputs.profile(), CancellationToken.NONE));
     return plan(reading, inputs, CancellationToken.NONE, adviser).withSpareRouter(inputs.profile());
   }
 
   /**
-   * Searches for a plan until the search finishes or is cancelled, but never for edits. A spare pod may become a second
-   * router ({@link Planner#withSpareRouter}).
+   * Searches for a plan until the search finishes or is cancelled, but never for edits. A spare pod
+   * may become a second router ({@link Planner#withSpareRouter}).
    *
    * @throws dev.dedalus.plan.search.PlanningStoppedException if the search was cancelled
    */
@@ -105,17 +107,26 @@ public record PlanningOutcome(
   }
 
   private static PlanningOutcome plan(
-      ReadResult reading, Inputs inputs, CancellationToken cancellation, Function<Plan, Optional<Tuning>> adviser) {
+      ReadResult reading,
+      Inputs inputs,
+      CancellationToken cancellation,
+      Function<Plan, Optional<Tuning>> adviser) {
     return of(
         reading,
         reading.source(),
-        () ->
-            Planner.plan(
+        () -> {
+          try {
+            return Planner.plan(
                 inputs.program(),
                 inputs.workload(),
                 inputs.goals(),
                 inputs.profile(),
-                cancellation),
+                cancellation);
+          } catch (StepException failure) {
+            return new PlanResult.Planned(
+                UnestimatedPlan.of(reading, inputs, failure).orElseThrow(() -> failure));
+          }
+        },
         adviser);
   }
 
@@ -162,11 +173,10 @@ public record PlanningOutcome(
       case PlanResult.Planned planned ->
           new PlanningOutcome(Optional.of(planned.plan()), List.of());
       case PlanResult.Unreachable goal -> {
-        Optional<Tuning> advice = isThroughput(goal) ? adviser.apply(goal.best()) : Optional.empty();
+        Optional<Tuning> advice =
+            isThroughput(goal) ? adviser.apply(goal.best()) : Optional.empty();
         yield new PlanningOutcome(
-            Optional.of(goal.best()),
-            List.of(unreachable(reading, goal, advice)),
-            advice);
+            Optional.of(goal.best()), List.of(unreachable(reading, goal, advice)), advice);
       }
       case PlanResult.StepRefused step ->
           new PlanningOutcome(Optional.empty(), List.of(refused(steps, step)));
@@ -180,13 +190,14 @@ public record PlanningOutcome(
     String change = isLibraryProgram(reading) ? goal.helpWithoutEdits() : goal.help();
     String help = path.endsWith("minPods") ? change.replace("maxPods", "minPods") : change;
     String adoption =
-        isThroughput(goal)
-            ? ShardedRevision.hint(reading).map(hint -> "; " + hint).orElse("")
-            : "";
+        isThroughput(goal) ? ShardedRevision.hint(reading).map(hint -> "; " + hint).orElse("") : "";
     String edits =
         advice
             .map(found -> sentence(found.advice()))
-            .orElse(isThroughput(goal) && !isLibraryProgram(reading) ? "; dedalus tune searches for edits that allow more" : "");
+            .orElse(
+                isThroughput(goal) && !isLibraryProgram(reading)
+                    ? "; dedalus tune searches for edits that allow more"
+                    : "");
     return Finding.error(
         reading.source(),
         PlanningCode.UNREACHABLE_GOAL.code(),
@@ -226,8 +237,7 @@ public record PlanningOutcome(
         "",
         "the planner cannot estimate costs, because a node failed in its simulation: "
             + limit.getMessage(),
-        "the simulation sends requests with random integers from 0 to 999; bound the work of a"
-            + " request, or use `--base` to run the program without an estimate");
+        UnestimatedPlan.HELP + ", or use `--base` to run the program without an estimate");
   }
 
   private static Finding failing(ReadResult reading, FunctionException failure) {

@@ -1,6 +1,5 @@
 package dev.dedalus.inputs;
 
-import dev.dedalus.plan.search.CancellationToken;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.ShardBounds;
-import dev.dedalus.syntax.Finding;
+import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.syntax.SourceText;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlanningOutcomeTest {
   /** Five nodes, of which one of each component may fail. */
@@ -57,10 +58,28 @@ class PlanningOutcomeTest {
             fits() :- fit(_, _, g), room(a), room(b), room(d), (a + b + d * g) % 4 == 3. \
             done@c(id) :~ fit(c, id, _), !fits(). done@c(id) :~ open(c, id). }"}\
             """);
-    Finding finding = PlanningOutcome.search(reading, inputs(reading)).findings().getFirst();
-    assertEquals("DED-0704", finding.code());
-    assertTrue(
-        finding.message().matches(".*work limit exceeded.*fits.*% 4 == 3.*"), finding::message);
+    PlanningOutcome outcome = PlanningOutcome.search(reading, inputs(reading));
+    assertEquals(List.of(), outcome.findings());
+    String warning = outcome.plan().orElseThrow().truncation().orElseThrow();
+    assertTrue(warning.matches(".*DED-0704.*work limit exceeded.*fits.*% 4 == 3.*"), warning);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"throughput: 10", "maxPods: 2", "autoscale: {minPods: 3, maxPods: 4}"})
+  void aPlanWithoutAnEstimateMustMeetTheGoals(String goal) {
+    ReadResult reading =
+        read(
+            """
+            goals: {%s}, program: {inline: "program board; \
+            request area(id: int, side: int) to any maker -> squares; \
+            reply squares(id: int, n: int); \
+            component maker[2] { square(c, id, x) :- area(c, id, n), x in 1..n * 2000000. \
+            squares@c(id, count(*)) :~ square(c, id, x). }"}\
+            """
+                .formatted(goal));
+    PlanningOutcome outcome = PlanningOutcome.search(reading, inputs(reading));
+    assertEquals(Optional.empty(), outcome.plan());
+    assertEquals("DED-0704", outcome.findings().getFirst().code());
   }
 
   @Test

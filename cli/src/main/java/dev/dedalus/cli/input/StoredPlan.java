@@ -25,6 +25,23 @@ public final class StoredPlan {
         .forEach(warning -> terminal.errors().println("warning: " + warning));
   }
 
+  /**
+   * Rejects a plan without a cost estimate.
+   *
+   * @param action what needs the estimate, to follow "cannot"
+   */
+  public static void requireEstimate(Plan plan, String action) throws CommandException {
+    if (!plan.predicted().isEstimated()) {
+      throw CommandException.input(
+          "cannot "
+              + action
+              + ", because a node fails in the cost simulation; "
+              + plan.truncation()
+                  .map(_ -> "see docs/errors/DED-0704.md")
+                  .orElse("`dedalus plan` without --base shows the cause"));
+    }
+  }
+
   /** What a plan was made for. */
   public static Inputs inputs(Plan plan) {
     String name = plan.program().source().name();

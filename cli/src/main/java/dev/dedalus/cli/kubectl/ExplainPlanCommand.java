@@ -56,6 +56,7 @@ final class ExplainPlanCommand implements Callable<Integer> {
     try (Cluster connected = cluster.connect()) {
       Plan whole = connected.wholePlan(PlanOfProtocol.choose(connected, name, plan));
       StoredPlan.warn(whole, terminal);
+      StoredPlan.requireEstimate(whole, "explain the costs of this program");
       terminal.print(
           Explanation.of(
               whole,

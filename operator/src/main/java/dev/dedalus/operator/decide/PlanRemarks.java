@@ -32,7 +32,7 @@ record PlanRemarks(
   String ofAccepted(PlanContent plan) {
     return Stream.of(
             IgnoredLabels.of(valid.spec(), protocol.getName()),
-            unusedPods(plan),
+            MissingEstimate.remark(plan).or(() -> unusedPods(plan)),
             shardedRevision(plan),
             shardCap(plan))
         .flatMap(Optional::stream)

@@ -139,7 +139,8 @@ public final class PlanSelector {
       Validated.Valid valid, PlanContent next, Optional<PlanResource> running) {
     return running
         .map(plan -> plan.getSpec().plan())
-        .flatMap(now -> ClientPartitions.refusal(valid, now, next))
+        .flatMap(now ->
+            MissingEstimate.refusal(now, next).or(() -> ClientPartitions.refusal(valid, now, next)))
         .map(verdict -> keep(verdict, running, valid.spec()));
   }
 

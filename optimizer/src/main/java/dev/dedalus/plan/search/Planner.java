@@ -95,6 +95,7 @@ public final class Planner {
   public static Plan withSpareRouter(Plan plan, MachineProfile profile) {
     Goals goals = plan.goals();
     if (plan.routers() > 1
+        || !plan.predicted().isEstimated()
         || goals.routersMax() == 1
         || plan.predicted().pods() >= goals.maxPods().orElse(0)
         || plan.program().components().stream().anyMatch(component -> component.survives() == 0)) {
