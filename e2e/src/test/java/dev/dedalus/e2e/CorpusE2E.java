@@ -73,11 +73,14 @@ class CorpusE2E {
             "10m",
             manifest.toString()));
     createProgram(name, CORPUS.resolve(name + ".ded"));
-    store.run(name, spec(name, 5));
+    // The four members outnumber the hosts.
+    String shared = "\n  allowSharedHosts: true";
+    store.run(name, spec(name, 5) + shared);
     store.fill(name);
 
     createProgram("tuned", folder.resolve("dynamo.ded"));
-    store.run(name, spec("tuned", 9) + "\n  plan: {rewrites: {disabled: [role-decoupling]}}");
+    String onlyShards = "\n  plan: {rewrites: {disabled: [role-decoupling]}}";
+    store.run(name, spec("tuned", 9) + shared + onlyShards);
     assertTrue(Integer.parseInt(store.field("ded/" + name, "{.status.shards}")) > 1);
     store.requireAll(name);
   }
