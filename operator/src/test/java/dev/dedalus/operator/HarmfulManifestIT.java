@@ -23,6 +23,7 @@ class HarmfulManifestIT {
     try (var fixture = new OperatorFixture(cluster, NAMESPACE)) {
       fixture.stopOperator();
       try (var operator = OperatorProcess.startWithFunctions(cluster.kubeconfig(), NAMESPACE)) {
+        operator.await(log -> log.contains("this operator is now the leader"));
         fixture.apply("greedy", HarmfulFunction.spec(Harm.ALLOCATE));
         fixture.await("greedy", ConditionType.Stalled, Reason.PlanningOutOfMemory);
         fixture.apply("echo", OperatorFixture.ECHO);
