@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -56,20 +57,29 @@ public record PlanningOutcome(
     }
     Plan base =
         best.plan()
+            .filter(plan -> plan.predicted().isEstimated())
             .map(plan -> Planner.base(plan, inputs.profile()))
             .orElseGet(
                 () -> Planner.unestimated(inputs.program(), inputs.workload(), inputs.goals()));
     return new PlanningOutcome(Optional.of(base), List.of());
   }
 
-  /** A plan that meets the goals of what was read. */
+  /**
+   * Searches for a plan that meets the goals. If the throughput is out of reach, it also searches
+   * for edits of the program, which can take 20 seconds.
+   */
   public static PlanningOutcome search(ReadResult reading, Inputs inputs) {
-    return search(reading, inputs, CancellationToken.NONE);
+    Function<Plan, Optional<Tuning>> adviser =
+        best ->
+            EditableTexts.of(reading, Set.of())
+                .map(texts ->
+                    Adviser.tuneBriefly(best, texts, inputs.profile(), CancellationToken.NONE));
+    return plan(reading, inputs, CancellationToken.NONE, adviser).withSpareRouter(inputs.profile());
   }
 
   /**
-   * Searches for a plan until the search finishes or is cancelled. A spare pod may become a second
-   * router ({@link Planner#withSpareRouter}).
+   * Searches for a plan until the search finishes or is cancelled, but never for edits. A spare pod
+   * may become a second router ({@link Planner#withSpareRouter}).
    *
    * @throws dev.dedalus.plan.search.PlanningStoppedException if the search was cancelled
    */
@@ -93,18 +103,31 @@ public record PlanningOutcome(
    */
   public static PlanningOutcome searchWithoutSpare(
       ReadResult reading, Inputs inputs, CancellationToken cancellation) {
+    return plan(reading, inputs, cancellation, _ -> Optional.empty());
+  }
+
+  private static PlanningOutcome plan(
+      ReadResult reading,
+      Inputs inputs,
+      CancellationToken cancellation,
+      Function<Plan, Optional<Tuning>> adviser) {
     return of(
         reading,
-        inputs.profile(),
         reading.source(),
-        () ->
-            Planner.plan(
+        () -> {
+          try {
+            return Planner.plan(
                 inputs.program(),
                 inputs.workload(),
                 inputs.goals(),
                 inputs.profile(),
-                cancellation),
-        cancellation);
+                cancellation);
+          } catch (StepException failure) {
+            return new PlanResult.Planned(
+                UnestimatedPlan.of(reading, inputs, failure).orElseThrow(() -> failure));
+          }
+        },
+        adviser);
   }
 
   /** The plan that a list of steps makes, each checked as usual. */
@@ -125,21 +148,19 @@ public record PlanningOutcome(
     }
     return of(
         reading,
-        inputs.profile(),
         text,
         () ->
             GateDurabilityCheck.check(
                 Planner.follow(
                     inputs.program(), inputs.workload(), inputs.goals(), inputs.profile(), read)),
-        CancellationToken.NONE);
+        _ -> Optional.empty());
   }
 
   private static PlanningOutcome of(
       ReadResult reading,
-      MachineProfile profile,
       SourceText steps,
       Supplier<PlanResult> planner,
-      CancellationToken cancellation) {
+      Function<Plan, Optional<Tuning>> adviser) {
     PlanResult result;
     try {
       result = planner.get();
@@ -152,11 +173,10 @@ public record PlanningOutcome(
       case PlanResult.Planned planned ->
           new PlanningOutcome(Optional.of(planned.plan()), List.of());
       case PlanResult.Unreachable goal -> {
-        Optional<Tuning> advice = advice(reading, goal, profile, cancellation);
+        Optional<Tuning> advice =
+            isThroughput(goal) ? adviser.apply(goal.best()) : Optional.empty();
         yield new PlanningOutcome(
-            Optional.of(goal.best()),
-            List.of(unreachable(reading, goal, advice.map(Tuning::advice).orElse(List.of()))),
-            advice);
+            Optional.of(goal.best()), List.of(unreachable(reading, goal, advice)), advice);
       }
       case PlanResult.StepRefused step ->
           new PlanningOutcome(Optional.empty(), List.of(refused(steps, step)));
@@ -164,22 +184,27 @@ public record PlanningOutcome(
   }
 
   private static Finding unreachable(
-      ReadResult reading, PlanResult.Unreachable goal, List<Advice> advice) {
+      ReadResult reading, PlanResult.Unreachable goal, Optional<Tuning> advice) {
     String path = ManifestGoals.path(reading.manifest(), goal.goal());
     Span spot = reading.manifest().map(manifest -> spot(manifest.place(path))).orElse(Span.NONE);
     String change = isLibraryProgram(reading) ? goal.helpWithoutEdits() : goal.help();
     String help = path.endsWith("minPods") ? change.replace("maxPods", "minPods") : change;
     String adoption =
-        goal.goal().equals("throughputPerSecond")
-            ? ShardedRevision.hint(reading).map(hint -> "; " + hint).orElse("")
-            : "";
+        isThroughput(goal) ? ShardedRevision.hint(reading).map(hint -> "; " + hint).orElse("") : "";
+    String edits =
+        advice
+            .map(found -> sentence(found.advice()))
+            .orElse(
+                isThroughput(goal) && !isLibraryProgram(reading)
+                    ? "; dedalus tune searches for edits that allow more"
+                    : "");
     return Finding.error(
         reading.source(),
         PlanningCode.UNREACHABLE_GOAL.code(),
         spot,
         path,
         goal.message(),
-        help + adoption + sentence(advice));
+        help + adoption + edits);
   }
 
   private static boolean isLibraryProgram(ReadResult reading) {
@@ -189,15 +214,8 @@ public record PlanningOutcome(
         .isPresent();
   }
 
-  /** Searches for edits that would increase the throughput. */
-  private static Optional<Tuning> advice(
-      ReadResult reading,
-      PlanResult.Unreachable goal,
-      MachineProfile profile,
-      CancellationToken cancellation) {
-    return EditableTexts.of(reading, Set.of())
-        .filter(_ -> goal.goal().equals("throughputPerSecond"))
-        .map(texts -> Adviser.tuneBriefly(goal.best(), texts, profile, cancellation));
+  private static boolean isThroughput(PlanResult.Unreachable goal) {
+    return goal.goal().equals("throughputPerSecond");
   }
 
   private static String sentence(List<Advice> advice) {
@@ -219,8 +237,7 @@ public record PlanningOutcome(
         "",
         "the planner cannot estimate costs, because a node failed in its simulation: "
             + limit.getMessage(),
-        "the simulation sends requests with random integers from 0 to 999; bound the work of a"
-            + " request, or use `--base` to run the program without an estimate");
+        UnestimatedPlan.HELP + ", or use `--base` to run the program without an estimate");
   }
 
   private static Finding failing(ReadResult reading, FunctionException failure) {
