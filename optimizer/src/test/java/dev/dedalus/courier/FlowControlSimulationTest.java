@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** With tiny quotas, memory is bounded, messages finish once and in order, and stalls are repaired. */
 class FlowControlSimulationTest {
   private static final int SEEDS = Integer.getInteger("flow.seeds", 2);
-  private static final int MUTANT_SEEDS = 12;
+  private static final int MUTANT_SEEDS = Integer.getInteger("flow.mutantSeeds", 12);
   private static final CheckedProgram FLOWS = Tested.program(FlowScenario.program());
 
   private static StepFunctionCache functions(CheckedProgram program) {

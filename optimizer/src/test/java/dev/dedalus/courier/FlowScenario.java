@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  */
 enum FlowScenario {
   TWO_STAGES(burst("post", 0), 40 * 14),
-  THREE_STAGES(burst("region", 2), 40 * 37),
+  THREE_STAGES(burst("region", 4), 40 * 61),
   HALF_FULL_TABLES(burst("region", 2), 40 * 37),
   REQUEST_AND_REPLY(List.of(new Start(2, "survey", 1, 25, 0)), 25 * 33),
   REFUNDS(burst("payroll", 0), 40 * 25),

@@ -72,7 +72,7 @@ class FlowControlIT {
           """
           program uploads;
           request upload(file: int, text: string) sharded by file -> done;
-          request sweep(file: int) sharded by file exempt from quota -> done;
+          request sweep(file: int) sharded by file -> done exempt from quota;
           request pulse(file: int) sharded by file -> done;
           request stock() from all shards -> figures;
           reply done(); reply figures(sum files: int, sum beats: int);
