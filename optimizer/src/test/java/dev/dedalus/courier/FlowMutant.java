@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 enum FlowMutant {
   NONE(FlowScenario.TWO_STAGES, ""),
   NO_FLOW_CONTROL(FlowScenario.LOOP_CORRECTED, "out of memory"),
-  A_FULL_OUTBOX_HOLDS_THE_STREAM(FlowScenario.TWO_STAGES, "deadlock|out of memory"),
+  A_FULL_OUTBOX_HOLDS_THE_STREAM(FlowScenario.QUESTIONS_AMONG_POSTS, "deadlock"),
   MESSAGES_OVERTAKE_PARKED_ONES(
       FlowScenario.TWO_STAGES,
       "repeated or reordered",

@@ -12,8 +12,8 @@ import java.util.stream.IntStream;
  */
 enum FlowScenario {
   TWO_STAGES(burst("post", 0), 40 * 14),
-  THREE_STAGES(burst("region", 4), 40 * 61),
-  HALF_FULL_TABLES(burst("region", 2), 40 * 37),
+  THREE_STAGES(burst("region", 12), 40 * 79),
+  HALF_FULL_TABLES(burst("region", 3), 40 * 25),
   REQUEST_AND_REPLY(List.of(new Start(2, "survey", 1, 25, 0)), 25 * 33),
   REFUNDS(burst("payroll", 0), 40 * 25),
   CHAINS_THROUGH_HOT_KEYS(burst("launch", 0), 40 * 49),
@@ -78,7 +78,7 @@ enum FlowScenario {
       List.of(
           List.of("post", "leaf", FAN + ", m = 0"),
           List.of("post", "leaf", "i = 12, to = key, m = 0"),
-          List.of("region", "relay", FAN + ", m = n"),
+          List.of("region", "relay", "i in 0..5, to = key * 13 + i, m = n"),
           List.of("relay", "leaf", "i in 0..min(n, 99) - 1, to = key * 13 + i, m = 0"),
           List.of("survey", "ask", "i in 0..15, panel(i, to), m = 0"),
           List.of("ask", "leaf", "i = 0, to = from, m = 0"),
