@@ -26,7 +26,9 @@ public final class PlannerProcess implements PlanSearch, AutoCloseable {
 
   private static final int OBJECTS_PER_MEBIBYTE = 8;
   private static final long POLL_MILLIS = 50;
-  private static final long CANCEL_MILLIS_MAX = 500;
+
+  /** The planner notices a cancellation between steps, and a heavy step takes over a second. */
+  private static final long CANCEL_MILLIS_MAX = 2_000;
 
   private final PlannerMemory memory;
   private @Nullable PlannerJvm jvm;
