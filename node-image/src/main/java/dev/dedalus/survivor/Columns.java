@@ -28,9 +28,11 @@ record Columns(List<Value> values) {
   Columns unpack(int column, List<Type> types) throws IOException {
     List<Value> results =
         types.stream()
-            .flatMap(type -> new Unpack(type, _ -> false).apply(List.of(values.get(column))).stream())
+            .flatMap(
+                type -> new Unpack(type, _ -> false).apply(List.of(values.get(column))).stream())
             .findFirst()
-            .orElseThrow(() -> new IOException("a log entry does not contain a valid " + types.getFirst()));
+            .orElseThrow(
+                () -> new IOException("a log entry does not contain a valid " + types.getFirst()));
     return of(results.getFirst());
   }
 }

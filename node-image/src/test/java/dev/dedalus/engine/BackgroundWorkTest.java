@@ -1,10 +1,10 @@
 package dev.dedalus.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import dev.dedalus.courier.LetterMemory;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.courier.Courier;
+import dev.dedalus.courier.LetterMemory;
 import dev.dedalus.courier.NodeSpace;
 import dev.dedalus.evaluate.ClockReading;
 import dev.dedalus.evaluate.Message;
@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** On the compiled engine, the work for each parked message or timer does not grow with their number. */
+/**
+ * On the compiled engine, the work for each parked message or timer does not grow with their
+ * number.
+ */
 @Tag("slow-flow-control")
 class BackgroundWorkTest {
   private static final int FEW = 1_500;
@@ -59,7 +62,8 @@ class BackgroundWorkTest {
 
   /** The only server of the service, and its courier. */
   private static final class Service {
-    final CompiledNode node = CompiledNode.of(PLACEMENT, PLACEMENT.nodes().getFirst(), StepSettings.STANDARD);
+    final CompiledNode node =
+        CompiledNode.of(PLACEMENT, PLACEMENT.nodes().getFirst(), StepSettings.STANDARD);
     final List<Fact> arrivals = new ArrayList<>();
     long freeBytes;
     long nowMillis = 1_000_000;
@@ -70,7 +74,10 @@ class BackgroundWorkTest {
             1,
             Courier.Rank.ONLY,
             (_, _, channel, columns) ->
-                arrivals.add(new Fact(channel, Row.of(Stream.concat(Stream.of(ROUTER), columns.stream()).toList()))),
+                arrivals.add(
+                    new Fact(
+                        channel,
+                        Row.of(Stream.concat(Stream.of(ROUTER), columns.stream()).toList()))),
             _ -> new NodeSpace.Report(0, 1, freeBytes, Long.MAX_VALUE, 0),
             () -> nowMillis);
 
@@ -133,18 +140,29 @@ class BackgroundWorkTest {
       requireAbout(LetterMemory.PARKED_OVERHEAD, (service.settledBytes() - empty) / count);
     }
     if (backlog == Backlog.PURGED) {
-      service.courier.purges().orElseThrow().start(service.courier.handlers().all().stream().filter(one -> !one.isTimer()).findFirst().orElseThrow(), _ -> {});
+      service
+          .courier
+          .purges()
+          .orElseThrow()
+          .start(
+              service.courier.handlers().all().stream()
+                  .filter(one -> !one.isTimer())
+                  .findFirst()
+                  .orElseThrow(),
+              _ -> {});
     } else {
       service.freeBytes = AMPLE;
     }
     service.runUntil(() -> service.parked() == 0);
-    assertEquals(backlog == Backlog.PURGED ? 0 : 6L * count, service.node.contents().carriedCount("rows"));
+    assertEquals(
+        backlog == Backlog.PURGED ? 0 : 6L * count, service.node.contents().carriedCount("rows"));
     return (double) service.work / count;
   }
 
   /** Flow control divides the space by these estimates. */
   private static void requireAbout(long estimate, long bytes) {
-    assertTrue(bytes > 0.7 * estimate && bytes < 1.25 * estimate, bytes + " bytes for each message");
+    assertTrue(
+        bytes > 0.7 * estimate && bytes < 1.25 * estimate, bytes + " bytes for each message");
   }
 
   @ParameterizedTest
@@ -152,6 +170,8 @@ class BackgroundWorkTest {
   void tenTimesTheBacklogIsAboutTenTimesTheWork(Backlog backlog) {
     double few = workForEach(backlog, FEW);
     double many = workForEach(backlog, MANY);
-    assertTrue(many < 1.5 * few, () -> many + " units of work for each of many, and " + few + " for each of few");
+    assertTrue(
+        many < 1.5 * few,
+        () -> many + " units of work for each of many, and " + few + " for each of few");
   }
 }

@@ -74,7 +74,8 @@ class FirstStepWorkTest {
               done{} :~ remind{}.
             }
             """);
-    assertEquals(work(placement, "server", "alarms", FEW), work(placement, "server", "alarms", MANY));
+    assertEquals(
+        work(placement, "server", "alarms", FEW), work(placement, "server", "alarms", MANY));
   }
 
   @ParameterizedTest

@@ -188,10 +188,12 @@ class FrameVectorsTest {
   @Test
   void onlyARouterOfLevel3GetsTheHeadroom() throws Exception {
     AnswerCredit credit = new AnswerCredit(List.of(0L, 10L, 20L, 30L, 40L, 50L), true);
-    for (Optional<AnswerCredit> answers : List.of(Optional.of(credit), Optional.<AnswerCredit>empty())) {
+    for (Optional<AnswerCredit> answers :
+        List.of(Optional.of(credit), Optional.<AnswerCredit>empty())) {
       QuotaGrant grant = new QuotaGrant(4_096, 0, "full", answers, OptionalLong.of(-5));
       assertEquals(grant, asReadBy(0xded41e7e_30000000L, grant));
-      assertEquals(new QuotaGrant(4_096, 0, "full", answers), asReadBy(0xded41e7e_20000000L, grant));
+      assertEquals(
+          new QuotaGrant(4_096, 0, "full", answers), asReadBy(0xded41e7e_20000000L, grant));
     }
   }
 

@@ -129,7 +129,8 @@ final class Allowances {
   private static boolean isTurnOf(ShardLink link, int rivals) {
     long now = link.status.now();
     return rivals == 1
-        || (now / TURN_MILLIS % rivals == link.shard % rivals && now % TURN_MILLIS < TURN_MILLIS / 2);
+        || (now / TURN_MILLIS % rivals == link.shard % rivals
+            && now % TURN_MILLIS < TURN_MILLIS / 2);
   }
 
   /** Returns the size of a pool at a shard's node. */

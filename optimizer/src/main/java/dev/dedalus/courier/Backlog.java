@@ -33,7 +33,9 @@ record Backlog(
       ShardStatus.Flow flow = status.flow();
       NodeSpace.Report node = space.report(link.shard);
       long before = spaces.getOrDefault(node.firstShard(), node.freeBytes());
-      spaces.put(node.firstShard(), before + LetterMemory.ofOutbox(status) + LetterMemory.ofParked(status));
+      spaces.put(
+          node.firstShard(),
+          before + LetterMemory.ofOutbox(status) + LetterMemory.ofParked(status));
       outboxes += LetterMemory.ofOutboxIfParked(status);
       parked += LetterMemory.ofParked(status);
       isPurging |= flow.isPurging() && !link.leader.isLost();
@@ -59,6 +61,7 @@ record Backlog(
    */
   boolean permits(int stage, long inFlightBytes, long allowanceBytes) {
     return !yields(stage, inFlightBytes)
-        && outboxBytes + parkedBytes + LetterMemory.ifParked(inFlightBytes + allowanceBytes) <= spaceBytes / 4 * 3;
+        && outboxBytes + parkedBytes + LetterMemory.ifParked(inFlightBytes + allowanceBytes)
+            <= spaceBytes / 4 * 3;
   }
 }

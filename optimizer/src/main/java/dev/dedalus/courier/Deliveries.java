@@ -143,7 +143,8 @@ final class Deliveries {
     if (canSendTo(route.target)) {
       long now = clock.getAsLong();
       // A route that has long had no room asks for one letter, because the courier keeps no copy.
-      boolean isStuck = route.blockage.filter(one -> now - one.firstMillis() > RENEWAL_MILLIS).isPresent();
+      boolean isStuck =
+          route.blockage.filter(one -> now - one.firstMillis() > RENEWAL_MILLIS).isPresent();
       route.renewMillis = now + RENEWAL_MILLIS;
       route.source.send(
           RouterProtocol.COLLECT,
@@ -191,7 +192,10 @@ final class Deliveries {
   }
 
   private void deliver(Route route, List<Columns> letters, Scheduler.Admission admission) {
-    long bytes = letters.stream().mapToLong(one -> LetterMemory.REPORTED_OVERHEAD + one.bytes(3).length).sum();
+    long bytes =
+        letters.stream()
+            .mapToLong(one -> LetterMemory.REPORTED_OVERHEAD + one.bytes(3).length)
+            .sum();
     long last = letters.getLast().number(0);
     long firstTag = letters.getFirst().number(2);
     int count = letters.size();

@@ -190,8 +190,9 @@ final class FlowControl implements Scheduler {
 
   /**
    * Outboxes may fill all nodes, and only deliveries can empty them. One small delivery at a time
-   * therefore goes without credit to a node that is no fuller than its source. A parked message takes
-   * more memory than one in an outbox, so this ends at a second reserve unless the messages finish.
+   * therefore goes without credit to a node that is no fuller than its source. A parked message
+   * takes more memory than one in an outbox, so this ends at a second reserve unless the messages
+   * finish.
    */
   private Optional<Admission> withoutCredit(
       ShardLink source, ShardLink target, List<Columns> letters) {

@@ -1,8 +1,7 @@
 package dev.dedalus.courier;
 
-import dev.dedalus.semantics.CourierVersion;
-import java.util.Optional;
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.CourierVersion;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Row;
 import java.util.HashMap;
@@ -10,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /** The channels and the tables of timers of a service. */
 public final class Handlers {
@@ -42,7 +42,8 @@ public final class Handlers {
               stage == null ? 0 : (int) stage.number(1),
               stage != null && stage.flag(2)));
     }
-    this.hasFlowControl = CourierVersion.of(program).equals(Optional.of(CourierVersion.FLOW_CONTROL));
+    this.hasFlowControl =
+        CourierVersion.of(program).equals(Optional.of(CourierVersion.FLOW_CONTROL));
   }
 
   /** Whether the program has revision 6 of the library or a later one. */

@@ -34,7 +34,8 @@ public final class LetterMemory {
   }
 
   static long ofParked(ShardStatus status) {
-    return status.flow().parkedBytes() + parkedCount(status) * (PARKED_OVERHEAD - REPORTED_OVERHEAD);
+    return status.flow().parkedBytes()
+        + parkedCount(status) * (PARKED_OVERHEAD - REPORTED_OVERHEAD);
   }
 
   private static long outbox(ShardStatus status, long overhead) {

@@ -113,7 +113,14 @@ public final class ProgramLibrary {
               "waiting-reads",
               "waiting"),
           6,
-          List.of("deliveries", "installing", "parking", "read-index", "reviews", "rounds", "sessions"));
+          List.of(
+              "deliveries",
+              "installing",
+              "parking",
+              "read-index",
+              "reviews",
+              "rounds",
+              "sessions"));
 
   private static final Map<String, Integer> FILE_ADDED_IN =
       ADDED_RAFT_FILES.entrySet().stream()
@@ -161,8 +168,7 @@ public final class ProgramLibrary {
   /** Returns the text of such a file in a revision, or empty if there is none of this name. */
   public static Optional<String> file(String name, LibraryRevision revision) {
     String folder = name.substring(0, name.lastIndexOf('/') + 1);
-    int added =
-FILE_ADDED_IN.getOrDefault(name, FOLDER_ADDED_IN.getOrDefault(folder, 0));
+    int added = FILE_ADDED_IN.getOrDefault(name, FOLDER_ADDED_IN.getOrDefault(folder, 0));
     return FILES.contains(name) && added <= revision.number()
         ? Optional.of(read(name, revision))
         : Optional.empty();

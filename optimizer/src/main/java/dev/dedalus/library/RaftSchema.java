@@ -66,7 +66,9 @@ public enum RaftSchema {
   BURIES(4, 5),
   /** {@code (index, kind, number, tag, source, ordinal, fields)}: this tick's background entry. */
   CURRENT(7, 5),
-  /** {@code (index)}: this tick has executed a message or a timer, or has stored its dead letter. */
+  /**
+   * {@code (index)}: this tick has executed a message or a timer, or has stored its dead letter.
+   */
   HANDLED(1, 5),
   /** {@code (millis)}: the first deadline of the timers. In revision 5, each table has a row. */
   NEXT_DUE(1, 5),

@@ -1,8 +1,8 @@
 package dev.dedalus.testing;
 
-import dev.dedalus.library.RaftSchema;
 import dev.dedalus.evaluate.TickListener;
 import dev.dedalus.evaluate.ir.Catalog;
+import dev.dedalus.library.RaftSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.Relation;
@@ -112,7 +112,10 @@ final class StampRecorder {
 
   private void record(Shard shard, NodeValue server, Map<String, Row> tick) {
     Row executes = tick.get(RaftSchema.EXECUTES.qualified());
-    Row entry = tick.containsKey(RaftSchema.HANDLED.qualified()) ? tick.get(RaftSchema.CURRENT.qualified()) : executes;
+    Row entry =
+        tick.containsKey(RaftSchema.HANDLED.qualified())
+            ? tick.get(RaftSchema.CURRENT.qualified())
+            : executes;
     if (entry == null) {
       return;
     }

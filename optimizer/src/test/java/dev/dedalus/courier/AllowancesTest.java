@@ -1,14 +1,14 @@
 package dev.dedalus.courier;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-import java.util.HashSet;
-import java.util.Set;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.courier.Allowances.Pool;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -65,14 +65,17 @@ class AllowancesTest {
   @ParameterizedTest
   @CsvSource({"1, 1", "4, 1", "2, 16", "4, 4", "3, 8", "16, 8"})
   void thePoolsOfAllCouriersFitIntoTheFreeSpaceAndEachGetsHalfOfItInTurn(int couriers, int shards) {
-    Allowances each = new Allowances(_ -> new NodeSpace.Report(0, shards, FREE_BYTES, 0, 1), couriers);
+    Allowances each =
+        new Allowances(_ -> new NodeSpace.Report(0, shards, FREE_BYTES, 0, 1), couriers);
     Set<Integer> served = new HashSet<>();
     int rivals = Math.min(couriers, shards);
     for (long now = 0; now < rivals * Allowances.TURN_MILLIS; now += Courier.PERIOD_MILLIS) {
       long total = couriers * each.limitBytes(link, Pool.NEW_WORK);
       for (int shard = 0; shard < rivals; shard++) {
         ShardLink own = new ShardLink(shard, (_, _, _, _) -> {}, () -> 0);
-        own.status = new ShardStatus(true, now, 0, 0, false, 0, 0, ShardStatus.Flow.NONE, ShardStatus.Revision5.NONE);
+        own.status =
+            new ShardStatus(
+                true, now, 0, 0, false, 0, 0, ShardStatus.Flow.NONE, ShardStatus.Revision5.NONE);
         long limit = each.limitBytes(own, Pool.RESUMED_WORK);
         total += limit;
         if (limit >= FREE_BYTES / 2) {

@@ -1,7 +1,5 @@
 package dev.dedalus.courier;
 
-import java.util.function.ToLongFunction;
-import java.util.function.LongPredicate;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
@@ -20,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
+import java.util.function.LongPredicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -70,7 +70,10 @@ final class CourierCluster {
       this.request = request;
       this.columns =
           Stream.concat(Stream.of(1, 1), Arrays.stream(fields))
-              .<Value>map(one -> one instanceof Number number ? Value.of(number.longValue()) : Value.of((String) one))
+              .<Value>map(one ->
+                  one instanceof Number number
+                      ? Value.of(number.longValue())
+                      : Value.of((String) one))
               .toList();
     }
 
@@ -80,7 +83,10 @@ final class CourierCluster {
 
     boolean isAnswered() {
       if (reply.isEmpty()) {
-        reply = servers.replies().reversed().stream().filter(one -> one.location().equals(client)).findFirst();
+        reply =
+            servers.replies().reversed().stream()
+                .filter(one -> one.location().equals(client))
+                .findFirst();
       }
       return reply.isPresent();
     }
@@ -148,7 +154,9 @@ final class CourierCluster {
         shards(),
         new Courier.Rank(router, routers),
         (shard, server, channel, columns) ->
-            outgoing.apply(shard, channel, columns).ifPresent(sent -> send(router, shard, server, channel, sent)),
+            outgoing
+                .apply(shard, channel, columns)
+                .ifPresent(sent -> send(router, shard, server, channel, sent)),
         spaces.get(router),
         this::nowMillis);
   }
@@ -195,7 +203,9 @@ final class CourierCluster {
       for (SimulatedNetwork network : servers.networks()) {
         var _ = network.run(random.nextInt(4) == 0 ? random.nextInt(6) : 10_000, () -> {});
       }
-      spaces.stream().filter(space -> space.isWanted || random.nextInt(20) == 0).forEach(StaleSpace::update);
+      spaces.stream()
+          .filter(space -> space.isWanted || random.nextInt(20) == 0)
+          .forEach(StaleSpace::update);
       servers.shards().takeNotices().forEach(this::receive);
       afterExchange.run();
     }
@@ -205,7 +215,12 @@ final class CourierCluster {
     Message reply = notice.reply();
     int session = (int) ((ClientValue) reply.location()).low();
     if (session < routers) {
-      couriers.get(session).received(notice.shard().index(), reply.relation(), incoming.apply(reply.relation(), reply.row()));
+      couriers
+          .get(session)
+          .received(
+              notice.shard().index(),
+              reply.relation(),
+              incoming.apply(reply.relation(), reply.row()));
     } else {
       notices.add(reply);
     }
@@ -231,7 +246,9 @@ final class CourierCluster {
   }
 
   private NodeValue foremost(SimulatedNetwork network) {
-    return nodes.stream().reduce((a, b) -> applied(network, a) >= applied(network, b) ? a : b).orElseThrow();
+    return nodes.stream()
+        .reduce((a, b) -> applied(network, a) >= applied(network, b) ? a : b)
+        .orElseThrow();
   }
 
   private static List<Row> rows(SimulatedNetwork network, NodeValue node, String relation) {
@@ -239,7 +256,10 @@ final class CourierCluster {
   }
 
   private static long applied(SimulatedNetwork network, NodeValue node) {
-    return rows(network, node, "raft::last_applied").stream().mapToLong(row -> number(row, 0)).max().orElse(0);
+    return rows(network, node, "raft::last_applied").stream()
+        .mapToLong(row -> number(row, 0))
+        .max()
+        .orElse(0);
   }
 
   private static long number(Row row, int column) {
@@ -259,7 +279,8 @@ final class CourierCluster {
 
   long letterBytes(int shard) {
     return outboxBytes(shard)
-        + bytes(shard, target -> target == RouterProtocol.PARKED_TARGET, LetterMemory.PARKED_OVERHEAD);
+        + bytes(
+            shard, target -> target == RouterProtocol.PARKED_TARGET, LetterMemory.PARKED_OVERHEAD);
   }
 
   long outboxBytes(int shard) {
@@ -268,7 +289,11 @@ final class CourierCluster {
 
   private long bytes(int shard, LongPredicate hasTarget, long overhead) {
     ToLongFunction<String> sum =
-        view -> rows(shard, view).stream().filter(row -> hasTarget.test(number(row, 0))).mapToLong(row -> number(row, 1)).sum();
+        view ->
+            rows(shard, view).stream()
+                .filter(row -> hasTarget.test(number(row, 0)))
+                .mapToLong(row -> number(row, 1))
+                .sum();
     return sum.applyAsLong("raft::letter_bytes")
         + sum.applyAsLong("raft::letter_count") * (overhead - LetterMemory.REPORTED_OVERHEAD);
   }
@@ -287,7 +312,9 @@ final class CourierCluster {
 
   /** Returns the size of the letters on the node of a shard. */
   long usedBytes(int shard) {
-    return IntStream.range(firstOfNode(shard), firstOfNode(shard) + shardsOfNode()).mapToLong(this::letterBytes).sum();
+    return IntStream.range(firstOfNode(shard), firstOfNode(shard) + shardsOfNode())
+        .mapToLong(this::letterBytes)
+        .sum();
   }
 
   /** Whether every server is ready, and has applied the whole log of its shard. */
@@ -307,7 +334,10 @@ final class CourierCluster {
     List<Row> all = new ArrayList<>();
     for (SimulatedNetwork network : servers.networks()) {
       List<List<Row>> copies =
-          nodes.stream().map(node -> rows(network, node, table).stream().sorted().toList()).distinct().toList();
+          nodes.stream()
+              .map(node -> rows(network, node, table).stream().sorted().toList())
+              .distinct()
+              .toList();
       if (copies.size() > 1) {
         throw new WrongAnswerException("replicas diverge");
       }

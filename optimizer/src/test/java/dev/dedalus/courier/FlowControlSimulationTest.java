@@ -18,7 +18,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** With tiny quotas, memory is bounded, messages finish once and in order, and stalls are repaired. */
+/**
+ * With tiny quotas, memory is bounded, messages finish once and in order, and stalls are repaired.
+ */
 class FlowControlSimulationTest {
   private static final int SEEDS = Integer.getInteger("flow.seeds", 2);
   private static final int MUTANT_SEEDS = Integer.getInteger("flow.mutantSeeds", 12);

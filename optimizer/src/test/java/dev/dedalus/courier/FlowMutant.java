@@ -98,7 +98,8 @@ enum FlowMutant {
         : !courier.refusesSenders();
   }
 
-  Optional<List<Value>> sent(CourierCluster cluster, int shard, String channel, List<Value> columns) {
+  Optional<List<Value>> sent(
+      CourierCluster cluster, int shard, String channel, List<Value> columns) {
     if (channel.equals(RouterProtocol.DELIVER)) {
       return delivery(cluster, shard, columns);
     }

@@ -16,8 +16,8 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /**
- * Runs a scenario with the real library and two real couriers, on nodes that hold about 240
- * parked messages. Shards run at different speeds, split, and lose their leaders. A violation throws a
+ * Runs a scenario with the real library and two real couriers, on nodes that hold about 240 parked
+ * messages. Shards run at different speeds, split, and lose their leaders. A violation throws a
  * {@link WrongAnswerException}.
  */
 final class FlowRun {
@@ -60,7 +60,8 @@ final class FlowRun {
             row.get(0),
             FlowMutant.map(
                 row.get(1),
-                letter -> letter.number(0) <= lastOldNumber ? FlowMutant.with(letter, 6, 0) : letter))
+                letter ->
+                    letter.number(0) <= lastOldNumber ? FlowMutant.with(letter, 6, 0) : letter))
         : row;
   }
 
@@ -83,7 +84,9 @@ final class FlowRun {
         cluster.restartLeader(random.nextInt(cluster.shards()));
       }
       cluster.tick(idleTicks < IDLE_TICKS ? TICK_MILLIS : 15 * TICK_MILLIS, this::afterExchange);
-      long now = cluster.courierList().stream().mapToLong(Courier::delivered).sum() + cluster.totalLetterBytes();
+      long now =
+          cluster.courierList().stream().mapToLong(Courier::delivered).sum()
+              + cluster.totalLetterBytes();
       idleTicks = now == progress ? idleTicks + 1 : 0;
       progressMillis = now == progress ? progressMillis : cluster.nowMillis();
       progress = now;
@@ -97,12 +100,20 @@ final class FlowRun {
   }
 
   private boolean isFinished() {
-    return starts.isEmpty() && open.isEmpty() && cluster.totalLetterBytes() == 0 && cluster.isSettled();
+    return starts.isEmpty()
+        && open.isEmpty()
+        && cluster.totalLetterBytes() == 0
+        && cluster.isSettled();
   }
 
   private CourierCluster.Call send(Start start) {
     return cluster.call(
-        "start", start.key(), FlowScenario.CHANNELS.indexOf(start.channel()), start.to(), start.count(), start.n());
+        "start",
+        start.key(),
+        FlowScenario.CHANNELS.indexOf(start.channel()),
+        start.to(),
+        start.count(),
+        start.n());
   }
 
   private void afterExchange() {
@@ -124,15 +135,19 @@ final class FlowRun {
     isRepaired = true;
     for (int shard = 0; shard < cluster.shards(); shard++) {
       require(cluster.outboxBytes(shard) == 0, "a stall blocks the streams");
-      require(cluster.usedBytes(shard) < cluster.spaceBytes / 8 * 7, "a stall leaves no room for writes");
+      require(
+          cluster.usedBytes(shard) < cluster.spaceBytes / 8 * 7,
+          "a stall leaves no room for writes");
     }
     Courier courier = cluster.courierList().getFirst();
-    List<Handlers.Handler> stalled = courier.handlers().all().stream().filter(courier::isStalled).toList();
+    List<Handlers.Handler> stalled =
+        courier.handlers().all().stream().filter(courier::isStalled).toList();
     require(!stalled.isEmpty(), "the stall is not reported");
     switch (scenario.repair) {
       case MEMORY -> cluster.spaceBytes *= 8;
       case CORRECTION ->
-          IntStream.range(0, FlowScenario.GOSSIPS).forEach(key -> cluster.await(cluster.call("mute", key)));
+          IntStream.range(0, FlowScenario.GOSSIPS)
+              .forEach(key -> cluster.await(cluster.call("mute", key)));
       default -> purge(courier, stalled.getFirst());
     }
   }
@@ -152,7 +167,8 @@ final class FlowRun {
     require(
         counters.stream().allMatch(row -> row.get(2).equals(Value.of(0))), "repeated or reordered");
     long received = counters.stream().mapToLong(row -> new Columns(row.values()).number(1)).sum();
-    require(scenario.messages == 0 || received == scenario.messages, "lost or repeated: " + received);
+    require(
+        scenario.messages == 0 || received == scenario.messages, "lost or repeated: " + received);
   }
 
   private static void require(boolean condition, String violation) {

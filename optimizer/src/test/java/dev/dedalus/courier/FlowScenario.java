@@ -7,8 +7,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Shapes of traffic for {@link FlowRun}, in a service whose handlers fan out, reply, chain and loop.
- * Each message has a number that rises for its sender, and each receiver checks and counts them.
+ * Shapes of traffic for {@link FlowRun}, in a service whose handlers fan out, reply, chain and
+ * loop. Each message has a number that rises for its sender, and each receiver checks and counts
+ * them.
  */
 enum FlowScenario {
   TWO_STAGES(burst("post", 0), 40 * 14),
@@ -21,16 +22,21 @@ enum FlowScenario {
   STEADY_REQUESTS(
       IntStream.range(0, 70).mapToObj(key -> new Start(key, "relay", 1, 6, 2)).toList(), 70 * 18),
   QUESTIONS_AMONG_POSTS(
-      List.of(new Start(2, "post", 1, 30, 0).old(), new Start(1, "survey", 3, 1, 0).old(), new Start(1, "ask", 1, 12, 0).old()),
+      List.of(
+          new Start(2, "post", 1, 30, 0).old(),
+          new Start(1, "survey", 3, 1, 0).old(),
+          new Start(1, "ask", 1, 12, 0).old()),
       30 * 14 + 33 + 24),
   UPGRADE(
       IntStream.range(0, 10)
-          .mapToObj(i -> i == 0 ? new Start(2, "post", 1, 12, 0).old() : new Start(2, "leaf", 1, 1, 0))
+          .mapToObj(
+              i -> i == 0 ? new Start(2, "post", 1, 12, 0).old() : new Start(2, "leaf", 1, 1, 0))
           .toList(),
       12 * 14 + 9),
   /** The receivers have their rows from the start, because there is no room for new ones. */
   UPGRADE_ABOVE_THE_QUOTA(
-      List.of(new Start(1, "leaf", 13, 500, 0).old(), new Start(6, "leaf", 78, 500, 0).old()), 1_000),
+      List.of(new Start(1, "leaf", 13, 500, 0).old(), new Start(6, "leaf", 78, 500, 0).old()),
+      1_000),
   ORDER_FORCES_A_BACKLOG(List.of(new Start(1, "echo", 1, 25, 0)), 25 * 13, Repair.MEMORY),
   FAN_OUTS_AMONG_POSTS(
       List.of(new Start(2, "post", 1, 30, 0).old(), new Start(1, "relay", 13, 12, 3).old()),
@@ -123,37 +129,39 @@ enum FlowScenario {
     StringBuilder rules = new StringBuilder();
     for (String channel : CHANNELS) {
       channels.append(
-          "channel %s(key: int, from: int, number: int, n: int) sharded by key;\n".formatted(channel));
+          "channel %s(key: int, from: int, number: int, n: int) sharded by key;\n"
+              .formatted(channel));
       rules.append("got(key, from, number) :- %s{key, from, number}.\n".formatted(channel));
       rules.append(
           send(
-              "start{key, kind: %d, to, count, n: m}, i in 1..count".formatted(CHANNELS.indexOf(channel)),
+              "start{key, kind: %d, to, count, n: m}, i in 1..count"
+                  .formatted(CHANNELS.indexOf(channel)),
               channel));
     }
     SENDS.forEach(one ->
         rules.append(send("%s{key, from, n}, %s".formatted(one.get(0), one.get(2)), one.get(1))));
     return """
-        // allow DED-0901, DED-0902, DED-0904, DED-0905, DED-0912, DED-0917: generated
-        program flows;
-        request start(key: int, kind: int, to: int, count: int in 1..999, n: int) sharded by key -> done;
-        request mute(key: int) sharded by key -> done;
-        reply done();
-        %s
-        service server survives 1 {
-          table counters(key: int, received: int, disordered: int) key (key) init (13, 0, 0), (78, 0, 0) sharded by key;
-          table latest(key: int, from: int, number: int) key (key, from) init (13, 1, 0), (78, 6, 0) sharded by key;
-          table muted(key: int) sharded by key;
-          %s
-          %s
-          disorder(key, 1) :- got(key, from, number), latest{key, from, number: last}, last >= number.
-          latest{key, from, number} :+ got(key, from, number).
-          counters{key, received: r + 1, disordered: d + x} :+
-            got(key, _, _), counters{key, received: r else 0, disordered: d else 0}, disorder(key, x else 0).
-          muted{key} :+ mute{key}.
-          done{} :~ start{}.
-          done{} :~ mute{}.
-        }
-        """
+    // allow DED-0901, DED-0902, DED-0904, DED-0905, DED-0912, DED-0917: generated
+    program flows;
+    request start(key: int, kind: int, to: int, count: int in 1..999, n: int) sharded by key -> done;
+    request mute(key: int) sharded by key -> done;
+    reply done();
+    %s
+    service server survives 1 {
+      table counters(key: int, received: int, disordered: int) key (key) init (13, 0, 0), (78, 0, 0) sharded by key;
+      table latest(key: int, from: int, number: int) key (key, from) init (13, 1, 0), (78, 6, 0) sharded by key;
+      table muted(key: int) sharded by key;
+      %s
+      %s
+      disorder(key, 1) :- got(key, from, number), latest{key, from, number: last}, last >= number.
+      latest{key, from, number} :+ got(key, from, number).
+      counters{key, received: r + 1, disordered: d + x} :+
+        got(key, _, _), counters{key, received: r else 0, disordered: d else 0}, disorder(key, x else 0).
+      muted{key} :+ mute{key}.
+      done{} :~ start{}.
+      done{} :~ mute{}.
+    }
+    """
         .formatted(channels, panel(), rules);
   }
 
@@ -166,7 +174,11 @@ enum FlowScenario {
   /** The keys that answer a survey share the slot of the key that starts it. */
   private static String panel() {
     Shard slot = Shard.ofKey(Value.of(2), Shard.COUNT_MAX);
-    int[] keys = IntStream.iterate(1_000, key -> key + 1).filter(key -> slot.owns(Value.of(key))).limit(16).toArray();
+    int[] keys =
+        IntStream.iterate(1_000, key -> key + 1)
+            .filter(key -> slot.owns(Value.of(key)))
+            .limit(16)
+            .toArray();
     return IntStream.range(0, keys.length)
         .mapToObj(i -> "fact panel(%d, %d).".formatted(i, keys[i]))
         .collect(Collectors.joining(" "));

@@ -83,14 +83,21 @@ class TimerFlowTest {
   }
 
   private Handlers.Handler jobs() {
-    return courier().handlers().all().stream().filter(Handlers.Handler::isTimer).findFirst().orElseThrow();
+    return courier().handlers().all().stream()
+        .filter(Handlers.Handler::isTimer)
+        .findFirst()
+        .orElseThrow();
   }
 
   private void review(long kind) {
     Value numbers = new Value.SetValue(letters().stream().map(row -> row.get(5)).toList());
     cluster.notices.clear();
     cluster.send(
-        9, 0, ServerLinks.ALL, RouterProtocol.REVIEW, List.of(Value.of(kind), numbers, Value.of(4_096), Value.of(true)));
+        9,
+        0,
+        ServerLinks.ALL,
+        RouterProtocol.REVIEW,
+        List.of(Value.of(kind), numbers, Value.of(4_096), Value.of(true)));
     await("the reply to a review", () -> !cluster.notices.isEmpty());
   }
 

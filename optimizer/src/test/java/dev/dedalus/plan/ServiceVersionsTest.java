@@ -1,7 +1,6 @@
 package dev.dedalus.plan;
 
 import static java.util.stream.Collectors.joining;
-import java.util.stream.IntStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -187,27 +187,31 @@ class ServiceVersionsTest {
 
   private static String letters(String columns, String key, String statements) {
     return """
-        program p; request go(k: int) sharded by k -> done; reply done();
-        channel m(%s) sharded by %s;
-        service db {
-          table t(%1$s) key (k) fires at k sharded by k;
-          done{} :~ go{}. reject("invalid", "") :~ m{}. reject("invalid", "") :~ fired t{}. %3$s
-        }
-        """
-            .formatted(columns, key, statements);
+    program p; request go(k: int) sharded by k -> done; reply done();
+    channel m(%s) sharded by %s;
+    service db {
+      table t(%1$s) key (k) fires at k sharded by k;
+      done{} :~ go{}. reject("invalid", "") :~ m{}. reject("invalid", "") :~ fired t{}. %3$s
+    }
+    """
+        .formatted(columns, key, statements);
   }
 
   @Test
   void theWidestLettersOfRevision5MoveToTheLatestOneAndCanBeConvertedOnTheWay() {
     String columns =
-        IntStream.range(1, 23).mapToObj(i -> ", a" + i + ": int").collect(joining("", "k: int", ""));
-    CheckedProgram released = check(letters(columns, "k", ""), new LibraryRevision(5)).program().orElseThrow();
+        IntStream.range(1, 23)
+            .mapToObj(i -> ", a" + i + ": int")
+            .collect(joining("", "k: int", ""));
+    CheckedProgram released =
+        check(letters(columns, "k", ""), new LibraryRevision(5)).program().orElseThrow();
     DurableSchema before = DurableSchema.of(Placement.asWritten(released));
     String converts = "converts m(%s) to m{k}; converts t(%1$s) to t{k};".formatted(columns);
     CheckedProgram updated = check(letters(columns, "k", "")).program().orElseThrow();
 
     for (DurableSchema after :
-        List.of(DurableSchema.of(Placement.asWritten(updated)), withLetters("k: int", "k", converts))) {
+        List.of(
+            DurableSchema.of(Placement.asWritten(updated)), withLetters("k: int", "k", converts))) {
       assertEquals(Optional.empty(), SchemaChange.between(before, after).refusal(List.of()));
     }
     assertEquals(Set.of("t.k"), RuleChange.timers(released));

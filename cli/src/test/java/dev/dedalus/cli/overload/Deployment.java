@@ -1,7 +1,5 @@
 package dev.dedalus.cli.overload;
 
-import dev.dedalus.cli.terminal.Terminal;
-import dev.dedalus.cli.running.DataDirectory;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +11,8 @@ import dev.dedalus.cli.local.LocalOptions;
 import dev.dedalus.cli.local.ProcessSpec;
 import dev.dedalus.cli.local.StartRecords;
 import dev.dedalus.cli.process.PartitionedNetwork;
+import dev.dedalus.cli.running.DataDirectory;
+import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.process.PortAnnouncement;
@@ -109,7 +109,8 @@ final class Deployment implements AutoCloseable {
     Files.deleteIfExists(secret);
     TransferSecret.random().write(secret);
     String json = Files.readString(plan);
-    store.prepare(PlanJson.read(json), List.of(), new Terminal(System.out, System.out, false, "dedalus"));
+    store.prepare(
+        PlanJson.read(json), List.of(), new Terminal(System.out, System.out, false, "dedalus"));
     Path data = store.nodes();
     Path logs = Files.createTempDirectory(directory, "logs-");
     StartRecords records = new StartRecords(data);
@@ -171,12 +172,15 @@ final class Deployment implements AutoCloseable {
     return Objects.requireNonNull(network);
   }
 
-  /** Returns the servers that lead a shard on Raft. Up to revision 5, their table is {@code office}. */
+  /**
+   * Returns the servers that lead a shard on Raft. Up to revision 5, their table is {@code office}.
+   */
   List<Pod> leaders() {
     return nodes().stream()
         .filter(pod ->
             pod.metrics().sums("dedalus_rows_carried", "relation").entrySet().stream()
-                .anyMatch(rows -> rows.getKey().matches(".*::(leader_term|office)") && rows.getValue() > 0))
+                .anyMatch(rows ->
+                    rows.getKey().matches(".*::(leader_term|office)") && rows.getValue() > 0))
         .toList();
   }
 

@@ -132,7 +132,8 @@ class FlowControlIT {
               Burst.once(service, 30, i -> Request.of("post", "user", i, "author", 1, "note", i));
           int accepted = posts.getOrDefault("200", 0);
           assertEquals(30, accepted + posts.getOrDefault("429", 0), posts::toString);
-          try (Clients others = new Clients(service, 1, _ -> Request.of("touch", "user", -1), "done")) {
+          try (Clients others =
+              new Clients(service, 1, _ -> Request.of("touch", "user", -1), "done")) {
             for (int reader : List.of(1, 19_999)) {
               Request unread = Request.of("unread", "user", reader);
               service.await("all posts", PATIENCE, () -> number(service, unread, "n") == accepted);
@@ -148,10 +149,13 @@ class FlowControlIT {
         GOSSIP,
         service -> {
           List<Integer> users = IntStream.range(5_000, 5_020).boxed().toList();
-          users.forEach(user -> service.askUntilServed(Request.of("link", "user", user, "others", users)));
+          users.forEach(
+              user -> service.askUntilServed(Request.of("link", "user", user, "others", users)));
           service.askUntilServed(Request.of("start", "user", 5_000).withNewKey());
           service.await(
-              "a stall", PATIENCE.multipliedBy(2), () -> service.gauge("dedalus_messages_stalled") == 1);
+              "a stall",
+              PATIENCE.multipliedBy(2),
+              () -> service.gauge("dedalus_messages_stalled") == 1);
           long parked = service.gauge("dedalus_messages_parked");
           assertEquals(parked, service.gauge("dedalus_messages_pending"));
           service.ask(Request.of("link", "user", 6_000, "others", users)).require("done");
@@ -167,7 +171,10 @@ class FlowControlIT {
           service.await(
               "the end of the loop",
               PATIENCE,
-              () -> service.gauge("dedalus_messages_pending") + service.gauge("dedalus_messages_stalled") == 0);
+              () ->
+                  service.gauge("dedalus_messages_pending")
+                          + service.gauge("dedalus_messages_stalled")
+                      == 0);
           service.askUntilServed(Request.of("start", "user", 1));
         });
   }
@@ -179,14 +186,17 @@ class FlowControlIT {
         UPLOADS.withShards(4),
         service -> {
           Request stock = Request.of("stock");
-          IntStream.range(0, 256).forEach(file -> service.askUntilServed(Request.of("pulse", "file", file)));
+          IntStream.range(0, 256)
+              .forEach(file -> service.askUntilServed(Request.of("pulse", "file", file)));
           int files = 0;
           while (service.ask(upload(files++)).status() != 507) {
             service.requireNoExit();
           }
           int beats = number(service, stock, "beats");
-          service.await("firings", PATIENCE, () -> number(service, stock, "beats") > beats + 100_000);
-          IntStream.range(0, files).forEach(file -> service.askUntilServed(Request.of("sweep", "file", file)));
+          service.await(
+              "firings", PATIENCE, () -> number(service, stock, "beats") > beats + 100_000);
+          IntStream.range(0, files)
+              .forEach(file -> service.askUntilServed(Request.of("sweep", "file", file)));
           service.await("the deletions", PATIENCE, () -> number(service, stock, "files") == 0);
           service.askUntilServed(upload(0));
         });
@@ -204,12 +214,18 @@ class FlowControlIT {
           for (int i = 0; i < 290; i++) {
             String text = RequestGenerator.text(i, i < 40 ? 500_000 : 100_001);
             service.askUntilServed(
-                Request.of("write", "user", 1, "reader", i < 40 ? 2 : 5, "text", text).withNewKey());
+                Request.of("write", "user", 1, "reader", i < 40 ? 2 : 5, "text", text)
+                    .withNewKey());
           }
-          service.await("dead letters", PATIENCE, () -> service.gauge("dedalus_dead_letters") == 290);
+          service.await(
+              "dead letters", PATIENCE, () -> service.gauge("dedalus_dead_letters") == 290);
           service.askUntilServed(Request.of("remind", "user", 3));
-          service.askUntilServed(Request.of("write", "user", 4, "reader", 3, "text", "0123456789").withNewKey());
-          service.await("the other key", PATIENCE, () -> number(service, Request.of("used", "user", 3), "chars") == 11);
+          service.askUntilServed(
+              Request.of("write", "user", 4, "reader", 3, "text", "0123456789").withNewKey());
+          service.await(
+              "the other key",
+              PATIENCE,
+              () -> number(service, Request.of("used", "user", 3), "chars") == 11);
 
           assertEquals(400, service.post("/v1/dead-letters/drop").status());
           assertEquals(400, service.post("/v1/dead-letters/drop?channel=letter&kye=2").status());
@@ -217,7 +233,8 @@ class FlowControlIT {
           assertEquals(400, service.post("/v1/parked-messages/reminders/drop").status());
           service.askUntilServed(Request.of("enlarge", "user", 5));
           assertEquals(250, applyToAll(service, "retry?channel=letter&key=5"));
-          assertEquals(250 * 100_001 - 100_000_000, number(service, Request.of("used", "user", 5), "chars"));
+          assertEquals(
+              250 * 100_001 - 100_000_000, number(service, Request.of("used", "user", 5), "chars"));
           assertEquals(40, applyToAll(service, "drop?channel=letter"));
           service.await("no letters", PATIENCE, () -> service.gauge("dedalus_dead_letters") == 0);
         });

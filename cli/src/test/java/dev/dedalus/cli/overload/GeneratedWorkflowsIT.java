@@ -32,7 +32,8 @@ class GeneratedWorkflowsIT {
 
   @TestFactory
   Stream<DynamicTest> workflowsEndOrStallUntilTheirRepair() {
-    long first = Long.getLong("overload.seed", SERVICES * LocalDate.now(ZoneOffset.UTC).toEpochDay());
+    long first =
+        Long.getLong("overload.seed", SERVICES * LocalDate.now(ZoneOffset.UTC).toEpochDay());
     return LongStream.range(first, first + SERVICES)
         .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed)));
   }
@@ -42,12 +43,14 @@ class GeneratedWorkflowsIT {
     RandomWorkflow workflow = RandomWorkflow.of(random);
     double fullness = RequestGenerator.oneOf(random, List.of(0.0, 0.5, 0.9));
     System.out.printf(
-        "repeat with -Doverload.workflows=1 -Doverload.seed=%d: %s, filled to %.1f%n", seed, workflow, fullness);
+        "repeat with -Doverload.workflows=1 -Doverload.seed=%d: %s, filled to %.1f%n",
+        seed, workflow, fullness);
     Deployment.test(
         workflow.manifest(),
         service -> {
           for (int key = 0; service.fullness() < fullness; key++) {
-            service.askUntilServed(Request.of("store", "key", key, "text", RequestGenerator.text(key, 900_000)));
+            service.askUntilServed(
+                Request.of("store", "key", key, "text", RequestGenerator.text(key, 900_000)));
           }
           int acknowledged = start(service, workflow, FIRST_STARTER);
           awaitProgress(service);
@@ -74,7 +77,8 @@ class GeneratedWorkflowsIT {
                         "body",
                         RequestGenerator.text(i, workflow.bodyBytes()))
                     .withNewKey());
-    assertTrue(List.of("200", "429", "504", "507").containsAll(outcomes.keySet()), outcomes::toString);
+    assertTrue(
+        List.of("200", "429", "504", "507").containsAll(outcomes.keySet()), outcomes::toString);
     return outcomes.getOrDefault("200", 0);
   }
 
@@ -83,7 +87,9 @@ class GeneratedWorkflowsIT {
     service.await(
         "deliveries",
         PATIENCE,
-        () -> service.gauge("dedalus_messages_delivered_total") > delivered + 2_000 || hasStopped(service));
+        () ->
+            service.gauge("dedalus_messages_delivered_total") > delivered + 2_000
+                || hasStopped(service));
   }
 
   private static JsonNode totals(Deployment service) {
@@ -102,34 +108,51 @@ class GeneratedWorkflowsIT {
     JsonNode totals = totals(service);
     return totals.required("timers").asLong() == 0
         && totals.required("sent").asLong()
-            == totals.required("received").asLong() + service.gauge("dedalus_dead_letters") + dropped;
+            == totals.required("received").asLong()
+                + service.gauge("dedalus_dead_letters")
+                + dropped;
   }
 
   /** Returns the number of messages that the repairs have dropped. */
-  private static long repairUntilQuiet(Deployment service, RandomWorkflow workflow, SplittableRandom random)
-      throws Exception {
+  private static long repairUntilQuiet(
+      Deployment service, RandomWorkflow workflow, SplittableRandom random) throws Exception {
     boolean mayCorrect = !workflow.corrected().equals(workflow) && random.nextBoolean();
     long dropped = 0;
     for (int repairs = 0; repairs < REPAIRS_MAX; repairs++) {
       long known = dropped;
-      service.await("an end or a stall", PATIENCE, () -> !stalled(service).isEmpty() || isQuiet(service, known));
+      service.await(
+          "an end or a stall",
+          PATIENCE,
+          () -> !stalled(service).isEmpty() || isQuiet(service, known));
       List<String> stalled = stalled(service);
       if (stalled.isEmpty()) {
         return dropped;
       }
-      System.out.printf("%s stalled with %d messages%n", stalled, service.gauge("dedalus_messages_pending"));
+      System.out.printf(
+          "%s stalled with %d messages%n", stalled, service.gauge("dedalus_messages_pending"));
       if (mayCorrect && repairs == 0) {
         service.migrate(workflow.corrected().manifest().withShards(4));
       } else {
-        dropped += service.post("/v1/parked-messages/" + stalled.getFirst() + "/drop").json().required("dropped").asLong();
-        service.await("the end of the stall", PATIENCE, () -> !stalled(service).contains(stalled.getFirst()));
+        dropped +=
+            service
+                .post("/v1/parked-messages/" + stalled.getFirst() + "/drop")
+                .json()
+                .required("dropped")
+                .asLong();
+        service.await(
+            "the end of the stall", PATIENCE, () -> !stalled(service).contains(stalled.getFirst()));
       }
     }
     throw new AssertionError("the service still stalls after " + REPAIRS_MAX + " repairs");
   }
 
   private static List<String> stalled(Deployment service) {
-    return service.router().metrics().sums("dedalus_messages_stalled", "channel").entrySet().stream()
+    return service
+        .router()
+        .metrics()
+        .sums("dedalus_messages_stalled", "channel")
+        .entrySet()
+        .stream()
         .filter(one -> one.getValue() > 0)
         .map(Map.Entry::getKey)
         .toList();
@@ -137,7 +160,8 @@ class GeneratedWorkflowsIT {
 
   private static void requireAllMessages(Deployment service, int acknowledged, long dropped) {
     JsonNode totals = totals(service);
-    System.out.printf("%s, %d dead, %d dropped%n", totals, service.gauge("dedalus_dead_letters"), dropped);
+    System.out.printf(
+        "%s, %d dead, %d dropped%n", totals, service.gauge("dedalus_dead_letters"), dropped);
     assertEquals(0, totals.required("disordered").asLong());
     assertTrue(totals.required("started").asLong() >= acknowledged, totals::toString);
     assertEquals(0, service.failedSteps());

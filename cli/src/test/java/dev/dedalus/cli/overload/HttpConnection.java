@@ -42,9 +42,7 @@ final class HttpConnection implements AutoCloseable {
 
   private static Response exchange(InetSocketAddress address, String start, Duration limit) {
     try (HttpConnection connection = new HttpConnection(address)) {
-      connection
-          .open()
-          .write((start + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(UTF_8));
+      connection.open().write((start + " HTTP/1.1\r\nHost: localhost\r\n\r\n").getBytes(UTF_8));
       connection.socket.setSoTimeout((int) limit.toMillis());
       return connection.read();
     } catch (IOException broken) {

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * A random service whose requests and timers start messages. Each channel sends some messages on one
- * channel, which may close a loop, and its handler may fail for some keys. Every key counts what it
- * has sent and received, and the messages that were repeated or out of order.
+ * A random service whose requests and timers start messages. Each channel sends some messages on
+ * one channel, which may close a loop, and its handler may fail for some keys. Every key counts
+ * what it has sent and received, and the messages that were repeated or out of order.
  *
  * @param bodyBytes the size of each message
  */
@@ -60,14 +60,16 @@ record RandomWorkflow(List<Channel> channels, int bodyBytes) {
     for (int i = 0; i < channels.size(); i++) {
       Channel one = channels.get(i);
       declarations.append(
-          "channel c%d(key: int, from: int, at: int, i: int, body: string) sharded by key;\n".formatted(i));
+          "channel c%d(key: int, from: int, at: int, i: int, body: string) sharded by key;\n"
+              .formatted(i));
       rules.append("got(key, from, (at, i)) :- c%d{key, from, at, i}.\n".formatted(i));
       if (one.width() > 0) {
         rules.append(sends("c%d{key, body}".formatted(i), one.next(), one.width()));
       }
       if (one.failsOneIn() > 0) {
         rules.append(
-            "reject(\"invalid\", \"unwanted\") :~ c%d{key}, key %% %d == 7.\n".formatted(i, one.failsOneIn()));
+            "reject(\"invalid\", \"unwanted\") :~ c%d{key}, key %% %d == 7.\n"
+                .formatted(i, one.failsOneIn()));
       }
     }
     return Manifest.inline(
@@ -111,9 +113,9 @@ record RandomWorkflow(List<Channel> channels, int bodyBytes) {
 
   private static String sends(String trigger, int channel, int width) {
     return """
-        c%d{key: (key * 7 + i) %% %d, from: key, at, i, body} :~ %s, i in 1..%d, revision(at).
-        sends(key, %d) :- %s.
-        """
+    c%d{key: (key * 7 + i) %% %d, from: key, at, i, body} :~ %s, i in 1..%d, revision(at).
+    sends(key, %d) :- %s.
+    """
         .formatted(channel, KEYS, trigger, width, width, trigger.replace(", body}", "}"));
   }
 }

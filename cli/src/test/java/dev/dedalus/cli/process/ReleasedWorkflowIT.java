@@ -1,12 +1,12 @@
 package dev.dedalus.cli.process;
 
-import dev.dedalus.courier.Handlers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cli.Outcome;
+import dev.dedalus.courier.Handlers;
 import dev.dedalus.encoding.Json;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.ManifestInputs;
@@ -74,7 +74,8 @@ class ReleasedWorkflowIT {
   void theDataDirectoryIsUpdatedToTheLatestRevision() throws Exception {
     requireCompletion("--data", unpack().toString(), FILES.resolve("relay.yaml").toString());
 
-    assertTrue(new Handlers(PlanFile.read(work.resolve("data/plan.json")).program()).hasFlowControl());
+    assertTrue(
+        new Handlers(PlanFile.read(work.resolve("data/plan.json")).program()).hasFlowControl());
   }
 
   @Test

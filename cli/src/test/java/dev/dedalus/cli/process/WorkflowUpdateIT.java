@@ -19,7 +19,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A running service moves from library revision 5 to 6 with its messages, timers and dead letters. */
+/**
+ * A running service moves from library revision 5 to 6 with its messages, timers and dead letters.
+ */
 @Tag("slow-storage")
 @Timeout(600)
 class WorkflowUpdateIT {
@@ -65,17 +67,24 @@ class WorkflowUpdateIT {
             "goals", Map.of("maxPods", 4));
     Map<String, Object> all =
         Map.of(
-            "apiVersion", "dedalus.dev/v1alpha1",
-            "kind", "DedalusProtocol",
-            "metadata", Map.of("name", "chain"),
-            "spec", spec);
-    return Files.writeString(work.resolve(revision + ".yaml"), Json.MAPPER.writeValueAsString(all)).toString();
+            "apiVersion",
+            "dedalus.dev/v1alpha1",
+            "kind",
+            "DedalusProtocol",
+            "metadata",
+            Map.of("name", "chain"),
+            "spec",
+            spec);
+    return Files.writeString(work.resolve(revision + ".yaml"), Json.MAPPER.writeValueAsString(all))
+        .toString();
   }
 
   @Test
   void aLiveUpdateThatAlsoConvertsAChannelKeepsThemAll() throws Exception {
     String before = manifest(5, PROGRAM.formatted(", spare: int = 0", ""));
-    String after = manifest(6, PROGRAM.formatted("", "converts hop(key: int, n: int, spare: int) to hop{key, n};"));
+    String after =
+        manifest(
+            6, PROGRAM.formatted("", "converts hop(key: int, n: int, spare: int) to hop{key, n};"));
     try (Running running = Running.start(temporary, "--data", work + "/data", "--base", before)) {
       call(running, "start", "1");
       call(running, "start", "2");
@@ -96,7 +105,10 @@ class WorkflowUpdateIT {
       }
       for (JsonNode letter : letters(running)) {
         HttpResponse<String> retry =
-            running.post("/v1/dead-letters/" + letter.path("id").asText() + "/retry", "application/json", "");
+            running.post(
+                "/v1/dead-letters/" + letter.path("id").asText() + "/retry",
+                "application/json",
+                "");
         boolean hasNewerRow = letter.path("fields").path("key").asInt() == 4;
         assertEquals(hasNewerRow ? 409 : 200, retry.statusCode(), retry::body);
         assertEquals(hasNewerRow, retry.body().contains("a newer row"), retry::body);

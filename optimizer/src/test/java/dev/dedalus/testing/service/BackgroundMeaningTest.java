@@ -1,12 +1,12 @@
 package dev.dedalus.testing.service;
 
-import dev.dedalus.library.LibraryRevision;
-import dev.dedalus.library.LibraryVariant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.courier.ReplyMerger;
+import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.library.LibraryVariant;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.CheckedProgram;
@@ -113,11 +113,13 @@ class BackgroundMeaningTest {
   void aFailedTimerFiresOnlyOnceAndKeepsItsRowFromRevision6On(int revision, String row) {
     String text =
         withRule("reject(\"invalid\", \"\") :~ fired reminders{key: 7}.")
-            + "test t { remind(7, 100); wait 1s; census(); eventually ok() :- counts{id: 2}, %s. }".formatted(row);
+            + "test t { remind(7, 100); wait 1s; census(); eventually ok() :- counts{id: 2}, %s. }"
+                .formatted(row);
     Placement placement = LibraryVariant.onRevision(text, Map.of(), new LibraryRevision(revision));
     assertEquals(
         Optional.empty(),
-        TestRunner.run(placement, Checker.tests(placement.program()).getLast(), 1, 5, _ -> {}).failure());
+        TestRunner.run(placement, Checker.tests(placement.program()).getLast(), 1, 5, _ -> {})
+            .failure());
   }
 
   private static String withRule(String rule) {
