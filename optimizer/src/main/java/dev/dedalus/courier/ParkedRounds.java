@@ -100,9 +100,9 @@ final class ParkedRounds {
   /** A queue that has waited for a second goes first, so that a busy one starves none. */
   private static Comparator<Queue> order(long now) {
     return Comparator.comparing((Queue queue) -> queue.startedMillis > now - PROBE_MILLIS)
-        .thenComparing(queue -> -queue.handler.stage())
-        .thenComparing(queue -> queue.startedMillis)
-        .thenComparing(queue -> queue.handler.tag())
+        .thenComparingInt(queue -> -queue.handler.stage())
+        .thenComparingLong(queue -> queue.startedMillis)
+        .thenComparingLong(queue -> queue.handler.tag())
         .thenComparing(queue -> queue.multiplies);
   }
 

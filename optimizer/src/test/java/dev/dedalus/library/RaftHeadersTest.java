@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -51,7 +51,7 @@ class RaftHeadersTest {
   private final Map<String, Uses> uses = new TreeMap<>();
 
   /** The relations of the library that some statements read, and those that they give rows. */
-  private record Uses(SortedSet<String> read, SortedSet<String> written) {
+  private record Uses(NavigableSet<String> read, NavigableSet<String> written) {
     void add(Declaration statement) {
       switch (statement) {
         case Declaration.RuleStatement(Rule rule) -> add(rule.head().relation(), rule.body());
@@ -91,8 +91,8 @@ class RaftHeadersTest {
   void theHeaderListsWhatTheFileReadsAndProvides(String file) throws IOException {
     assertTrue(uses.containsKey(file), "add a program to RaftPrograms that includes " + file);
     Uses own = usesOf(file);
-    SortedSet<String> writtenElsewhere = elsewhere(file, Uses::written);
-    SortedSet<String> readElsewhere = elsewhere(file, Uses::read);
+    NavigableSet<String> writtenElsewhere = elsewhere(file, Uses::written);
+    NavigableSet<String> readElsewhere = elsewhere(file, Uses::read);
     List<String> reads =
         own.read().stream()
             .filter(name -> writtenElsewhere.contains(name) || !own.written().contains(name))
@@ -114,7 +114,7 @@ class RaftHeadersTest {
     return uses.computeIfAbsent(file, _ -> new Uses(new TreeSet<>(), new TreeSet<>()));
   }
 
-  private SortedSet<String> elsewhere(String file, Function<Uses, SortedSet<String>> kind) {
+  private NavigableSet<String> elsewhere(String file, Function<Uses, NavigableSet<String>> kind) {
     return uses.entrySet().stream()
         .filter(other -> !other.getKey().equals(file))
         .flatMap(other -> kind.apply(other.getValue()).stream())
