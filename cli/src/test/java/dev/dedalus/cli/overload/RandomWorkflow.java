@@ -104,7 +104,8 @@ record RandomWorkflow(List<Channel> channels, int bodyBytes) {
           all_disordered(sum(d; key)) :- incoming{key, disordered: d}.
           all_started(count(key)) :- outgoing{key}, key >= 1000000.
           all_timers(count(key)) :- alarms{key}.
-          counted{sent, received, disordered, started, timers} :~ totals{}, all_sent(sent else 0), all_received(received else 0),
+          counted{sent, received, disordered, started, timers} :~ totals{},
+            all_sent(sent else 0), all_received(received else 0),
             all_disordered(disordered else 0), all_started(started else 0), all_timers(timers else 0).
         }
         """

@@ -53,7 +53,8 @@ class WorkflowUpdateIT {
         alarms{key, armed: 1, due: t + delay} :+ alarm{key, delay}, now(t).
         gates{key} :+ open{key}.
         done{} :~ start{}. done{} :~ open{}. done{} :~ alarm{}.
-        has{hops, rings, armed} :~ state{key}, visits{key, n: hops else 0}, rung{key, n: rings else 0}, alarms{key, armed else 0}.
+        has{hops, rings, armed} :~ state{key},
+          visits{key, n: hops else 0}, rung{key, n: rings else 0}, alarms{key, armed else 0}.
       }
       """;
 

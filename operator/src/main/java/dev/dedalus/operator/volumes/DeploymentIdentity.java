@@ -65,7 +65,8 @@ public final class DeploymentIdentity {
                     .findFirst()
                     .map(used ->
                         ("the annotation %s names deployment %s, but ready pods belong to deployment %s;"
-                                + " remove the annotation, or hibernate the protocol first if you are replacing their volumes")
+                                + " remove the annotation, or hibernate the protocol first"
+                                + " if you are replacing their volumes")
                             .formatted(ANNOTATION, wanted, used))
                 : Optional.of(
                     "the annotation %s must have %s; correct or remove it"
