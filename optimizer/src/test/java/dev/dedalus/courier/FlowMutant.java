@@ -52,7 +52,7 @@ enum FlowMutant {
       "$1w * 0$3"),
   NO_STAGES(FlowScenario.THREE_STAGES, "deadlock", "(fact raft::stage\\(\\d+, )\\d+", "$11"),
   EVERY_MESSAGE_THAT_SENDS_IS_PARKED(
-      FlowScenario.QUESTIONS_AMONG_POSTS,
+      FlowScenario.CHAINS_ABOVE_THE_LIMIT,
       "deadlock",
       "raft::sent_messages\\(n\\), n > 1",
       "raft::sent_messages(n), n > 0"),

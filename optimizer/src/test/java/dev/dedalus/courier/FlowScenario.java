@@ -18,6 +18,8 @@ enum FlowScenario {
   REQUEST_AND_REPLY(List.of(new Start(2, "survey", 1, 25, 0)), 25 * 33),
   REFUNDS(burst("payroll", 0), 40 * 25),
   CHAINS_THROUGH_HOT_KEYS(burst("launch", 0), 40 * 49),
+  /** So many messages that none may multiply. Each sends only one. */
+  CHAINS_ABOVE_THE_LIMIT(List.of(new Start(1, "hop", 1, 200, 2).old()), 200 * 3),
   PAGES(List.of(new Start(1, "page", 1, 1, 30)), 31 * 61),
   STEADY_REQUESTS(
       IntStream.range(0, 70).mapToObj(key -> new Start(key, "relay", 1, 6, 2)).toList(), 70 * 18),
