@@ -151,7 +151,8 @@ public final class DeadLetters {
     List<Declaration.Column> columns =
         table.columns().stream().filter(column -> !column.name().startsWith("raft_")).toList();
     String firstOfKey =
-        TableMigration.of(Objects.requireNonNull(program.component(component).relations().get(name)))
+        TableMigration.of(
+                Objects.requireNonNull(program.component(component).relations().get(name)))
             .key()
             .orElseThrow()
             .getFirst();
