@@ -6,7 +6,7 @@ image:
   pullPolicy: IfNotPresent
 
 # The image of the nodes and routers of every protocol. Plans get the newest rewrites only if its tag equals the
-# operator's, so set both tags beside digests.
+# operator's, so pin both images with tags of the form VERSION@sha256:DIGEST. A `digest` replaces the tag.
 nodeImage:
   repository: dedalus/dedalus-node
   tag: ""

@@ -72,6 +72,16 @@ class ChartsIT {
     assertTrue(both.contains(annotation) && both.contains("team: blue\n"), both);
   }
 
+  /** Another name for the same image would restart the pods of every protocol. */
+  @Test
+  void aDigestReplacesTheTagAndATagMayHaveADigest() {
+    String digest = "sha256:" + "a".repeat(64);
+    String replaced = render("a", "--set=nodeImage.tag=1.0,nodeImage.digest=" + digest);
+    assertTrue(replaced.contains("dedalus/dedalus-node@" + digest), replaced);
+    String both = render("a", "--set=nodeImage.tag=1.0@" + digest);
+    assertTrue(both.contains("dedalus/dedalus-node:1.0@" + digest), both);
+  }
+
   @Test
   void eachReleaseHasItsLease() {
     assertTrue(render("dedalus-operator").contains(LEASE + "dedalus-operator\n"));
