@@ -27,6 +27,10 @@ import org.junit.jupiter.api.Test;
 /** Both engines hold back the deliveries and firings of library revision 5 that a guard refuses. */
 @Tag("tier-2")
 class SendGuardTest {
+  /** The measured share of the quota that a stored message without values takes. */
+  private static final int MESSAGE_BYTES = 720;
+
+  private static final String BODY = "b".repeat(5_000);
   private static final String PROGRAM =
       """
       program spread;
@@ -34,7 +38,7 @@ class SendGuardTest {
       request schedule(by: int, count: int in 0..9) sharded by by -> done;
       reply done();
       channel post(by: int, count: int) sharded by by;
-      channel note(by: int, n: int) sharded by by;
+      channel note(by: int, n: int, body: string) sharded by by;
       service hub survives 0 {
         table executed(count: int, by: int) sharded by by;
         table alarms(by: int, count: int, due: int) key (by) fires at due sharded by by;
@@ -43,12 +47,12 @@ class SendGuardTest {
         done{}                    :~ start{}.
         done{}                    :~ schedule{}.
         executed{by, count}       :+ post{by, count}.
-        note{by, n}               :~ post{by, count}, n in 1..count.
+        note{by, n, body: "%1$s"} :~ post{by, count}, n in 1..count.
         executed{by, count: -n}   :+ note{by, n}.
         executed{by, count}       :+ fired alarms{by, count}.
-        note{by, n}               :~ fired alarms{by, count}, n in 1..count.
+        note{by, n, body: "%1$s"} :~ fired alarms{by, count}, n in 1..count.
       }
-      """;
+      """.formatted(BODY);
   private static final int ELECTION_ROUNDS = 10;
   private static final Placement REVISION_5 = placement(new LibraryRevision(5));
 
@@ -97,13 +101,23 @@ class SendGuardTest {
   }
 
   @Test
+  void theEstimateCoversEachMessageAndItsValues() {
+    List<Long> estimates = new ArrayList<>();
+    server.guardSends((messages, bytes) -> estimates.add(bytes / messages));
+    reply(request("start", 1, 1, 7, 9), "done");
+    isExecuted(delivery());
+    assertFalse(estimates.isEmpty());
+    long needed = MESSAGE_BYTES + BODY.length();
+    assertTrue(estimates.stream().allMatch(bytes -> bytes >= needed), estimates::toString);
+  }
+
+  @Test
   void flowControlNeedsNoGuard() {
     Placement latest = placement(LibraryRevision.LATEST);
-    assertEquals(
-        List.of(),
+    assertFalse(
         StepRules.of(latest, latest.nodes().getFirst(), StepSettings.STANDARD)
             .containment()
-            .guardedSends());
+            .guardsSends());
   }
 
   /** Collects the pending messages, as a courier would. */

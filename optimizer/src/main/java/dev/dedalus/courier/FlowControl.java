@@ -54,7 +54,7 @@ final class FlowControl implements Scheduler {
     this.space = space;
     this.isResting = isResting;
     this.allowances = new Allowances(space, couriers);
-    this.purges = new Purges(links, clock);
+    this.purges = new Purges(links, clock, isResting);
     this.backlog = Backlog.of(links, space, handlers);
     this.timers = links.stream().map(link -> new TimerRounds(link, this, clock)).toList();
     this.parked = links.stream().map(link -> new ParkedRounds(link, this, clock)).toList();
@@ -104,7 +104,7 @@ final class FlowControl implements Scheduler {
   @Override
   public void advance() {
     backlog = Backlog.of(links, space, handlers);
-    purges.advance(isResting.getAsBoolean());
+    purges.advance();
     links.forEach(this::startRounds);
   }
 

@@ -31,10 +31,7 @@ final class ParkedRounds {
   private final FlowControl flow;
   private final LongSupplier clock;
   private final Map<QueueKey, Queue> queues = new HashMap<>();
-  private boolean isOpen;
-
-  /** Whether the status is older than the last round. */
-  private boolean awaitsStatus;
+  private final RoundCalls calls;
 
   private record QueueKey(long tag, boolean multiplies) {}
 
@@ -61,17 +58,18 @@ final class ParkedRounds {
     this.link = link;
     this.flow = flow;
     this.clock = clock;
+    this.calls = new RoundCalls(link, clock);
   }
 
   void reported() {
-    awaitsStatus = false;
+    calls.reported();
     Map<QueueKey, Queue> known = new HashMap<>(queues);
     queues.clear();
     for (ShardStatus.Fronts fronts : link.status.flow().fronts()) {
       QueueKey key = new QueueKey(fronts.tag(), fronts.multiplies());
       Queue queue =
           known.getOrDefault(key, new Queue(flow.handlers.get(key.tag()), key.multiplies()));
-      if (queue.isProbing && !isOpen) {
+      if (queue.isProbing && !calls.isOpen()) {
         judgeProbe(queue, fronts.resumedAt() != queue.resumedAt);
       }
       queue.resumedAt = queue.isProbing ? queue.resumedAt : fronts.resumedAt();
@@ -87,7 +85,7 @@ final class ParkedRounds {
   }
 
   void advance() {
-    if (isOpen || awaitsStatus || queues.isEmpty() || flow.backlog().isPurging()) {
+    if (!calls.mayStart() || queues.isEmpty() || flow.backlog().isPurging()) {
       return;
     }
     long now = clock.getAsLong();
@@ -112,26 +110,24 @@ final class ParkedRounds {
 
   private void list(Queue queue) {
     int limit = mayRun(queue) ? queue.size.get() : Math.min(queue.probes, queue.size.get());
-    isOpen = true;
     queue.startedMillis = clock.getAsLong();
-    link.call(
+    calls.call(
         RouterProtocol.LIST_PARKED,
         List.of(
             Value.of(queue.handler.tag()),
             Value.of(queue.multiplies),
             queue.cursor,
             Value.of(limit)),
-        reply -> {
-          isOpen = false;
-          reply.filter(_ -> !flow.isResting()).ifPresent(page -> listed(queue, page, limit));
-        });
+        reply -> reply.filter(_ -> !flow.isResting()).ifPresent(page -> listed(queue, page, limit)));
   }
 
   private void listed(Queue queue, Columns page, int limit) {
     List<Columns> fronts = page.tuples(1);
     long now = clock.getAsLong();
     if (fronts.isEmpty()) {
-      awaitsStatus = queue.cursor.equals(START);
+      if (queue.cursor.equals(START)) {
+        calls.awaitStatus();
+      }
       queue.cursor = START;
       advance();
       return;
@@ -160,23 +156,11 @@ final class ParkedRounds {
   private void resume(Queue queue, ResumedTasks tasks) {
     Allowances.Reservation reservation =
         flow.allowances.reserve(link, Pool.RESUMED_WORK, tasks.bytes(), tasks.multiplyingBytes());
-    long sentMillis = clock.getAsLong();
-    isOpen = true;
-    link.call(
+    calls.run(
         RouterProtocol.RESUME_PARKED,
         List.of(tasks.value()),
-        reply -> {
-          Receipt receipt = Receipt.of(reply);
-          long now = clock.getAsLong();
-          reservation.end(receipt);
-          isOpen = false;
-          awaitsStatus = true;
-          if (receipt.isApplied()) {
-            queue.size.took(now - sentMillis, (int) receipt.tasks());
-            link.pollSoon();
-          } else {
-            queue.resumeMillis = now + Courier.PAUSE_MILLIS;
-          }
-        });
+        reservation,
+        queue.size,
+        () -> queue.resumeMillis = clock.getAsLong() + Courier.PAUSE_MILLIS);
   }
 }

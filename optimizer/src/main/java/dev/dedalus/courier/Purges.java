@@ -4,6 +4,7 @@ import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Value;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,7 @@ public final class Purges {
 
   private final List<ShardLink> links;
   private final LongSupplier clock;
+  private final BooleanSupplier isResting;
   private @Nullable Purge active;
 
   private static final class Purge {
@@ -37,6 +39,9 @@ public final class Purges {
     long busyMillis;
     long dropped;
 
+    /** Whether it has ended early, and only awaits the receipts of its last batches. */
+    boolean isInterrupted;
+
     Purge(long tag, long startMillis, Consumer<Result> then) {
       this.tag = tag;
       this.startMillis = startMillis;
@@ -45,9 +50,10 @@ public final class Purges {
     }
   }
 
-  Purges(List<ShardLink> links, LongSupplier clock) {
+  Purges(List<ShardLink> links, LongSupplier clock, BooleanSupplier isResting) {
     this.links = links;
     this.clock = clock;
+    this.isResting = isResting;
   }
 
   /** Whether a purge of this router is in progress. */
@@ -61,23 +67,25 @@ public final class Purges {
     links.forEach(ShardLink::pollSoon);
   }
 
-  void advance(boolean isResting) {
+  void advance() {
     Purge purge = active;
     if (purge == null) {
       return;
     }
     long now = clock.getAsLong();
+    purge.isInterrupted |=
+        isResting.getAsBoolean() || now - purge.startMillis >= DURATION_MILLIS_MAX;
     for (ShardLink link : links) {
       boolean hasParked = link.status.flow().parked().containsKey(purge.tag);
       if (hasParked || link.leader.isLost() || !link.status.flow().isPurging()) {
         purge.busyMillis = now;
       }
-      if (hasParked && !isResting && !purge.inFlight.get(link.shard)) {
+      if (hasParked && !purge.isInterrupted && !purge.inFlight.get(link.shard)) {
         drop(purge, link);
       }
     }
     boolean isComplete = now - purge.busyMillis >= QUIET_MILLIS;
-    if (isComplete || isResting || now - purge.startMillis >= DURATION_MILLIS_MAX) {
+    if ((isComplete || purge.isInterrupted) && purge.inFlight.isEmpty()) {
       active = null;
       purge.then.accept(new Result(purge.dropped, isComplete));
     }
@@ -92,7 +100,7 @@ public final class Purges {
           Receipt receipt = Receipt.of(reply);
           purge.inFlight.clear(link.shard);
           purge.dropped += receipt.tasks();
-          if (receipt.tasks() > 0 && purge.equals(active)) {
+          if (receipt.tasks() > 0 && !purge.isInterrupted && !isResting.getAsBoolean()) {
             drop(purge, link);
           } else {
             link.pollSoon();

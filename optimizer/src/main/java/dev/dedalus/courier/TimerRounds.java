@@ -20,17 +20,14 @@ final class TimerRounds {
   private final LongSupplier clock;
   private final BatchSize size = newBatchSize();
   private final boolean canSend;
-  private boolean isOpen;
-
-  /** Whether the status is older than the last round. */
-  private boolean awaitsStatus;
-
+  private final RoundCalls calls;
   private long resumeMillis = Long.MIN_VALUE;
 
   TimerRounds(ShardLink link, FlowControl flow, LongSupplier clock) {
     this.link = link;
     this.flow = flow;
     this.clock = clock;
+    this.calls = new RoundCalls(link, clock);
     this.canSend = flow.handlers.all().stream().anyMatch(one -> one.isTimer() && one.sends());
   }
 
@@ -39,15 +36,12 @@ final class TimerRounds {
   }
 
   void reported() {
-    awaitsStatus = false;
+    calls.reported();
   }
 
   void advance() {
     ShardStatus status = link.status;
-    if (!isOpen
-        && !awaitsStatus
-        && status.nextDue() <= status.now()
-        && clock.getAsLong() >= resumeMillis) {
+    if (calls.mayStart() && status.nextDue() <= status.now() && clock.getAsLong() >= resumeMillis) {
       start();
     }
   }
@@ -66,27 +60,11 @@ final class TimerRounds {
     Allowances.Reservation reservation =
         flow.allowances.reserve(
             link, Pool.NEW_WORK, allowance * firings, mayMultiply ? allowance * firings : 0);
-    long sentMillis = clock.getAsLong();
-    isOpen = true;
-    link.call(
+    calls.run(
         RouterProtocol.FIRE_TIMERS,
         List.of(Value.of(firings), Value.of(allowance), Value.of(mayMultiply)),
-        reply -> {
-          Receipt receipt = Receipt.of(reply);
-          reservation.end(receipt);
-          ended(receipt, sentMillis);
-        });
-  }
-
-  private void ended(Receipt receipt, long sentMillis) {
-    long now = clock.getAsLong();
-    isOpen = false;
-    awaitsStatus = true;
-    if (receipt.isApplied()) {
-      size.took(now - sentMillis, (int) receipt.tasks());
-      link.pollSoon();
-    } else {
-      resumeMillis = now + Courier.PAUSE_MILLIS;
-    }
+        reservation,
+        size,
+        () -> resumeMillis = clock.getAsLong() + Courier.PAUSE_MILLIS);
   }
 }

@@ -38,23 +38,28 @@ import java.util.function.Predicate;
  * @param requests the name of a request, by the relation through which it reaches the contained
  *     rules
  * @param readsFull whether the rules read {@code self::full}
- * @param guardedSends the contained relations with the messages of a transaction, if deliveries and
- *     firings need a {@link SendGuard}. From library revision 6 on, the rules limit them instead.
+ * @param sends the contained relations with the messages of a service's transaction
+ * @param guardsSends whether deliveries and firings need a {@link SendGuard}. From library revision
+ *     6 on, the rules limit their messages instead.
  */
 public record Containment(
     Set<String> relations,
     NavigableMap<String, String> requests,
     boolean readsFull,
-    List<String> guardedSends) {
+    List<String> sends,
+    boolean guardsSends) {
 
   /** The relation that has a row while a tick applies a delivery or a firing. */
   public static final String BACKGROUND = "raft::handles";
+
+  /** The relation that has a row if a tick's transaction stores its changes and its messages. */
+  public static final String COMMITS = "raft::commits";
 
   private static final String POSTS = "raft::posts";
 
   /** For rules that get no signals from the engine. */
   static final Containment NONE =
-      new Containment(Set.of(), Collections.emptyNavigableMap(), false, List.of());
+      new Containment(Set.of(), Collections.emptyNavigableMap(), false, List.of(), false);
 
   static Containment of(Placement placement, Part part) {
     Set<String> relations = hasBudget(placement, part) ? contained(part.rules()) : Set.of();
@@ -73,17 +78,18 @@ public record Containment(
             .forEach(name -> requests.put(rule.reads(name) ? name : head(rule), name));
       }
     }
+    List<String> sends = sends(part, relations);
+    boolean lacksFlowControl =
+        CourierVersion.of(placement.program()).equals(Optional.of(CourierVersion.UNLIMITED));
     return new Containment(
         relations,
         requests,
         placement.readsSignal(part, Relation.FULL),
-        guardedSends(placement, part, relations));
+        sends,
+        lacksFlowControl && !sends.isEmpty());
   }
 
-  private static List<String> guardedSends(Placement placement, Part part, Set<String> contained) {
-    if (!CourierVersion.of(placement.program()).equals(Optional.of(CourierVersion.UNLIMITED))) {
-      return List.of();
-    }
+  private static List<String> sends(Part part, Set<String> contained) {
     return part.rules().stream()
         .filter(rule -> head(rule).equals(POSTS))
         .flatMap(rule -> reads(rule, contained).stream())

@@ -2,8 +2,8 @@ package dev.dedalus.evaluate;
 
 /**
  * Decides whether a node has room for the messages that a delivery or a firing sends. An engine
- * asks only for the {@link Containment#guardedSends relations} of a plan without flow control, and
- * only while the transaction may wait. It abandons a refused transaction as {@code busy}.
+ * asks only for a plan {@link Containment#guardsSends without flow control}, and only while the
+ * transaction may wait. It abandons a refused transaction as {@code busy}.
  */
 @FunctionalInterface
 public interface SendGuard {

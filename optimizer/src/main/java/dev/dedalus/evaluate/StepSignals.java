@@ -82,7 +82,7 @@ final class StepSignals {
       return;
     }
     List<Row> messages =
-        containment.guardedSends().stream().flatMap(sent -> evaluator.rows(sent).stream()).toList();
+        containment.sends().stream().flatMap(sent -> evaluator.rows(sent).stream()).toList();
     long valueBytes =
         messages.stream()
             .flatMap(row -> row.values().stream())
@@ -96,10 +96,11 @@ final class StepSignals {
 
   private boolean isGuarded(ReferenceEvaluator evaluator) {
     // A repetition of the step passes through ticks that the guard has already admitted.
-    return !containment.guardedSends().isEmpty()
+    return containment.guardsSends()
         && hasRequest()
         && abandoned.ceilingKey(tick) == null
         && !evaluator.rows(Containment.BACKGROUND).isEmpty()
+        && !evaluator.rows(Containment.COMMITS).isEmpty()
         && evaluator.rows(Relation.BUDGET).stream()
             .allMatch(offer -> offer.get(1).equals(Value.of(true)));
   }

@@ -16,6 +16,21 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("slow-overload-cases")
 class HeavyRequestIT {
+  private static final String FAN_OUT =
+      """
+      // allow DED-0904: rows are kept
+      program fan;
+      request post(by: string, body: string, followers: int in 1..20000) sharded by by -> done;
+      reply done();
+      channel note(by: string, n: int, body: string) sharded by by;
+      service hub survives 1 {
+        table latest(by: string, n: int) key (by) sharded by by;
+        note{by, n, body} :~ post{by, body, followers}, n in 1..followers.
+        latest{by, n} :+ note{by, n}.
+        done{} :~ post{}.
+      }
+      """;
+
   @Test
   void largeRangesAndSlowJoinsFailAlone() throws IOException {
     Deployment.test(
@@ -85,6 +100,22 @@ class HeavyRequestIT {
           assertEquals(1, service.askUntilServed(Seats.HAS).field("n").asInt());
           service.restart(List.of(leader));
           service.askUntilServed(Seats.MARK);
+        });
+  }
+
+  /** The messages share their body in the heap, but would need 10 GB in the WAL. */
+  @Test
+  void aFanOutOfALargeValueFailsAlone() throws IOException {
+    Deployment.test(
+        Manifest.inline("fan", FAN_OUT),
+        service -> {
+          Request small = Request.of("post", "by", "a", "body", "b", "followers", 10);
+          service.askUntilServed(small).require("done");
+          String body = "b".repeat(500_000);
+          requireFailed(
+              service.ask(Request.of("post", "by", "b", "body", body, "followers", 20_000)));
+          service.askUntilServed(small).require("done");
+          assertEquals(0, service.failedSteps());
         });
   }
 

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,10 +32,16 @@ final class RequestMemory {
   private static final long ROW_BYTES = 1 << 10;
 
   private final List<MemoryOwner> relations = new ArrayList<>();
+
+  /** The rows for tables, and from {@link #firstSend} on the messages. */
   private final Table[] written;
+
+  private final int firstSend;
   private final int[][] writtenHandles;
   private final int[] writingRules;
-  private final Table[] guardedSends;
+
+  /** Null if there are no messages. */
+  private final @Nullable Table commits;
 
   /** Null if no messages are guarded. */
   private final @Nullable Table background;
@@ -59,16 +66,19 @@ final class RequestMemory {
           .flatMap(each -> Stream.ofNullable(each.closure(store)))
           .forEach(relations::add);
     }
-    int[] outputs = contained.written();
+    int[] forTables = contained.written();
+    int[] sends = contained.sends();
+    int[] outputs = IntStream.concat(Arrays.stream(forTables), Arrays.stream(sends)).toArray();
+    this.firstSend = forTables.length;
     this.written = Arrays.stream(outputs).mapToObj(stores::table).toArray(Table[]::new);
     this.writtenHandles =
         Arrays.stream(outputs)
             .mapToObj(store -> stores.columns(store).handles())
             .toArray(int[][]::new);
     this.writingRules = Arrays.stream(outputs).map(contained::ruleOf).toArray();
-    this.guardedSends =
-        Arrays.stream(contained.guardedSends()).mapToObj(stores::table).toArray(Table[]::new);
-    this.background = guardedSends.length == 0 ? null : stores.table(contained.background());
+    this.commits = sends.length == 0 ? null : stores.table(contained.commits());
+    OptionalInt guarded = contained.guardedBackground();
+    this.background = guarded.isEmpty() ? null : stores.table(guarded.getAsInt());
     this.node = stores.memory();
     this.blobs = blobs;
     this.budget = budget;
@@ -108,14 +118,16 @@ final class RequestMemory {
    * @param mayWait whether to refuse its new values, such as a stored answer, if the node is full
    */
   void checkResult(boolean mayWait) {
+    // A transaction derives its messages before it knows its outcome.
+    int end = commits != null && commits.top > 0 ? written.length : firstSend;
     long writtenBytes = 0;
-    for (int i = 0; i < written.length; i++) {
+    for (int i = 0; i < end; i++) {
       writtenBytes += writtenBytes(i);
     }
     if (writtenBytes > SMALL_BYTES) {
       long bytesMax = RequestBudget.share(budget.requestBytes(), Math.min(percent, PERCENT_MAX));
       if (writtenBytes > bytesMax && writtenBytes > bytesMax + node.valueBytes()) {
-        IntStream.range(0, written.length)
+        IntStream.range(0, end)
             .boxed()
             .max(Comparator.comparingLong(this::writtenBytes))
             .ifPresent(largest -> budget.work.enter(writingRules[largest]));
@@ -130,23 +142,23 @@ final class RequestMemory {
     if (mayWait && newBytes > SMALL_BYTES) {
       requireRoom(newBytes);
     }
-    if (mayWait && background != null && background.top > 0) {
+    if (mayWait && end > firstSend && background != null && background.top > 0) {
       requireRoomForMessages(writtenBytes);
     }
   }
 
   private void requireRoomForMessages(long writtenBytes) {
-    long messages = rows(guardedSends);
+    long messages = rowsFrom(firstSend);
     if (messages > 0
-        && !budget.sendGuard().tryAdmit(messages, ROW_BYTES * rows(written) + 2 * writtenBytes)) {
+        && !budget.sendGuard().tryAdmit(messages, ROW_BYTES * rowsFrom(0) + 2 * writtenBytes)) {
       throw errors.noRoomForMessages();
     }
   }
 
-  private static long rows(Table[] tables) {
+  private long rowsFrom(int first) {
     long rows = 0;
-    for (Table table : tables) {
-      rows += table.top;
+    for (int i = first; i < written.length; i++) {
+      rows += written[i].top;
     }
     return rows;
   }

@@ -7,6 +7,7 @@ import dev.dedalus.evaluate.ir.PlainItem;
 import dev.dedalus.evaluate.ir.PlainRule;
 import dev.dedalus.semantics.Relation;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -79,16 +80,23 @@ public final class ContainedStores {
         .toArray();
   }
 
-  /** Returns the stores of the {@link Containment#guardedSends guarded messages}, if any. */
-  public int[] guardedSends() {
-    return given.containment().guardedSends().stream()
+  /** Returns the stores of the {@link Containment#sends messages} of a transaction, if any. */
+  public int[] sends() {
+    return given.containment().sends().stream()
         .mapToInt(relation -> given.store(relation).orElseThrow())
         .toArray();
   }
 
-  /** Returns the store that marks a delivery or a firing, if there are guarded messages. */
-  public int background() {
-    return given.store(Containment.BACKGROUND).orElseThrow();
+  /** Returns the store that marks a transaction that commits. There must be {@link #sends}. */
+  public int commits() {
+    return given.store(Containment.COMMITS).orElseThrow();
+  }
+
+  /** Returns the store that marks a delivery or a firing, if their messages need a guard. */
+  public OptionalInt guardedBackground() {
+    return given.containment().guardsSends()
+        ? OptionalInt.of(given.store(Containment.BACKGROUND).orElseThrow())
+        : OptionalInt.empty();
   }
 
   /** Returns the number of a rule that derives a store. */

@@ -1,0 +1,78 @@
+package dev.dedalus.courier;
+
+import dev.dedalus.value.Value;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+
+/** Lets one kind of rounds make one call at a time, and wait for a new status after each round. */
+final class RoundCalls {
+  private final ShardLink link;
+  private final LongSupplier clock;
+  private boolean isOpen;
+  private boolean awaitsStatus;
+
+  RoundCalls(ShardLink link, LongSupplier clock) {
+    this.link = link;
+    this.clock = clock;
+  }
+
+  /** Whether a call awaits its reply. */
+  boolean isOpen() {
+    return isOpen;
+  }
+
+  /** Whether no call is open, and the shard's status is newer than the last round. */
+  boolean mayStart() {
+    return !isOpen && !awaitsStatus;
+  }
+
+  void awaitStatus() {
+    awaitsStatus = true;
+  }
+
+  void reported() {
+    awaitsStatus = false;
+  }
+
+  /** Makes a call that changes nothing; see {@link ShardLink#call}. */
+  void call(String channel, List<Value> columns, Consumer<Optional<Columns>> then) {
+    isOpen = true;
+    link.call(
+        channel,
+        columns,
+        reply -> {
+          isOpen = false;
+          then.accept(reply);
+        });
+  }
+
+  /**
+   * Runs a round. Its receipt ends the reservation, and its duration adapts the size of the next.
+   *
+   * @param pause runs if the round was not applied
+   */
+  void run(
+      String channel,
+      List<Value> columns,
+      Allowances.Reservation reservation,
+      BatchSize size,
+      Runnable pause) {
+    long sentMillis = clock.getAsLong();
+    call(
+        channel,
+        columns,
+        reply -> {
+          Receipt receipt = Receipt.of(reply);
+          reservation.end(receipt);
+          awaitStatus();
+          if (receipt.isApplied()) {
+            size.took(clock.getAsLong() - sentMillis, (int) receipt.tasks());
+            link.pollSoon();
+          } else {
+            pause.run();
+          }
+        });
+  }
+}
