@@ -161,6 +161,18 @@ class FlowControlIT {
           service.ask(Request.of("link", "user", 6_000, "others", users)).require("done");
           service.ask(Request.of("start", "user", 6_000)).require("429");
 
+          // Afterwards, every server has its parked messages from a snapshot.
+          for (Pod server : service.nodes()) {
+            service.loseDisk(server);
+            service.restart(List.of(server));
+          }
+          service.await(
+              "the same stall",
+              PATIENCE,
+              () ->
+                  service.gauge("dedalus_messages_stalled") == 1
+                      && service.gauge("dedalus_messages_parked") >= parked);
+
           long dropped = 0;
           for (boolean isComplete = false; !isComplete; ) {
             JsonNode purge = service.post("/v1/parked-messages/tell/drop").json();
