@@ -1,7 +1,7 @@
 package dev.dedalus.cli;
 
+import dev.dedalus.load.Targets;
 import static dev.dedalus.cli.PlanRounds.perSecond;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.cli.bench.BenchReport;
 import dev.dedalus.inputs.Inputs;
@@ -99,9 +99,9 @@ class AlignedPlansBenchmark {
           reports.get(i).latency());
     }
     BenchReport best = Collections.max(reports, Comparator.comparingDouble(PlanRounds::perSecond));
-    assertTrue(perSecond(reports.getFirst()) >= 0.9 * perSecond(best), "the throughput");
-    assertTrue(reports.getFirst().latency().p99() <= 2 * best.latency().p99(), "the latency");
-    assertTrue(errorMax <= 1.5, "a prediction is off by a factor of " + errorMax);
+    Targets.check(perSecond(reports.getFirst()) >= 0.9 * perSecond(best), "the throughput of " + given);
+    Targets.check(reports.getFirst().latency().p99() <= 2 * best.latency().p99(), "the latency of " + given);
+    Targets.check(errorMax <= 1.5, "a prediction is off by a factor of " + errorMax);
   }
 
   private static List<List<String>> keys(Case given) {

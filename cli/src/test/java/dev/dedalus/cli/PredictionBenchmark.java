@@ -1,5 +1,6 @@
 package dev.dedalus.cli;
 
+import dev.dedalus.load.Targets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -91,7 +92,7 @@ class PredictionBenchmark {
         report.path("predictedRatio").asDouble(),
         100 * error(report),
         1 / report.path("ratio").asDouble());
-    assertEquals(0, error(report), OFF_MAX, "the relative error of the prediction");
+    Targets.check(Math.abs(error(report)) <= OFF_MAX, "the prediction for " + words[0] + " is off by " + error(report));
   }
 
   private static JsonNode bench(String options, Path plan) throws Exception {

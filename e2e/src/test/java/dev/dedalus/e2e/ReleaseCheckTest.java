@@ -1,5 +1,7 @@
 package dev.dedalus.e2e;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -10,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,21 +20,26 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The release check's bookkeeping, in a repository whose checks take no time. */
 @EnabledOnOs(OS.LINUX)
+@Tag("tier-2")
 class ReleaseCheckTest {
-  /** Records its arguments. A file in {@code target} makes a slow group fail or kill the check. */
+  /** Records its arguments. A file in {@code target} selects another outcome than success. */
   private static final String CHECK =
       """
       #!/bin/bash
       [ "$*" != "slow list" ] || exec printf 'kills  one group\\nstorage  another\\n'
       echo "$*" >>target/ran
       [ ! -e "target/kill-${2:-}" ] || kill -9 $PPID
-      ! cat "target/output${2:-}.txt" 2>/dev/null || exit 1
+      [ ! -e "target/miss-${2:-}" ] || echo "missed: a target" >>"${BENCHMARK_TARGETS:?}"
+      [ ! -e "target/edit-${2:-}" ] || touch edited
       [ ! -e "target/fail-${2:-}" ]
       """;
 
   private static final String COMMIT =
       "git add -A && git -c user.name=test -c user.email=test@example.com -c commit.gpgsign=false"
           + " commit -q --allow-empty -m change";
+
+  private static final String TESTS = "cli/src/test/java/";
+  private static final String KILLS_TEST = TESTS + "KillsIT.java";
 
   @TempDir private Path clone = Path.of("");
 
@@ -48,35 +56,73 @@ class ReleaseCheckTest {
     for (String directory : List.of("e2e", ".ci", "dist", installed)) {
       Files.createDirectories(clone.resolve(directory));
     }
-    String script = "e2e/release-check";
-    Files.copy(Repository.ROOT.resolve(script), clone.resolve(script), COPY_ATTRIBUTES);
+    for (String script : List.of("e2e/release-check", "e2e/check-inputs", "e2e/slow")) {
+      Files.copy(Repository.ROOT.resolve(script), clone.resolve(script), COPY_ATTRIBUTES);
+    }
     for (String command : List.of("build", installed + "/dedalus", ".ci/run", "dist/make")) {
       assertTrue(Files.writeString(clone.resolve(command), CHECK).toFile().setExecutable(true));
     }
     Files.writeString(clone.resolve(".gitignore"), "target\n");
+    write(KILLS_TEST, "@Tag(\"slow-kills\") class KillsIT { SharedIT helper; }");
     shell("git init -q && " + COMMIT).assertHas(0, "");
   }
 
   @Test
   void aSecondRunRepeatsOnlyWhatFailed() throws Exception {
     shell("touch target/fail-kills; e2e/release-check").assertHas(1, "| kills | FAILED |");
-    assertTrue(takeRuns().containsAll(List.of("slow storage", "test -Dtest=EtcdBenchmark")));
+    assertTrue(takeRuns().containsAll(List.of("slow storage", "test -Dtest=GrowthBenchmark")));
 
     shell("rm target/fail-kills; e2e/release-check").assertHas(0, "| kills | passed |");
     assertEquals(List.of("slow kills"), takeRuns());
   }
 
   @Test
-  void aFigureMayMissItsTargetAndEveryAttemptIsListed() throws Exception {
-    String script =
-        "echo 'Failures: 1, Errors: %d, Skipped: 0' >target/output-Dtest=%s.txt; e2e/release-check %s";
-    shell(script.formatted(1, "PredictionBenchmark", ""))
-        .assertHas(1, "| prediction | FAILED | figure |");
-    Outcome second = shell(script.formatted(0, "PredictionBenchmark", ""));
-    second.assertHas(0, "| prediction | missed | figure |");
+  void aFigureMayMissItsTargetButMustNotFail() throws Exception {
+    String figures = "; e2e/release-check --figures";
+    shell("touch target/fail--Dtest=EtcdBenchmark" + figures).assertHas(1, "| etcd | FAILED |");
+    assertFalse(takeRuns().contains("slow kills"));
+    Outcome second = shell("mv target/{fail,miss}--Dtest=EtcdBenchmark" + figures);
+    second.assertHas(0, "| etcd | missed | figure |");
     second.assertHas(0, "| FAILED (");
-    shell(script.formatted(0, "FailoverBenchmark", "failover"))
-        .assertHas(1, "| failover | FAILED | required |");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "README.md, ci docs",
+    "docs/operate/scaling.md, ci docs",
+    "docs/operate/monitoring.md, ci docs monitoring",
+    TESTS + "OtherIT.java, ci",
+    TESTS + "SharedIT.java, ci kills",
+    KILLS_TEST + ", ci kills",
+    TESTS + "Helper.java, ci kills docs monitoring",
+    "operator/src/main/java/Operator.java, ci monitoring",
+    "helm/values.yaml, ci kills docs monitoring"
+  })
+  void aFileIsAnInputOfTheChecksThatCanReadIt(String path, String checks) throws Exception {
+    write(path, path.equals(KILLS_TEST) ? "slow-kills" : "");
+    String readers =
+        "for name in ci kills docs monitoring; do e2e/check-inputs HEAD $name '' | grep %s >/dev/null"
+            + " && printf '%%s ' $name; done";
+    assertEquals(checks, shell(COMMIT + "; " + readers.formatted(path)).output().strip());
+  }
+
+  @Test
+  void proseReopensOnlyTheChecksThatReadIt() throws Exception {
+    shell("e2e/release-check && touch README.md && " + COMMIT).assertHas(0, "");
+    var _ = takeRuns();
+    shell("e2e/release-check").assertHas(0, "| kills | passed |");
+    assertEquals(List.of(""), takeRuns(), "only .ci/run, which has no arguments");
+  }
+
+  @Test
+  void aSlowGroupCountsIfItRanWholeOnCommittedFiles() throws Exception {
+    String kills = "e2e/slow kills %s; e2e/release-check --table";
+    shell(kills.formatted("-Dit.test=KillsIT")).assertHas(1, "| kills | missing |");
+    shell("touch new; " + kills.formatted("; rm new")).assertHas(1, "| kills | missing |");
+    shell("touch target/edit-kills; " + kills.formatted("; rm edited target/edit-kills"))
+        .assertHas(1, "| kills | interrupted |");
+    shell(kills.formatted("")).assertHas(1, "| kills | passed |");
+    shell("touch target/fail-kills; e2e/slow kills").assertHas(1, "== kills");
   }
 
   @Test
@@ -91,7 +137,7 @@ class ReleaseCheckTest {
 
   @Test
   void earlierCommitsCountOnlyOnRequest() throws Exception {
-    shell("e2e/release-check && " + COMMIT).assertHas(0, "");
+    shell("e2e/release-check && touch pom.xml && " + COMMIT).assertHas(0, "");
     var _ = takeRuns();
     shell("e2e/release-check --table").assertHas(1, "| kills | missing |");
     shell("e2e/release-check --since HEAD~1").assertHas(0, "| kills | passed |");
@@ -109,6 +155,11 @@ class ReleaseCheckTest {
     assertFalse(Files.exists(clone.resolve("target/ran")));
   }
 
+  private void write(String path, String text) throws IOException {
+    Files.createDirectories(clone.resolve(path).getParent());
+    Files.writeString(clone.resolve(path), text);
+  }
+
   private List<String> takeRuns() throws IOException {
     List<String> runs = Files.readAllLines(clone.resolve("target/ran"));
     Files.delete(clone.resolve("target/ran"));
@@ -116,11 +167,13 @@ class ReleaseCheckTest {
   }
 
   private Outcome shell(String commands) throws IOException, InterruptedException {
-    Process process =
+    ProcessBuilder builder =
         new ProcessBuilder("bash", "-c", commands)
             .directory(clone.toFile())
-            .redirectErrorStream(true)
-            .start();
+            .redirectErrorStream(true);
+    // This test is itself a part of the release check.
+    builder.environment().keySet().removeIf(name -> name.startsWith("RELEASE_CHECK"));
+    Process process = builder.start();
     String output = process.inputReader().readAllAsString();
     return new Outcome(process.waitFor(), output);
   }

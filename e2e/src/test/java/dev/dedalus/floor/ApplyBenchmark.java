@@ -1,5 +1,6 @@
 package dev.dedalus.floor;
 
+import dev.dedalus.load.Targets;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
@@ -24,7 +25,7 @@ class ApplyBenchmark {
     double released = medianSeconds(CommitBenchmark.checkOut("aa1b089"), first);
     double own = medianSeconds(SideBySide.ROOT, second);
     System.err.printf(Locale.ROOT, "apply: %.1f s, and %.1f s in 0.4.0%n", own, released);
-    assertTrue(own <= RATIO_MAX * released, "the ratio is " + own / released);
+    Targets.check(own <= RATIO_MAX * released, "the ratio is " + own / released);
   }
 
   private static double medianSeconds(Path checkout, Path directory) throws Exception {

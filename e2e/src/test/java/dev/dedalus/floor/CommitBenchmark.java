@@ -1,8 +1,8 @@
 package dev.dedalus.floor;
 
+import dev.dedalus.load.Targets;
 import static dev.dedalus.floor.SideBySide.ROOT;
 import static dev.dedalus.floor.SideBySide.output;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.floor.SideBySide.Run;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class CommitBenchmark {
       }
     }
     System.err.println(table);
-    assertEquals(List.of(), dearer, table.toString());
+    Targets.check(dearer.isEmpty(), "the samples that cost a tenth more are " + dearer);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.dedalus.floor;
 
+import dev.dedalus.load.Targets;
 import static dev.dedalus.floor.SideBySide.ROOT;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -41,7 +42,8 @@ class IdleBenchmark {
               releaseCores,
               ratio);
       System.err.println(result);
-      assertTrue(ratio > 0 && ratio <= RATIO_MAX, result);
+      assertTrue(ratio > 0, result);
+      Targets.check(ratio <= RATIO_MAX, result);
     }
   }
 

@@ -1,7 +1,7 @@
 package dev.dedalus.floor;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.dedalus.load.Targets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -47,7 +47,7 @@ class PostgresBenchmark {
         }
       }
     }
-    assertEquals(List.of(), missed, "the loads that miss their target");
+    Targets.check(missed.isEmpty(), "the loads that miss their target are " + missed);
   }
 
   private static double medianRatio(ShopLoad load, LocalStore shop, Postgres postgres)

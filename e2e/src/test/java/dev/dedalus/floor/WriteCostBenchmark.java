@@ -1,5 +1,6 @@
 package dev.dedalus.floor;
 
+import dev.dedalus.load.Targets;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ class WriteCostBenchmark {
             new LocalStore(SideBySide.ROOT, "store", directory.resolve("own"), "--base")) {
       double small = ratio(released, own, 16, Duration.ofSeconds(80));
       double large = ratio(released, own, 1024, Duration.ofSeconds(15));
-      assertTrue(small <= 0.65 && large <= 0.8, "the ratios are " + small + " and " + large);
+      Targets.check(small <= 0.65 && large <= 0.8, "the ratios are " + small + " and " + large);
     }
   }
 
