@@ -46,10 +46,12 @@ nav:
   - Start:
       - "Tutorial: a replicated service": start/tutorial.md
       - "Tutorial: a protocol": start/protocol.md
+      - "Tutorial: optimize a protocol": start/optimize.md
       - Kubernetes quickstart: start/quickstart.md
       - Installation: start/installation.md
   - Concepts:
       - Concepts and glossary: concepts/concepts.md
+      - Decoupling and partitioning: concepts/rewrites.md
       - Architecture: concepts/architecture.md
       - Guarantees: concepts/guarantees.md
       - Limits and known issues: concepts/limits.md
@@ -111,6 +113,7 @@ nav:
       - Write-ahead log: internals/wal.md
       - Crash recovery: internals/recovery.md
       - Correctness of live migration: internals/migration.md
+      - Stored formats: internals/formats.md
       - Backup format: internals/backup-format.md
       - Peer protocol: internals/peer-protocol.md
       - Processes: internals/processes.md

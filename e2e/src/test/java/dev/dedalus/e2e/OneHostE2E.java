@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A cluster with a single host and no registry, as kind and minikube create it. */
 @Tag("slow-cluster-install")
@@ -28,6 +30,26 @@ class OneHostE2E {
   void theQuickstartWorks() throws Exception {
     try (Quickstart quickstart = new Quickstart(cluster)) {
       quickstart.run(Path.of("target/one-host.txt"));
+    }
+  }
+
+  @Test
+  void theOptimizedProtocolHasTheStatefulSetsOfItsTutorial(@TempDir Path projects) throws Exception {
+    Path file = Path.of("docs/start/optimize.md");
+    MarkdownPage page = MarkdownPage.read(file);
+    Path project = projects.resolve("journal");
+    var _ = Plugin.run(List.of("./dedalus", "init", project.toString()));
+    Files.writeString(project.resolve("journal.ded"), page.blocks("ded title=\"journal/journal.ded\"").getFirst().text());
+    String manifest = page.blocks("yaml title=\"journal/journal.yaml\"").getFirst().text();
+    String diff = page.blocks("diff title=\"journal/journal.yaml\"").getFirst().text();
+    Files.writeString(project.resolve("journal.yaml"), manifest + diff.substring(diff.indexOf('+') + 1));
+    new Charts(cluster).prepare(NAMESPACE);
+    try (PageCommands commands = new PageCommands(cluster, file, projects)) {
+      String output = commands.run(Path.of("target/optimize.txt"));
+      assertTrue(output.contains("journal-clerk-copy-0"), output);
+    } finally {
+      Namespaces.delete(cluster, "journal");
+      Namespaces.delete(cluster, NAMESPACE);
     }
   }
 

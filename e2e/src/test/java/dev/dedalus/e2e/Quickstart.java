@@ -6,21 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.testcluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Executes the Kubernetes quickstart from top to bottom, and compares the output that it shows. */
 final class Quickstart implements AutoCloseable {
   private static final Path PAGE = Path.of("docs/start/quickstart.md");
-  private static final String PROMPT = "    $ ";
   private static final String NAMESPACE = "first";
 
   private final TestCluster cluster;
-  private @Nullable PortForward portForward;
 
   Quickstart(TestCluster cluster) {
     this.cluster = cluster;
@@ -28,67 +21,16 @@ final class Quickstart implements AutoCloseable {
 
   /** Runs every command, and writes the commands and their output to a file. */
   void run(Path transcriptFile) throws IOException, InterruptedException {
-    Images.load(cluster);
-    Transcript transcript = new Transcript();
-    List<String> lines = Repository.lines(PAGE);
-    StringBuilder outputs = new StringBuilder();
-    for (int line = 0; line < lines.size(); line++) {
-      if (lines.get(line).startsWith(PROMPT)) {
-        String command = lines.get(line).substring(PROMPT.length());
-        String output = transcript.run(command, () -> execute(command));
-        List<String> shown =
-            lines.stream()
-                .skip(line + 1L)
-                .takeWhile(next -> !next.isBlank() && !next.startsWith(PROMPT))
-                .toList();
-        if (!shown.isEmpty()) {
-          assertEquals(stableParts(shown.stream()), stableParts(output.lines()), command);
-        }
-        outputs.append(output);
-      }
+    try (PageCommands commands = new PageCommands(cluster, PAGE, Repository.ROOT)) {
+      String output = commands.run(transcriptFile);
+      assertTrue(output.contains("\"reply\":\"taken\""), output);
     }
-    transcript.write(transcriptFile);
-    assertTrue(outputs.indexOf("\"reply\":\"taken\"") >= 0, outputs::toString);
     assertNothingIsLeft();
   }
 
   @Override
   public void close() {
-    if (portForward != null) {
-      portForward.close();
-    }
     Namespaces.delete(cluster, NAMESPACE);
-  }
-
-  private String execute(String command) throws IOException, InterruptedException {
-    if (command.startsWith("curl ")) {
-      String address = Objects.requireNonNull(portForward, "curl before port-forward").address();
-      return Plugin.run(List.of("sh", "-c", command.replace("http://127.0.0.1:8080", address)));
-    }
-    List<String> words = new ArrayList<>(List.of(command.split(" ")));
-    words.replaceAll(word -> word.matches("(helm|crds)/.*") ? Repository.ROOT + "/" + word : word);
-    String program = words.removeFirst();
-    if (program.equals("helm")) {
-      words.add("--reset-values"); // other tests may have installed the chart with other values
-      return cluster.helm(words.toArray(String[]::new));
-    }
-    assertEquals("kubectl", program, command);
-    int forward = words.indexOf("port-forward");
-    if (forward < 0) {
-      return cluster.kubectl(words.toArray(String[]::new));
-    }
-    String namespace = words.get(words.indexOf("--namespace") + 1);
-    String service = words.get(forward + 1).substring("service/".length());
-    portForward = PortForward.open(cluster, namespace, service, Integer.parseInt(words.getLast()));
-    return "";
-  }
-
-  /** Drops what differs between runs: request ids, and all but the first two columns of a table. */
-  private static List<String> stableParts(Stream<String> lines) {
-    return lines
-        .map(line -> line.strip().replaceAll("\"id\":\\d+", "\"id\":ID"))
-        .map(line -> String.join(" ", Arrays.stream(line.split(" {2,}")).limit(2).toList()))
-        .toList();
   }
 
   /** The volume record stays with the retained claims. */

@@ -58,6 +58,13 @@ class TutorialIT {
     assertTrue(edits >= 10 && commands >= 13, edits + " edits, " + commands + " commands");
   }
 
+  /** {@code OneHostE2E} runs the page's commands for Kubernetes. */
+  @Test
+  void theOptimizedProtocolIsAsThePageSays() throws Exception {
+    follow("docs/start/optimize.md");
+    assertTrue(edits >= 4 && commands >= 10, edits + " edits, " + commands + " commands");
+  }
+
   private void follow(String page) throws Exception {
     Deque<String> lines = new ArrayDeque<>(Files.readAllLines(CliProcess.ROOT.resolve(page)));
     try {
