@@ -112,6 +112,29 @@ class AdministrationE2E {
   }
 
   @Test
+  void noNodeStartsEmptyWhileItsRecordAndTheOperatorAreMissing() throws Exception {
+    String old = store.field("pod/store-server-0-0", "{.metadata.uid}");
+    Charts charts = new Charts(cluster);
+    charts.scaleOperator(0);
+    try {
+      store.kubectl("delete", "configmaps", "--selector=dedalus.dev/volumes");
+      store.kubectl("delete", "pvc,pods", NODES, "--wait=false");
+      protocol.await(
+          "a new pod that waits",
+          () -> {
+            String pods = store.kubectl("get", "pods", NODES, "--field-selector=status.phase=Running", "--output=jsonpath={.items[*].metadata.uid}");
+            return pods.strip().split(" ", -1).length == 3
+                && !pods.contains(old.strip())
+                && store.kubectl("logs", "store-server-0-0").contains("waiting for the volume record");
+          });
+    } finally {
+      charts.scaleOperator(1);
+    }
+    protocol.await("three loss IDs", () -> lossIds().split(",", -1).length == 3);
+    awaitReason("Stalled", "DataLost");
+  }
+
+  @Test
   void theSurvivorOfALostQuorumBecomesABackup(@TempDir Path directory) throws Exception {
     String lost = "--selector=dedalus.dev/instance in (1,2)";
     store.kubectl("delete", "pvc,pods", lost, "--wait=false");

@@ -52,7 +52,7 @@ class CertificatesE2E {
 
   @AfterEach
   void deleteAll() {
-    scaleOperator(1);
+    new Charts(cluster).scaleOperator(1);
     Namespaces.delete(cluster, NAMESPACE);
   }
 
@@ -76,10 +76,10 @@ class CertificatesE2E {
     assertFalse(last.contains(first));
     assertEquals(1, last.split("BEGIN CERTIFICATE", -1).length - 1);
 
-    scaleOperator(0);
+    new Charts(cluster).scaleOperator(0);
     Instant expired = Instant.now().plus(Duration.ofMinutes(2));
     protocol.await("all certificates to expire", () -> Instant.now().isAfter(expired));
-    scaleOperator(1);
+    new Charts(cluster).scaleOperator(1);
     protocol.await("new certificates", () -> servedUntil().isAfter(Instant.now()));
     protocol.awaitTlsReason("MutualTls");
     try (ItemWriters clients = startClients(bundle)) {
@@ -157,18 +157,5 @@ class CertificatesE2E {
         "--selector=dedalus.dev/role=operator",
         "--force",
         "--grace-period=0");
-  }
-
-  private void scaleOperator(int replicas) {
-    String namespace = "--namespace=" + Charts.NAMESPACE;
-    cluster.kubectl(namespace, "scale", "deployment/dedalus-operator", "--replicas=" + replicas);
-    if (replicas == 0) {
-      cluster.kubectl(
-          namespace,
-          "delete",
-          "pods",
-          "--selector=dedalus.dev/role=operator",
-          "--ignore-not-found");
-    }
   }
 }

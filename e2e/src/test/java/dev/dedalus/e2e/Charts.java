@@ -50,6 +50,20 @@ final class Charts {
     return cluster.helm(words.toArray(String[]::new));
   }
 
+  /** Sets the number of the operator's pods. With 0, it returns when they have stopped. */
+  void scaleOperator(int replicas) {
+    String namespace = "--namespace=" + NAMESPACE;
+    cluster.kubectl(namespace, "scale", "deployment/dedalus-operator", "--replicas=" + replicas);
+    if (replicas == 0) {
+      cluster.kubectl(
+          namespace,
+          "delete",
+          "pods",
+          "--selector=dedalus.dev/role=operator",
+          "--ignore-not-found");
+    }
+  }
+
   private static String chart(String name) {
     return Repository.ROOT.resolve("helm/" + name).toString();
   }

@@ -41,6 +41,7 @@ final class NodeStartup implements StorageEnvironment {
 
   private final Path directory;
   private final Optional<Path> records;
+  private final Optional<RequiredRecord> required;
   private final boolean restoreIsComplete;
   private final Optional<PeerTls> tls;
   private final HealthPort health;
@@ -66,6 +67,7 @@ final class NodeStartup implements StorageEnvironment {
     this.options = options;
     this.directory = directory;
     this.records = Optional.ofNullable(environment.get(StorageRecords.VARIABLE)).map(Path::of);
+    this.required = RequiredRecord.of(environment);
     this.restoreIsComplete =
         options.restore().filter(backup -> backup.equals(environment.get(RESTORED))).isPresent();
     this.tls = tls;
@@ -82,6 +84,9 @@ final class NodeStartup implements StorageEnvironment {
   /** Blocks until the node has a WAL that it may use. */
   NodeWal open(Plan plan, PhysicalNode node) throws IOException {
     Optional<DeltaReceiver> deltas = restore(plan, node);
+    if (required.isPresent()) {
+      await(required.get());
+    }
     NodeStorage storage =
         new NodeStorage(
             DirectoryDisk.await(directory),
@@ -154,12 +159,27 @@ final class NodeStartup implements StorageEnvironment {
       statusChanged(lost);
       announce(ports.write());
       while (!isAccepted(decision)) {
-        if (Thread.currentThread().isInterrupted()) {
-          throw new InterruptedIOException("interrupted while waiting for a decision");
-        }
-        LockSupport.parkNanos(POLL_NANOS);
+        pause("a decision");
       }
     }
+  }
+
+  private void await(RequiredRecord record) throws IOException {
+    if (record.isAwaited(directory)) {
+      log.warn(
+          "waiting for the volume record, which says whether this empty volume has lost its data;"
+              + " the operator restores a deleted record, so check that it runs");
+    }
+    while (record.isAwaited(directory)) {
+      pause("the volume record");
+    }
+  }
+
+  private static void pause(String awaited) throws InterruptedIOException {
+    if (Thread.currentThread().isInterrupted()) {
+      throw new InterruptedIOException("interrupted while waiting for " + awaited);
+    }
+    LockSupport.parkNanos(POLL_NANOS);
   }
 
   @Override

@@ -57,8 +57,8 @@ record Observation(
             protocol.getStatus().observedGeneration() != protocol.getMetadata().getGeneration());
     ObservedVolumes volumes = ObservedVolumes.read(context, fetched);
     Assessment assessment =
-        fetched
-            .activePlan()
+        volumes
+            .activePlan(fetched)
             .map(PlanResource::getSpec)
             .map(plan ->
                 Assessment.of(

@@ -1,6 +1,7 @@
 package dev.dedalus.operator;
 
 import dev.dedalus.admin.health.DeploymentVariable;
+import dev.dedalus.admin.health.StorageRecords;
 import dev.dedalus.crds.resource.PlanSpec.PlannedPart;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.volumes.DeploymentIdentity;
@@ -16,8 +17,9 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Adds the deployment's identity and the annotations for host autoscalers to pod templates. The
- * pods of an earlier operator get them only when a new image restarts them anyway.
+ * Adds the deployment's identity, the need for the volume record, and the annotations for host
+ * autoscalers to pod templates. The pods of an earlier operator get them only when a new image
+ * restarts them anyway.
  *
  * @param parts those of the plan that the completed objects belong to, or of the plan before it
  */
@@ -59,7 +61,17 @@ record PodAdditions(Observation observed, String identity, List<PlannedPart> par
           .editMetadata()
           .addToAnnotations(DeploymentIdentity.ANNOTATION, identity)
           .endMetadata()
-          .endVolumeClaimTemplate();
+          .endVolumeClaimTemplate()
+          .editTemplate()
+          .editSpec()
+          .editFirstContainer()
+          .addNewEnv()
+          .withName(StorageRecords.REQUIRED_VARIABLE)
+          .withValue(NodeTemplates.REQUIRED_RECORD)
+          .endEnv()
+          .endContainer()
+          .endSpec()
+          .endTemplate();
     }
     return spec.endSpec().build();
   }

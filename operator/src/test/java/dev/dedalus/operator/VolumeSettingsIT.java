@@ -1,5 +1,10 @@
 package dev.dedalus.operator;
 
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.fabric8.kubernetes.api.model.ResourceQuotaBuilder;
+import io.fabric8.kubernetes.api.model.ResourceQuota;
 import static dev.dedalus.operator.VolumeFixture.NAME;
 import static dev.dedalus.operator.VolumeFixture.assertContains;
 import static dev.dedalus.operator.VolumeFixture.spec;
@@ -194,6 +199,57 @@ class VolumeSettingsIT {
     operator.apply(NAME, sized(6, expandable, "10Gi"));
     awaitTemplates("10Gi");
     assertEquals("10Gi", size(volumes.replaceClaim("store-replica-1-0")));
+  }
+
+  /** With 12 pods, the replaced volume shares its StatefulSet with others. */
+  @ParameterizedTest
+  @ValueSource(ints = {6, 12})
+  @Tag("slow-operator")
+  void aSizeThatAQuotaRefusesForAReplacedVolumeCanBeCorrected(int pods) {
+    String expandable = storageClass(true);
+    volumes.run(sized(pods, expandable, "1Gi"));
+    operator.apply(NAME, sized(pods, expandable, "100Gi"));
+    awaitRequests("100Gi");
+    PersistentVolumeClaim small = volumes.claimOf(POD);
+    assertEquals(pods > 6, volumes.podUids().containsKey("store-replica-0-1"));
+    List<PersistentVolumeClaim> others =
+        volumes.claims().stream().filter(claim -> !name(claim).equals(name(small))).toList();
+    others.forEach(claim -> report(claim, "{\"capacity\": {\"storage\": \"100Gi\"}}"));
+    awaitTemplates("100Gi");
+    operator.makeReady(NAME);
+    createQuota((100 * others.size() + 50) + "Gi");
+    operator.client.resource(small).delete();
+    operator.client.pods().inNamespace(operator.namespace).withName(POD).delete();
+    volumes.await(PersistentVolumeClaim.class, claims -> claims.size() == others.size());
+
+    operator.apply(NAME, sized(pods, expandable, "10Gi"));
+    volumes.await(PersistentVolumeClaim.class, claims -> claims.size() > others.size());
+    assertEquals("10Gi", size(volumes.claimOf(POD)));
+  }
+
+  private void createQuota(String storage) {
+    ResourceQuota quota =
+        new ResourceQuotaBuilder()
+            .withNewMetadata()
+            .withName("storage")
+            .withNamespace(operator.namespace)
+            .endMetadata()
+            .withNewSpec()
+            .addToHard("requests.storage", new Quantity(storage))
+            .endSpec()
+            .build();
+    operator.client.resource(quota).create();
+    operator
+        .client
+        .resource(quota)
+        .waitUntilCondition(
+            now -> now.getStatus() != null && !now.getStatus().getUsed().isEmpty(),
+            1,
+            TimeUnit.MINUTES);
+  }
+
+  private static String name(PersistentVolumeClaim claim) {
+    return claim.getMetadata().getName();
   }
 
   /** Changes a claim's status, as a storage driver would. */

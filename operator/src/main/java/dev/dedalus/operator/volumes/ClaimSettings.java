@@ -4,6 +4,7 @@ import dev.dedalus.crds.Durability;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -45,12 +46,33 @@ record ClaimSettings(Quantity size, @Nullable String storageClass) {
               sets.stream()
                   .flatMap(set -> set.getSpec().getVolumeClaimTemplates().stream())
                   .map(template -> of(template).size()));
+      sizes = Stream.concat(sizes, record.flatMap(ClaimSettings::recordedSize).stream());
     }
     return sizes
         .min(Comparator.naturalOrder())
         .filter(smallest -> smallest.compareTo(settings.size()) > 0)
         .map(smallest -> new ClaimSettings(smallest, settings.storageClass()))
         .orElse(settings);
+  }
+
+  /** Records the size of the smallest volume, for a time when that volume is being replaced. */
+  static VolumeRecord withSmallestVolume(
+      VolumeRecord record, Durability durability, VolumeSet volumes, List<Claim> claims) {
+    List<Quantity> sizes =
+        volumes.select(claims).stream().filter(Claim::isBound).map(Claim::granted).toList();
+    if (sizes.size() < volumes.members().size()) {
+      return record;
+    }
+    Quantity smallest = Collections.min(sizes);
+    boolean isBelowSpec = smallest.compareTo(new Quantity(durability.size())) < 0;
+    return record.with(VolumeRecord.SMALLEST_VOLUME, isBelowSpec ? smallest.toString() : null);
+  }
+
+  private static Optional<Quantity> recordedSize(VolumeRecord record) {
+    return record
+        .get(VolumeRecord.SMALLEST_VOLUME)
+        .filter(text -> text.matches("[0-9]+([kMGTPE]|[KMGTPE]i)?"))
+        .map(Quantity::new);
   }
 
   /** The spec's settings, with a size that is not below that of any of these volumes. */

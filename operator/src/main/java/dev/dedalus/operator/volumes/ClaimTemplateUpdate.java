@@ -53,7 +53,7 @@ record ClaimTemplateUpdate(
           return;
         }
       }
-      if (isIdle && isOutdated(set)) {
+      if ((isIdle && isOutdated(set)) || mayBeRefused(set)) {
         // The new set has the same pod template, so it adopts the running pods without a restart.
         replace(set, DeletionPropagation.ORPHAN);
         return;
@@ -64,6 +64,15 @@ record ClaimTemplateUpdate(
   private boolean hasNoVolume(StatefulSet set) {
     return StatefulSetState.of(set).ready() == 0
         && api.claims().stream().noneMatch(claim -> claim.isUsedBy(set) && claim.mayHoldData());
+  }
+
+  /** Whether a claim is missing, which a quota may refuse for as long as the template is too large. */
+  private boolean mayBeRefused(StatefulSet set) {
+    return ClaimSettings.of(NodeTemplates.template(set)).size().compareTo(settings.size()) > 0
+        && isOutdated(set)
+        && api.claims().stream().filter(claim -> claim.isUsedBy(set)).count()
+            < set.getSpec().getReplicas()
+        && api.claims().stream().noneMatch(claim -> claim.resource().isMarkedForDeletion());
   }
 
   private boolean isOutdated(StatefulSet set) {

@@ -21,6 +21,9 @@ import java.util.Optional;
  */
 public record NodeTemplates(
     List<StatefulSet> existing, ClaimSettings settings, Optional<String> unmounted) {
+  /** An entry that every volume record has. */
+  public static final String REQUIRED_RECORD = VolumeRecord.CLAIMS;
+
   private static final String VOLUME = "storage-records";
   private static final String DIRECTORY = "/etc/dedalus-storage";
 

@@ -1,6 +1,7 @@
 package dev.dedalus.operator.volumes;
 
 import dev.dedalus.crds.Restore;
+import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.PlanSpec;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.RestoreStatus;
@@ -122,6 +123,18 @@ public final class ObservedVolumes {
 
   Optional<VolumeRecord> record(VolumeSet volumes) {
     return Optional.ofNullable(records.get(volumes.recordName())).map(VolumeRecord::of);
+  }
+
+  /** Returns the active plan, from its copy in the record if a user has deleted it. */
+  public Optional<PlanResource> activePlan(Fetched fetched) {
+    String name = fetched.protocol().getStatus().activePlan();
+    return fetched
+        .activePlan()
+        .or(() ->
+            records().stream()
+                .filter(record -> name != null && record.has(VolumeRecord.PLAN, name))
+                .findFirst()
+                .flatMap(PlanCopy::read));
   }
 
   /** Whether a claim of a plan is being deleted. */

@@ -141,7 +141,14 @@ public final class ProtocolVolumes {
     problems.addAll(UnboundClaims.of(api, fetched, answers.now()));
     problems.addAll(new ClaimExpansion(api, volumes, keeper.spec().durability()).run(mayWrite));
     if (mayWrite) {
-      api.update(volumes, reports::withMemoryNeeded);
+      api.update(
+          volumes,
+          current ->
+              ClaimSettings.withSmallestVolume(
+                  reports.withMemoryNeeded(current),
+                  keeper.spec().durability(),
+                  volumes,
+                  api.claims()));
       boolean isIdle =
           action instanceof ReconcileAction.Apply
               && allReady

@@ -25,20 +25,22 @@ record RecordKeeper(
   /**
    * Writes the record. This must happen before the plan's nodes can acknowledge a write.
    *
-   * @param adopted whether the volumes already hold data, so that all nodes count as started
+   * @param adopted whether the volumes already hold data, so that all nodes count as started. Those
+   *     of a committed migration always do.
    */
   void write(boolean adopted) {
     if (volumes.isEmpty()) {
       return;
     }
-    if (plan.getSpec().wasMigrated() && api.record(volumes).isEmpty()) {
+    boolean wasCopied = plan.getSpec().wasMigrated() && api.record(volumes).isEmpty();
+    if (wasCopied) {
       retainClaims();
     }
     boolean wasDeleted =
         api.record(volumes).isEmpty()
             && volumes.name().equals(fetched.protocol().getStatus().initializedVolumes());
-    api.update(
-        volumes, record -> adopted || wasDeleted ? allStarted(describe(record)) : describe(record));
+    boolean holdsData = adopted || wasCopied || wasDeleted;
+    api.update(volumes, record -> holdsData ? allStarted(describe(record)) : describe(record));
     completeRestore();
   }
 

@@ -50,6 +50,9 @@ record VolumeRecord(String name, Map<String, String> data, Map<String, String> b
   /** The number of the latest cutover attempt that may have fenced the nodes on these volumes. */
   static final String CUTOVER_ATTEMPT = "cutover-attempt";
 
+  /** The size of the smallest volume, while it is below that of the spec. */
+  static final String SMALLEST_VOLUME = "smallest-volume";
+
   /** The {@link DeploymentIdentity}. */
   static final String DEPLOYMENT = "deployment";
 

@@ -92,7 +92,7 @@ final class Administrator {
   }
 
   private void act() {
-    switch (random.nextInt(16)) {
+    switch (random.nextInt(17)) {
       case 0, 1 -> delete(pick(KINDS));
       case 2, 3, 4 -> delete(pick(KINDS.subList(0, 3)));
       case 5 -> changeNetwork();
@@ -103,6 +103,7 @@ final class Administrator {
       }
       case 7 -> drain();
       case 8 -> recreateProtocol();
+      case 9 -> runWithoutOperator();
       default -> edit(pick(EDITS));
     }
   }
@@ -121,6 +122,14 @@ final class Administrator {
         deletedKinds.add(kind);
         cluster.delete(object, propagation);
       }
+    }
+  }
+
+  /** An earlier image starts empty if its volume record is missing. */
+  private void runWithoutOperator() {
+    if (!hasEarlierImage) {
+      history.add("run three steps without the operator");
+      IntStream.range(0, 3).forEach(_ -> cluster.runWithoutOperator());
     }
   }
 

@@ -1,5 +1,8 @@
 package dev.dedalus.operator.simulation;
 
+import java.util.Objects;
+import io.fabric8.kubernetes.api.model.DeletionPropagation;
+import dev.dedalus.crds.resource.PlanResource;
 import static dev.dedalus.operator.simulation.SimulatedCluster.GROW;
 import static dev.dedalus.operator.simulation.SimulatedCluster.RESTART;
 import static dev.dedalus.operator.simulation.SimulatedCluster.SERVERS;
@@ -169,6 +172,51 @@ class DataSafetyTest {
     cluster.edit("hibernated: false");
     cluster.runAMinute();
     cluster.awaitReason(ConditionType.Stalled, Reason.DataLost);
+  }
+
+  @Test
+  void noNodeStartsEmptyWhileBothItsRecordAndTheOperatorAreMissing() {
+    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    cluster.delete(ConfigMap.class, "-data-");
+    loseDisks(cluster, SERVERS);
+    for (int step = 0; step < 5; step++) {
+      cluster.runWithoutOperator();
+    }
+    cluster.runAMinute();
+    cluster.awaitReason(ConditionType.Stalled, Reason.DataLost);
+  }
+
+  @Test
+  void theOldVolumesStayIfTheNewOnesAreLostJustAfterTheCommit() {
+    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    List<String> old = cluster.uids(PersistentVolumeClaim.class, SERVERS);
+    String plan = cluster.protocol().getStatus().activePlan();
+    cluster.edit(GROW);
+    cluster.await(() -> !Objects.equals(plan, cluster.protocol().getStatus().activePlan()));
+    for (Pod pod : cluster.store.list(Pod.class)) {
+      Controllers.claimOf(pod)
+          .flatMap(name -> cluster.store.find(PersistentVolumeClaim.class, name))
+          .filter(claim -> !old.contains(claim.getMetadata().getUid()))
+          .ifPresent(claim -> {
+            cluster.delete(claim, DeletionPropagation.BACKGROUND);
+            cluster.delete(pod, DeletionPropagation.BACKGROUND);
+          });
+    }
+    cluster.runAMinute();
+    cluster.awaitReason(ConditionType.Stalled, Reason.DataLost);
+    assertTrue(cluster.uids(PersistentVolumeClaim.class, SERVERS).containsAll(old));
+  }
+
+  @Test
+  void aDeletedPlanReleasesNoHeldRestart() {
+    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    List<String> pods = cluster.uids(Pod.class, SERVERS);
+    cluster.delete(PersistentVolumeClaim.class, SERVERS);
+    cluster.edit(RESTART);
+    cluster.run(5);
+    cluster.delete(PlanResource.class, "");
+    cluster.run(5);
+    assertEquals(pods, cluster.uids(Pod.class, SERVERS));
   }
 
   @Test

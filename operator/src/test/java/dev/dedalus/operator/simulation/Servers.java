@@ -122,6 +122,7 @@ final class Servers implements StateTransfer {
             && store.find(ConfigMap.class, plan + InitialState.MOVED).isEmpty();
     disk(pod)
         .filter(disk -> disk.state == StorageStatus.State.NEW && !awaitsRelease)
+        .filter(disk -> disk.write > 0 || !awaitsRecord(pod))
         .ifPresent(disk ->
             disk.state =
                 disk.write == 0 && hasRecord(pod, StorageRecords.started(node(pod)))
@@ -129,8 +130,19 @@ final class Servers implements StateTransfer {
                     : StorageStatus.State.INTACT);
   }
 
+  private boolean awaitsRecord(Pod pod) {
+    return !hasEarlierImage
+        && pod.getSpec().getContainers().getFirst().getEnv().stream()
+            .filter(variable -> variable.getName().equals(StorageRecords.REQUIRED_VARIABLE))
+            .anyMatch(variable -> !hasRecord(pod, variable.getValue()));
+  }
+
   private void replicate(List<Pod> group) {
-    List<Pod> connected = group.stream().filter(pod -> !isolated.containsKey(host(pod))).toList();
+    List<Pod> connected =
+        group.stream()
+            .filter(pod -> !isolated.containsKey(host(pod)))
+            .filter(pod -> disk(pod).orElseThrow().write > 0 || !awaitsRecord(pod))
+            .toList();
     boolean founds =
         connected.size() > QUORUM
             && connected.stream()

@@ -267,10 +267,7 @@ final class SimulatedCluster {
     for (int step = 0; step < steps; step++) {
       now = now.plus(STEP);
       reconcile();
-      List<PersistentVolumeClaim> current = claims().stream().filter(servers::isCurrent).toList();
-      controllers.run();
-      current.forEach(this::checkCopy);
-      servers.run();
+      runWithoutOperator();
       misleadingSteps =
           condition(ConditionType.Ready).isPresent() && !servers.isReadable()
               ? misleadingSteps + 1
@@ -278,6 +275,14 @@ final class SimulatedCluster {
       assertTrue(
           misleadingSteps <= STEPS_PER_MINUTE, "Ready, but acknowledged writes cannot be read");
     }
+  }
+
+  /** Lets Kubernetes and the servers take one step. */
+  void runWithoutOperator() {
+    List<PersistentVolumeClaim> current = claims().stream().filter(servers::isCurrent).toList();
+    controllers.run();
+    current.forEach(this::checkCopy);
+    servers.run();
   }
 
   /**

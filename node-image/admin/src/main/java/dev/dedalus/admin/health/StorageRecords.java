@@ -9,6 +9,9 @@ public final class StorageRecords {
   /** The environment variable that names the directory. The directory need not exist. */
   public static final String VARIABLE = "DEDALUS_STORAGE_RECORDS";
 
+  /** The variable that names a file without which a node must not start on an empty volume. */
+  public static final String REQUIRED_VARIABLE = "DEDALUS_REQUIRED_RECORD";
+
   private StorageRecords() {}
 
   /** The file that says that a node, such as {@code replica-0-0}, has had a WAL. */
