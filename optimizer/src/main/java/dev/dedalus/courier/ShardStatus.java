@@ -54,8 +54,9 @@ public record ShardStatus(
    *
    * @param multiplies whether their last attempts have multiplied
    * @param resumedAt the index at which any of the table or the channel has last been executed
+   * @param first the number of the oldest message, or the index of the earliest timer's row
    */
-  record Fronts(long tag, boolean multiplies, long count, long resumedAt) {}
+  record Fronts(long tag, boolean multiplies, long count, long resumedAt, long first) {}
 
   /**
    * The part of a report that only revision 5 has.
@@ -92,7 +93,7 @@ public record ShardStatus(
         load.flag(4),
         Math.max(0, row.tuple(6).number(1)),
         row.tuples(8).stream()
-            .map(one -> new Fronts(one.number(0), one.flag(1), one.number(2), one.number(3)))
+            .map(one -> new Fronts(one.number(0), one.flag(1), one.number(2), one.number(3), one.number(4)))
             .toList(),
         pairs(row.tuples(9)),
         pairs(row.tuples(10)));

@@ -9,22 +9,25 @@ import java.util.stream.Collectors;
 
 /**
  * Finds the channels and the tables of timers that make no progress for lack of memory. A stage
- * that yields to other messages is not stalled, so only the cause is named.
+ * that yields to other messages is not stalled, so only the cause is named. The oldest front of a
+ * queue decides, because the smaller transactions of other keys may still pass it.
  */
 final class Stalls {
   static final long STALL_MILLIS = 30_000;
 
   private final Handlers handlers;
   private final List<ShardLink> links;
-  private final Map<Long, Progress> progress = new HashMap<>();
+  private final Map<Queue, Progress> progress = new HashMap<>();
   private volatile Set<Long> stalled = Set.of();
 
+  private record Queue(int shard, long tag, boolean multiplies) {}
+
   /**
-   * The last sign of progress of a handler that has fronts.
+   * The last sign of progress: another first front, or fewer parked messages than at the sign before.
    *
-   * @param resumedAt by shard
+   * @param parked those of the queue's handler in all shards
    */
-  private record Progress(Map<Integer, Long> resumedAt, long millis) {}
+  private record Progress(long first, long parked, long millis) {}
 
   Stalls(Handlers handlers, List<ShardLink> links) {
     this.handlers = handlers;
@@ -44,37 +47,28 @@ final class Stalls {
    */
   void update(Optional<Backlog> backlog, Map<Long, Long> blockedSince, long nowMillis) {
     Map<Long, Long> since = new HashMap<>(blockedSince);
-    for (Handlers.Handler handler : handlers.all()) {
-      Map<Integer, Long> resumedAt = resumedAt(handler);
-      if (resumedAt.isEmpty() || backlog.map(one -> one.yields(handler.stage(), 0)).orElse(true)) {
-        progress.remove(handler.tag());
-        continue;
+    Map<Queue, Progress> earlier = new HashMap<>(progress);
+    progress.clear();
+    for (ShardLink link : links) {
+      for (ShardStatus.Fronts fronts : link.status.flow().fronts()) {
+        Handlers.Handler handler = handlers.get(fronts.tag());
+        if (link.leader.isLost() || backlog.map(one -> one.yields(handler.stage(), 0)).orElse(true)) {
+          continue;
+        }
+        Queue queue = new Queue(link.shard, fronts.tag(), fronts.multiplies());
+        long parked = links.stream().mapToLong(each -> each.status.parked(handler)).sum();
+        Progress last = earlier.get(queue);
+        if (last == null || last.first() != fronts.first() || parked < last.parked()) {
+          last = new Progress(fronts.first(), parked, nowMillis);
+        }
+        progress.put(queue, last);
+        since.merge(handler.tag(), last.millis(), Math::min);
       }
-      Progress last =
-          progress.compute(
-              handler.tag(),
-              (_, old) ->
-                  old != null && old.resumedAt().equals(resumedAt)
-                      ? old
-                      : new Progress(resumedAt, nowMillis));
-      since.merge(handler.tag(), last.millis(), Math::min);
     }
     stalled =
         since.entrySet().stream()
             .filter(one -> nowMillis - one.getValue() >= STALL_MILLIS)
             .map(Map.Entry::getKey)
             .collect(Collectors.toUnmodifiableSet());
-  }
-
-  private Map<Integer, Long> resumedAt(Handlers.Handler handler) {
-    Map<Integer, Long> byShard = new HashMap<>();
-    for (ShardLink link : links) {
-      for (ShardStatus.Fronts fronts : link.status.flow().fronts()) {
-        if (fronts.tag() == handler.tag() && !link.leader.isLost()) {
-          byShard.put(link.shard, fronts.resumedAt());
-        }
-      }
-    }
-    return byShard;
   }
 }

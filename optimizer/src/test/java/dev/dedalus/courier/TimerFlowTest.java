@@ -175,6 +175,23 @@ class TimerFlowTest {
   }
 
   @Test
+  void aStallIsNamedAlthoughOtherHeldTimersOfItsTableFire() {
+    cluster.spaceBytes = NO_SPACE;
+    plan(1, "huge", 1, 0);
+    for (int key = 2; !courier().isStalled(jobs()); key++) {
+      assertTrue(cluster.nowMillis() < 2 * Stalls.STALL_MILLIS, "the stall is not named");
+      int other = key;
+      cluster.spaceBytes = NO_SPACE;
+      cluster.tick(5_000, () -> {});
+      plan(other, "grow", 1, 1);
+      await("a held timer", () -> courier().parked(jobs()) == 2);
+      cluster.spaceBytes = 150_000;
+      await("the smaller timer", () -> rows("made", other) == 3);
+    }
+    assertEquals(0, rows("made", 1));
+  }
+
+  @Test
   void aTimerThatIsTooLargeStallsAloneUntilThereIsMemory() {
     cluster.spaceBytes = 150_000;
     plan(1, "huge", 1, 0);

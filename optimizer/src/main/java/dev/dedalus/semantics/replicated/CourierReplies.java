@@ -34,7 +34,7 @@ final class CourierReplies {
         INT,
         tuple(INT, INT),
         tuple(INT, INT, INT, INT, BOOL),
-        set(INT, BOOL, INT, INT),
+        set(INT, BOOL, INT, INT, INT),
         set(INT, INT),
         set(INT, INT));
     out.reply(RouterProtocol.TIMER_DUE);
