@@ -126,15 +126,17 @@ final class CsvColumns {
   }
 
   /**
-   * Whether a row is another header: it shares a title, and is either a valid header, or names
-   * several fields and is no valid row.
+   * Whether a row is another header. It must share a title. If it names several fields, it must be a
+   * valid header or no valid row. If it names one and is a valid row, it must equal the header.
    */
   boolean isHeader(List<String> cells) {
     if (cells.stream().noneMatch(cell -> titles.contains(ExactColumns.normalized(cell)))) {
       return false;
     }
     CsvColumns other = new CsvColumns(form, details, cells, ignored);
-    return other.problems().isEmpty() || (other.matches() > 1 && !isRequest(cells));
+    return other.matches() > 1
+        ? other.problems().isEmpty() || !isRequest(cells)
+        : other.problems().isEmpty() && (cells.equals(header) || !isRequest(cells));
   }
 
   /** Whether {@link #read} accepts a row. */

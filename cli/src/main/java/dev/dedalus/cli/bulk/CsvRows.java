@@ -9,8 +9,22 @@ import java.util.Optional;
  * The requests in a CSV file.
  *
  * @param width the number of cells that a row may have instead of the header's
+ * @param isPadded see {@link #hasPadding}
  */
-record CsvRows(CsvRecords records, CsvColumns columns, int width) implements RowReader {
+record CsvRows(CsvRecords records, CsvColumns columns, int width, boolean isPadded)
+    implements RowReader {
+  /** Whether the header ends with separators, and so do at least half of the rows. */
+  static boolean hasPadding(CsvRecords records, CsvColumns columns) throws IOException {
+    if (columns.width() == columns.titledWidth()) {
+      return false;
+    }
+    long surplus = 0;
+    for (var row = records.next(); row.isPresent(); row = records.next()) {
+      surplus += row.get().texts().size() >= columns.width() ? 1 : -1;
+    }
+    return surplus >= 0;
+  }
+
   /**
    * Returns the width of the shortest complete row, because some programs end every row with a
    * separator. A single row is no evidence of that.
@@ -50,6 +64,11 @@ record CsvRows(CsvRecords records, CsvColumns columns, int width) implements Row
       throw new IllegalArgumentException(
           "the row has %d cells, but the header has %d; quote text that contains the separator"
               .formatted(cells.size(), columns.width()));
+    }
+    // The empty cell may be the row's padding, so that a cell is missing before it.
+    if (isPadded && cells.size() < columns.width() && cells.getLast().isBlank()) {
+      throw new IllegalArgumentException(
+          "the row has %d cells, but the header has %d".formatted(cells.size(), columns.width()));
     }
     return columns.read(cells);
   }

@@ -34,7 +34,11 @@ record InputFile(Path path, Charset encoding, List<String> ignored, boolean trim
     }
     CsvHeader header = CsvHeader.find(lines, form, details, ignored);
     int width = usualWidth(header);
-    return new CsvRows(records(header, trims), header.columns(), width);
+    boolean isPadded;
+    try (CsvRecords records = records(header, trims)) {
+      isPadded = CsvRows.hasPadding(records, header.columns());
+    }
+    return new CsvRows(records(header, trims), header.columns(), width, isPadded);
   }
 
   /** Returns what its author should know before the rows are sent. */

@@ -207,6 +207,27 @@ class InputFileTest {
     assertLinesMatch(List.of("every row has more cells.*"), warnings(trailing));
   }
 
+  @Test
+  void aTrailingSeparatorHidesNoMissingCell() throws IOException {
+    String header = "zip,full_name,home.city,paid,\n";
+    assertLinesMatch(
+        List.of("2 \\(.*", "3 \\(.*", "4 the row has 4 cells, but the header has 5", "5 \\(.*"),
+        rows(header + "1,a,York,true,\n2,b,Hull,,\n3,Leeds,true,\n4,d,Bath,true\n"));
+    assertLinesMatch(List.of("2 \\(.*", "3 \\(.*"), rows(header + "1,a,York,\n2,b,Hull,\n"));
+  }
+
+  @Test
+  void aTextThatResemblesTheOnlyTitleIsARow() throws IOException {
+    RequestForm form =
+        new RequestForm("add", List.of(new Field("word", Type.Basic.STRING)), List.of("added"));
+    FieldDetails details =
+        new FieldDetails(Map.of(), Map.of(), false, Optional.empty(), true, FieldDetails.OK);
+    assertEquals(2, file("word\napple\nWord\n".getBytes(UTF_8), UTF_8).scan(form, details).rows());
+    assertRefused(
+        "line 3 is a second header",
+        () -> file("word\napple\nword\n".getBytes(UTF_8), UTF_8).scan(form, details));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
