@@ -34,6 +34,7 @@ final class ServerState {
   private long volume;
   private long applied;
   private long timeMillis;
+  private long appliedMillis;
   private long revisionLead;
 
   /** The place of a log entry, in the order of Raft's election restriction. */
@@ -80,7 +81,10 @@ final class ServerState {
     if (hasClock) {
       switch (table) {
         case LOG -> timeMillis = Math.max(timeMillis, row.tuple(3).tuple(3).number(1));
-        case TIME -> timeMillis = Math.max(timeMillis, row.number(0));
+        case TIME -> {
+          appliedMillis = row.number(0);
+          timeMillis = Math.max(timeMillis, appliedMillis);
+        }
         case REVISION_LEAD -> revisionLead = row.number(0);
         default -> {}
       }
@@ -150,9 +154,9 @@ final class ServerState {
     return tail.index() - applied;
   }
 
-  /** Returns the latest time that any entry has had, or 0. */
-  long timeMillis() {
-    return timeMillis;
+  /** Returns the latest time that an applied entry has had, or 0. */
+  long appliedMillis() {
+    return appliedMillis;
   }
 
   /** Returns the marks of a service that {@link RaftService#exchangesMessages}. */

@@ -13,7 +13,9 @@ import java.util.OptionalLong;
  * @param hasQuorum whether they were a majority, so that no acknowledged write is lost
  * @param lastIndex the index of that server's last log entry
  * @param unapplied the number of entries that it had not applied
- * @param lastTime the latest time in its entries, if any has a time
+ * @param certainIndex the index up to which no acknowledged write is missing. Later entries can be
+ *     those of a deposed leader.
+ * @param certainTime the latest time in its applied entries, if any has a time
  * @param revisionFloor the number that all new revisions exceed, if the service has revisions
  */
 public record ShardReport(
@@ -23,5 +25,6 @@ public record ShardReport(
     boolean hasQuorum,
     long lastIndex,
     long unapplied,
-    Optional<Instant> lastTime,
+    long certainIndex,
+    Optional<Instant> certainTime,
     OptionalLong revisionFloor) {}

@@ -144,7 +144,8 @@ public final class SurvivorBackup {
         source.hasQuorum(),
         state.tail().index(),
         state.unapplied(),
-        Optional.of(state.timeMillis()).filter(millis -> millis > 0).map(Instant::ofEpochMilli),
+        source.certainIndex(),
+        Optional.of(state.appliedMillis()).filter(millis -> millis > 0).map(Instant::ofEpochMilli),
         service.hasClock()
             ? OptionalLong.of(stampMillis(state) * ServerState.REVISIONS_PER_MILLISECOND)
             : OptionalLong.empty());

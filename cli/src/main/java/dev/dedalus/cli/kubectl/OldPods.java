@@ -37,7 +37,11 @@ record OldPods(Cluster cluster, Terminal terminal) {
           terminal);
       return;
     }
-    Predicate<ProtocolResource> isOrigin = one -> origin.uid().equals(one.getMetadata().getUid());
+    // A recreated protocol of that name adopts the old volumes, unless it restores this backup.
+    Predicate<ProtocolResource> isOrigin =
+        one ->
+            origin.uid().equals(one.getMetadata().getUid())
+                || !one.getSpec().at("/restore/backup").asText().equals(backup.id());
     Optional<ProtocolResource> protocol = found.get().protocol();
     if (protocol
         .filter(isOrigin)

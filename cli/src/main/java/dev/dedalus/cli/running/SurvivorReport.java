@@ -16,11 +16,11 @@ record SurvivorReport(List<ShardReport> shards, boolean exchangesMessages) {
     for (ShardReport shard : shards) {
       if (!shard.hasQuorum()) {
         warnings.add(
-            "shard %d has no quorum, so any write after its log entry %d%s is lost, even if it was acknowledged"
+            "shard %d has no quorum, so any write after its log entry %d%s may be lost, even if it was acknowledged"
                 .formatted(
                     shard.shard(),
-                    shard.lastIndex(),
-                    shard.lastTime().map(time -> " (" + time + ")").orElse("")));
+                    shard.certainIndex(),
+                    shard.certainTime().map(time -> " (" + time + ")").orElse("")));
       }
     }
     if (exchangesMessages && !warnings.isEmpty()) {
@@ -75,8 +75,9 @@ record SurvivorReport(List<ShardReport> shards, boolean exchangesMessages) {
               .put("survivors", shard.survivors())
               .put("quorum", shard.hasQuorum())
               .put("lastIndex", shard.lastIndex())
-              .put("unapplied", shard.unapplied());
-      shard.lastTime().ifPresent(time -> source.put("lastTime", time.toString()));
+              .put("unapplied", shard.unapplied())
+              .put("certainIndex", shard.certainIndex());
+      shard.certainTime().ifPresent(time -> source.put("certainTime", time.toString()));
       shard.revisionFloor().ifPresent(floor -> source.put("revisionFloor", floor));
     }
     return sources;

@@ -76,6 +76,8 @@ class LostQuorumPodsIT {
       requireRefusal("its pod server still exists");
       kubectl("delete", "pod/server");
       create("raft", "");
+      requireRefusal("hibernate or delete it");
+      create("raft", ", restore: {backup: " + backup.id() + "}");
       createPod();
       old.requireStopped(backup);
     } finally {

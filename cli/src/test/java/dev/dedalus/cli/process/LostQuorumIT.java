@@ -72,7 +72,7 @@ class LostQuorumIT {
       require(1, "is in use", backup(data().toString()));
       require(
           0,
-          "is lost, even if it was acknowledged",
+          "may be lost, even if it was acknowledged",
           backup("store", "--bump-revision=" + HOUR_OF_REVISIONS));
       require(1, "it is still running", refusedRestore(STORE));
     }

@@ -17,7 +17,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -30,17 +32,21 @@ import org.jspecify.annotations.Nullable;
  * Runs checks and plan searches in the background, and caches their outcomes by the hash of their
  * inputs. The listener is notified when an outcome is available.
  *
- * <p>An outcome stays while a protocol asks for it, so a failure is not retried. Of the others, the
- * latest {@value #KEPT_MAX} stay, up to {@value #KEPT_CHARACTERS_MAX} characters. Work that no
- * protocol asks for is cancelled.
+ * <p>An outcome stays while a protocol asks for it. Of the others, the latest {@value #KEPT_MAX}
+ * stay, up to {@value #KEPT_CHARACTERS_MAX} characters. Work that no protocol asks for is
+ * cancelled. Only a failure that may be transient is retried, {@value #RETRIES_MAX} times with
+ * doubling pauses. It remains the outcome until then.
  */
 public final class AsyncPlanner {
   static final int KEPT_MAX = 256;
   static final int KEPT_CHARACTERS_MAX = 8_000_000;
+  static final int RETRIES_MAX = 5;
+  static final Duration FIRST_PAUSE = Duration.ofMinutes(1);
 
   private static final Logger LOG = Logger.getLogger(AsyncPlanner.class);
 
   private final PlanningQueue queue;
+  private final BiConsumer<Duration, Runnable> scheduler;
   private final Kind<CheckOutcome> checks;
   private final Kind<PlanOutcome> searches;
   private final SequencedMap<String, Task<?>> tasks = new LinkedHashMap<>(16, 0.75f, true);
@@ -72,6 +78,16 @@ public final class AsyncPlanner {
    */
   public AsyncPlanner(
       Executor thread, Duration budget, LongSupplier cpuNanos, PlanningMetrics metrics) {
+    this(thread, budget, cpuNanos, metrics, AsyncPlanner::runLater);
+  }
+
+  AsyncPlanner(
+      Executor thread,
+      Duration budget,
+      LongSupplier cpuNanos,
+      PlanningMetrics metrics,
+      BiConsumer<Duration, Runnable> scheduler) {
+    this.scheduler = scheduler;
     queue = new PlanningQueue(thread, budget, cpuNanos);
     checks =
         new Kind<>(
@@ -89,6 +105,10 @@ public final class AsyncPlanner {
                 + budget.toSeconds()
                 + " s: lower spec.goals, or disable rewrites with spec.plan.rewrites.disabled",
             metrics::planned);
+  }
+
+  private static void runLater(Duration pause, Runnable action) {
+    CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS).execute(action);
   }
 
   /** Who is told which protocol's question has its answer. */
@@ -170,6 +190,7 @@ public final class AsyncPlanner {
     private @Nullable T outcome;
     private int characters;
     private long startNanos;
+    private int retries;
 
     /** Whether the outcome can depend on more than the inputs, so that an edit should retry it. */
     private boolean isUnreliable;
@@ -182,17 +203,41 @@ public final class AsyncPlanner {
     @Override
     void run(CancellationToken cancellation) {
       startNanos = System.nanoTime();
+      Function<CancellationToken, T> attempt = Objects.requireNonNull(work);
       try {
-        finish(Objects.requireNonNull(work).apply(cancellation));
+        T result = attempt.apply(cancellation);
+        isUnreliable = false;
+        finish(result);
       } catch (PlanningStoppedException stopped) {
         throw stopped;
       } catch (PlannerFailure failure) {
         fail(failure.reason(), String.valueOf(failure.getMessage()));
+        if (failure.isTransient()) {
+          retryLater(attempt);
+        }
       } catch (RuntimeException | Error defect) {
         LOG.error("planning failed with an internal error", defect);
         fail(
             Reason.Defect,
             "planning failed with an internal error; please report it with the operator's log");
+        retryLater(attempt);
+      }
+    }
+
+    private void retryLater(Function<CancellationToken, T> attempt) {
+      if (retries < RETRIES_MAX) {
+        scheduler.accept(FIRST_PAUSE.multipliedBy(1L << retries++), () -> retry(attempt));
+      }
+    }
+
+    private void retry(Function<CancellationToken, T> attempt) {
+      synchronized (AsyncPlanner.this) {
+        if (!askers.isEmpty()) {
+          work = attempt;
+          if (!queue.offer(this, false)) {
+            retryLater(attempt);
+          }
+        }
       }
     }
 

@@ -148,7 +148,7 @@ public final class PlannerProcess implements PlanSearch, AutoCloseable {
     PlannerJvm failed = jvm;
     if (failed != null && failed.stop() == PlannerProtocol.OUT_OF_MEMORY) {
       throw outOfMemory(
-          "the program needs more than the planner's heap of " + memory.heapMebibytes());
+          "the program needs more than the planner's heap of " + memory.heapMebibytes(), false);
     }
     if (!isLastAttempt) {
       return;
@@ -159,18 +159,19 @@ public final class PlannerProcess implements PlanSearch, AutoCloseable {
     if (failed.hasFilledContainer()) {
       throw outOfMemory(
           "the operator and its planner need more than their container's "
-              + memory.containerMebibytes());
+              + memory.containerMebibytes(), true);
     }
     throw new IllegalStateException(
         "the planner process exited with status " + failed.stop(), broken);
   }
 
-  private static PlannerFailure outOfMemory(String needMebibytes) {
+  private static PlannerFailure outOfMemory(String needMebibytes, boolean isTransient) {
     return new PlannerFailure(
         Reason.PlanningOutOfMemory,
         needMebibytes
             + " MiB: look for rules that multiply rows or messages, or raise"
-            + " resources.limits.memory in the operator's chart");
+            + " resources.limits.memory in the operator's chart",
+        isTransient);
   }
 
   /** Kills the process. A later request starts another one. */

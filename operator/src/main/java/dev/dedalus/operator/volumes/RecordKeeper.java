@@ -42,6 +42,16 @@ record RecordKeeper(
     boolean holdsData = adopted || wasCopied || wasDeleted;
     api.update(volumes, record -> holdsData ? allStarted(describe(record)) : describe(record));
     completeRestore();
+    api.record(volumes).flatMap(record -> record.get(VolumeRecord.DEPLOYMENT)).ifPresent(this::identifyClaims);
+  }
+
+  /** The claim templates of an earlier operator lack the identity, and cannot be changed. */
+  private void identifyClaims(String identity) {
+    for (Claim claim : volumes.select(api.claims())) {
+      if (!claim.resource().getMetadata().getAnnotations().containsKey(DeploymentIdentity.ANNOTATION)) {
+        annotate(claim, DeploymentIdentity.ANNOTATION, identity);
+      }
+    }
   }
 
   /**
@@ -166,8 +176,12 @@ record RecordKeeper(
   }
 
   private void mark(Claim claim, @Nullable String value) {
-    ApiErrors.unlessGone(() ->
-        api.writer().patch(claim.resource(), value, "metadata", "annotations", Claim.ABANDONED));
+    annotate(claim, Claim.ABANDONED, value);
+  }
+
+  private void annotate(Claim claim, String key, @Nullable String value) {
+    ApiErrors.unlessGone(
+        () -> api.writer().patch(claim.resource(), value, "metadata", "annotations", key));
   }
 
   private boolean isUsed(Claim claim) {

@@ -35,6 +35,8 @@ class AsyncPlannerTest {
 
   private final ArrayDeque<Runnable> work = new ArrayDeque<>();
   private final List<ResourceID> told = new ArrayList<>();
+  private final List<Long> pauses = new ArrayList<>();
+  private final ArrayDeque<Runnable> retries = new ArrayDeque<>();
   private int planned;
   private Duration cpuTime = Duration.ZERO;
 
@@ -178,6 +180,46 @@ class AsyncPlannerTest {
     }
     planner.endRound(ASKER);
     assertEquals(Optional.empty(), planner.check(ASKER, "x", check));
+    assertEquals(List.of(), pauses);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, true, '[1, 2]'", "99, false, '[1, 2, 4, 8, 16]'"})
+  void aTransientFailureIsRetriedWithGrowingPauses(int failures, boolean recovers, String minutes) {
+    AsyncPlanner planner = planner(Duration.ofMinutes(1));
+    Function<CancellationToken, PlanOutcome> search =
+        _ -> {
+          if (pauses.size() < failures) {
+            throw new PlannerFailure(Reason.PlanningOutOfMemory, "full", true);
+          }
+          return plan();
+        };
+    PlanOutcome full = new PlanOutcome.Failed(Reason.PlanningOutOfMemory, "full");
+    planner.ask(ASKER, "x", search);
+    runAll();
+    while (!retries.isEmpty()) {
+      retries.remove().run();
+      assertEquals(Optional.of(full), planner.ask(ASKER, "x", search));
+      runAll();
+    }
+    assertEquals(recovers, !planner.ask(ASKER, "x", search).orElseThrow().equals(full));
+    assertEquals(minutes, pauses.toString());
+    assertEquals(pauses.size() + 1, told.size());
+  }
+
+  @Test
+  void theFailureOfADeletedProtocolIsNotRetried() {
+    AsyncPlanner planner = planner(Duration.ofMinutes(1));
+    planner.ask(
+        ASKER,
+        "x",
+        _ -> {
+          throw new PlannerFailure(Reason.PlanningOutOfMemory, "full", true);
+        });
+    runAll();
+    planner.forget(ASKER);
+    retries.remove().run();
+    assertEquals(0, work.size());
   }
 
   private void runAll() {
@@ -303,7 +345,11 @@ class AsyncPlannerTest {
             work::add,
             budget,
             () -> cpuTime.toNanos(),
-            new PlanningMetrics(new SimpleMeterRegistry()));
+            new PlanningMetrics(new SimpleMeterRegistry()),
+            (pause, retry) -> {
+              pauses.add(pause.toMinutes());
+              retries.add(retry);
+            });
     planner.listen(told::add);
     return planner;
   }

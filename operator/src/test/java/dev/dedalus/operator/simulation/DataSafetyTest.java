@@ -244,6 +244,20 @@ class DataSafetyTest {
     assertEquals(Set.of(cluster.protocol().getMetadata().getUid()), identities(cluster));
   }
 
+  @Test
+  void theClaimsOfAnEarlierOperatorGetTheIdentity() {
+    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    patch.putObject("metadata").putObject("annotations").putNull(DeploymentIdentity.ANNOTATION);
+    cluster.claims().forEach(claim -> cluster.store.merge(claim, patch));
+    cluster.reconcile();
+    assertEquals(
+        identities(cluster),
+        cluster.claims().stream()
+            .map(claim -> claim.getMetadata().getAnnotations().get(DeploymentIdentity.ANNOTATION))
+            .collect(Collectors.toSet()));
+  }
+
   @ParameterizedTest
   @CsvSource({"Not_An_Id, lowercase letters", "another, ready pods belong to deployment"})
   void aWrongIdentityRestartsNoPodAndIsNotRecorded(String identity, String cause) {
