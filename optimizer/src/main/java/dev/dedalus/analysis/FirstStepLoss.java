@@ -73,7 +73,12 @@ public final class FirstStepLoss {
   private static boolean noticesRestarts(Placement placement, String component) {
     return placement.partsOf(component).stream()
         .map(part -> new FirstStepLoss(placement, part))
-        .anyMatch(one -> !one.volatiles.isEmpty() || !one.varying.isEmpty());
+        .anyMatch(one -> !one.volatiles.isEmpty() || !one.varying.isEmpty() || one.readsClock());
+  }
+
+  /** The elapsed time can start anew with each incarnation. */
+  private boolean readsClock() {
+    return part.rules().stream().anyMatch(rule -> rule.reads(Relation.CLOCK));
   }
 
   private Optional<Violation> violation() {

@@ -30,6 +30,7 @@ final class FirstStepCheck {
   private final boolean isAtGate;
   private final boolean hasRoles;
   private boolean readsIncarnation;
+  private boolean readsClock;
 
   private FirstStepCheck(Placement placement, Component component, Part part) {
     this.part = part;
@@ -54,6 +55,7 @@ final class FirstStepCheck {
 
   private void classify(String name, Relation relation) {
     readsIncarnation |= relation.kind() == Relation.Kind.INCARNATION;
+    readsClock |= relation.kind() == Relation.Kind.CLOCK;
     if (relation.kind() == Relation.Kind.INCARNATION || relation.kind() == Relation.Kind.SIGNAL) {
       varying.add(name);
     } else if (!relation.isBuiltIn()
@@ -71,7 +73,7 @@ final class FirstStepCheck {
       List<FirstStepCheck> checks =
           parts.stream().map(part -> new FirstStepCheck(after, component, part)).toList();
       if (checks.stream().mapToInt(FirstStepCheck::groupMembers).sum() < 2
-          || checks.stream().allMatch(one -> one.lost.isEmpty() && one.varying.isEmpty())) {
+          || checks.stream().allMatch(one -> one.lost.isEmpty() && one.varying.isEmpty() && !one.readsClock)) {
         continue;
       }
       for (FirstStepCheck check : checks) {

@@ -239,6 +239,26 @@ class RolesTest {
     refused("first-step", Chain.on(Placement.asWritten(base.program().logged())), roles("r1"));
   }
 
+  /** The unsplit node loses {@code note} in the crash after which the elapsed time falls. */
+  @Test
+  void theClockCanShowThatAFirstStepWasRepeated() {
+    Placement base =
+        base(
+            "",
+            """
+            table boot(n: int) until boot(n) init (1);
+            table last(e: int) keep max(e);
+            table fell();
+            table late();
+            note@me(n)  :~ boot(n), self(me).
+            last(e)     :+ go(_, _), self::clock(_, e).
+            fell()      :- go(_, _), self::clock(_, e), last(l), e < l.
+            late()      :- note(_), fell().
+            bad@c(i)    :~ go(c, i), late().
+            """);
+    refused("first-step", Chain.on(Placement.asWritten(base.program().logged())), roles("r2", "r3", "r4", "r5"));
+  }
+
   private static void assertNeeded(String condition, String rules, Step step) {
     Placement base = base("keeps nothing", rules);
     assertFalse(replies(base).contains("bad"));
