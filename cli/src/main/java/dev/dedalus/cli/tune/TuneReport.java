@@ -66,8 +66,11 @@ public record TuneReport(Tuning tuning, Optional<Manifest> manifest, List<String
   private String edit(int number) throws CommandException {
     Advice advice = advice(number);
     FilePatch patch = patch(number);
+    boolean isDefault = firstWithoutDifference().equals(OptionalInt.of(number));
     String option =
-        firstWithoutDifference().equals(OptionalInt.of(number)) ? "--write" : "--write=" + number;
+        isDefault
+            ? "--write"
+            : tuning.isComplete() ? "--write=" + number : "a longer --timeout, and then --write=NUMBER";
     return paragraph("Edit " + number + ":", advice.change())
         + paragraph("Speed-up:", speed(advice.speed()))
         + paragraph("Clients:", advice.effects().text())

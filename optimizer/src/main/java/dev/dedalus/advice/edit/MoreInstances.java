@@ -1,5 +1,6 @@
 package dev.dedalus.advice.edit;
 
+import java.util.stream.Stream;
 import dev.dedalus.advice.source.StatementRules;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.TermTree;
@@ -105,8 +106,25 @@ final class MoreInstances {
         new Change(
             component.name(),
             "run %d instances of `%s`".formatted(count, component.name()),
-            List.of(),
+            separateState(edit, component),
             List.of()));
+  }
+
+  /** Each instance of a stock or a limit adds to the total. State that may be lost cannot be one. */
+  private static List<String> separateState(CandidateEdit edit, Declaration.Component component) {
+    Stream<String> retained =
+        Stream.concat(
+            component.statements(Declaration.Table.class).stream().map(Declaration.Table::name),
+            StatementRules.of(component.body()).stream()
+                .filter(rule -> rule.kind() == Rule.Kind.NEXT)
+                .map(rule -> rule.head().relation()));
+    List<String> kept =
+        retained.filter(edit.program().component(component.name())::keeps).distinct().toList();
+    return kept.isEmpty()
+        ? List.of()
+        : List.of(
+            "Each new instance has its own %s, so any stock or limit in that state doubles."
+                .formatted(Names.listed(kept)));
   }
 
   private static Optional<CandidateEdit> doubled(

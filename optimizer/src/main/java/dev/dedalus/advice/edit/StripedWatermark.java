@@ -19,8 +19,8 @@ import java.util.Set;
 
 /**
  * Keeps a watermark that only {@code forget} reads for each stripe of the numbers, so that the
- * stripe can be a partition key. A stripe's watermark never exceeds the original one, so no row is
- * forgotten earlier.
+ * stripe can be a partition key. Unlike the rewrite {@code watermark-partitioning}, this edit does
+ * not prove that all stripes advance, or that the bound cannot wrap.
  *
  * <pre>
  * top(n) :- put(n).                          top(n, n % 64) :- put(n).
@@ -78,8 +78,10 @@ record StripedWatermark(Declaration.Table table, int valueColumn) {
     Change change =
         new Change(
             "keep `%s` for each of %d stripes".formatted(table.name(), STRIPES),
-            List.of(),
-            List.of("A row is forgotten only after a later number of its own stripe."));
+            List.of(
+                "A row is forgotten only after a later number of its own stripe, so a stripe that gets none keeps its rows.",
+                "A number near the least integer can wrap the bound, and delete the rows of its stripe."),
+            List.of());
     return isRead ? edit.with(whole, change) : Optional.empty();
   }
 

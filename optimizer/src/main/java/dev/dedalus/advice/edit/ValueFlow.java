@@ -40,6 +40,10 @@ final class ValueFlow {
   private final List<Domain> counters = new ArrayList<>();
   private final List<Domain> replied = new ArrayList<>();
   private final List<Declared> declared = new ArrayList<>();
+  private final List<Computation> computations = new ArrayList<>();
+
+  /** A remainder or a function's result, whose values are of another kind than its input's. */
+  private record Computation(Domain input, Domain result) {}
 
   /** A rule of a component, with the domains of its variables. */
   record FlowRule(String component, Rule rule, Map<String, Domain> variables) {
@@ -162,8 +166,22 @@ final class ValueFlow {
     return counters.stream().filter(domain::is).count();
   }
 
+  /**
+   * Whether a reply contains the values or a result computed from them, or a rule compares such a
+   * result with a constant.
+   */
   boolean reachesClients(Domain domain) {
-    return replied.stream().anyMatch(column -> column.contains(domain::is));
+    List<Domain> reached = new ArrayList<>(List.of(domain));
+    for (int i = 0; i < reached.size(); i++) {
+      for (Computation one : computations) {
+        if (one.input().contains(reached.get(i)::is) && reached.stream().noneMatch(one.result()::is)) {
+          reached.add(one.result());
+        }
+      }
+    }
+    return reached.stream().skip(1).anyMatch(result -> result.is(Domain.Mark.BOUNDED))
+        || reached.stream()
+            .anyMatch(one -> replied.stream().anyMatch(column -> column.contains(one::is)));
   }
 
   private void declareRequests() {
@@ -211,6 +229,8 @@ final class ValueFlow {
           for (int i = 0; i < terms.size(); i++) {
             column(rule.component(), literal.relation(), i).merge(terms.get(i));
           }
+        } else if (program.functions().containsKey(literal.relation())) {
+          terms.forEach(result -> terms.forEach(input -> computed(input, result)));
         }
       }
       case BodyItem.Element _ -> terms.getLast().part("element").merge(terms.getFirst());
@@ -238,7 +258,11 @@ final class ValueFlow {
       case Term.Variable(String name, _) when !constants.contains(name) ->
           rule.variables().computeIfAbsent(name, _ -> new Domain());
       case Term.Tuple tuple -> composed("", tuple.elements(), rule);
-      case Term.Call call -> composed(call.function(), call.arguments(), rule);
+      case Term.Call call -> {
+        Domain result = composed(call.function(), call.arguments(), rule);
+        computed(result, result); // The arguments are its parts.
+        yield result;
+      }
       case Term.Extremum(_, Term left, Term right, _) ->
           merged(List.of(domain(left, rule), domain(right, rule)));
       case Term.Arithmetic(var operator, Term left, Term right, _)
@@ -247,9 +271,19 @@ final class ValueFlow {
         result.mark(Domain.Mark.NUMERIC);
         yield result;
       }
+      case Term.Arithmetic(_, Term left, Term right, _) -> {
+        Domain remainder = new Domain();
+        computed(domain(left, rule), remainder);
+        computed(domain(right, rule), remainder);
+        yield remainder;
+      }
       case Term.Aggregate aggregate -> aggregated(aggregate, rule);
       default -> new Domain();
     };
+  }
+
+  private void computed(Domain input, Domain result) {
+    computations.add(new Computation(input, result));
   }
 
   private Domain aggregated(Term.Aggregate aggregate, FlowRule rule) {

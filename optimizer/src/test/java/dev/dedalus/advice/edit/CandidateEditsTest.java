@@ -298,6 +298,50 @@ class CandidateEditsTest {
   }
 
   @Test
+  void stripesAndInstancesWithDurableStateAreDifferences() throws IOException {
+    CandidateEdit corfu = Edits.corpus("corfu");
+    assertTrue(differences(StripedWatermark.of(corfu, "unit")).contains("keeps its rows"));
+    assertEquals("", differences(MoreInstances.of(corfu, "gateway")));
+    CandidateEdit sellers =
+        Edits.start(
+            COUNTER.replace(") -> told", ") to any c -> told").replace("component c", "component c[2]"));
+    assertTrue(differences(MoreInstances.of(sellers, "c")).contains("its own `last`"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          false | told@c(id, 0) :~ drawn(c, id, _, n).
+          true  | told@c(id, n % 100 / 99) :~ drawn(c, id, _, n).
+          true  | told@c(id, 1) :~ drawn(c, id, _, n), n % 100 == 99.
+          true  | told@c(id, 1) :~ drawn(c, id, _, n), hash(n) == 7.
+          true  | told@c(id, h) :~ drawn(c, id, _, n), hash(n, h).
+          """)
+  void aCounterIsVisibleThroughValuesThatAreComputedFromIt(boolean isVisible, String reply) {
+    ValueFlow flow =
+        new ValueFlow(
+            Edits.start(
+                    HEAD
+                        + """
+                        function hash(v: int) -> (h: int) pure;
+                        component c {
+                          table last(n: int) init (0) keep max(n);
+                          drawn(c, id, k, n) :- ask(c, id, k), last(n).
+                          last(n + 1) :+ drawn(_, _, _, n).
+                        """
+                        + reply
+                        + "}")
+                .program());
+    assertEquals(isVisible, flow.reachesClients(flow.column("c", "last", 0)));
+  }
+
+  private static String differences(List<CandidateEdit> edits) {
+    return String.join(" ", edits.getFirst().changes().getLast().differences());
+  }
+
+  @Test
   void addsInstancesOnlyWhereNoQuorumDependsOnThem() throws IOException {
     CandidateEdit corfu = Edits.corpus("corfu");
     assertEquals(
