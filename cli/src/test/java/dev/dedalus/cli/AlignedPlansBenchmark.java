@@ -1,6 +1,5 @@
 package dev.dedalus.cli;
 
-import dev.dedalus.load.Targets;
 import static dev.dedalus.cli.PlanRounds.perSecond;
 
 import dev.dedalus.cli.bench.BenchReport;
@@ -8,6 +7,7 @@ import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.ManifestInputs;
 import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
+import dev.dedalus.load.Targets;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.search.Planner;
@@ -99,8 +99,10 @@ class AlignedPlansBenchmark {
           reports.get(i).latency());
     }
     BenchReport best = Collections.max(reports, Comparator.comparingDouble(PlanRounds::perSecond));
-    Targets.check(perSecond(reports.getFirst()) >= 0.9 * perSecond(best), "the throughput of " + given);
-    Targets.check(reports.getFirst().latency().p99() <= 2 * best.latency().p99(), "the latency of " + given);
+    Targets.check(
+        perSecond(reports.getFirst()) >= 0.9 * perSecond(best), "the throughput of " + given);
+    Targets.check(
+        reports.getFirst().latency().p99() <= 2 * best.latency().p99(), "the latency of " + given);
     Targets.check(errorMax <= 1.5, "a prediction is off by a factor of " + errorMax);
   }
 

@@ -1,6 +1,5 @@
 package dev.dedalus.cli;
 
-import dev.dedalus.load.Targets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,6 +10,7 @@ import dev.dedalus.cli.local.CpuQuotas;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
+import dev.dedalus.load.Targets;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.search.Planner;
@@ -92,7 +92,9 @@ class PredictionBenchmark {
         report.path("predictedRatio").asDouble(),
         100 * error(report),
         1 / report.path("ratio").asDouble());
-    Targets.check(Math.abs(error(report)) <= OFF_MAX, "the prediction for " + words[0] + " is off by " + error(report));
+    Targets.check(
+        Math.abs(error(report)) <= OFF_MAX,
+        "the prediction for " + words[0] + " is off by " + error(report));
   }
 
   private static JsonNode bench(String options, Path plan) throws Exception {

@@ -122,10 +122,18 @@ class AdministrationE2E {
       protocol.await(
           "a new pod that waits",
           () -> {
-            String pods = store.kubectl("get", "pods", NODES, "--field-selector=status.phase=Running", "--output=jsonpath={.items[*].metadata.uid}");
+            String pods =
+                store.kubectl(
+                    "get",
+                    "pods",
+                    NODES,
+                    "--field-selector=status.phase=Running",
+                    "--output=jsonpath={.items[*].metadata.uid}");
             return pods.strip().split(" ", -1).length == 3
                 && !pods.contains(old.strip())
-                && store.kubectl("logs", "store-server-0-0").contains("waiting for the volume record");
+                && store
+                    .kubectl("logs", "store-server-0-0")
+                    .contains("waiting for the volume record");
           });
     } finally {
       charts.scaleOperator(1);

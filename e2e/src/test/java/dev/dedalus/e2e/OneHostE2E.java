@@ -34,15 +34,19 @@ class OneHostE2E {
   }
 
   @Test
-  void theOptimizedProtocolHasTheStatefulSetsOfItsTutorial(@TempDir Path projects) throws Exception {
+  void theOptimizedProtocolHasTheStatefulSetsOfItsTutorial(@TempDir Path projects)
+      throws Exception {
     Path file = Path.of("docs/start/optimize.md");
     MarkdownPage page = MarkdownPage.read(file);
     Path project = projects.resolve("journal");
     var _ = Plugin.run(List.of("./dedalus", "init", project.toString()));
-    Files.writeString(project.resolve("journal.ded"), page.blocks("ded title=\"journal/journal.ded\"").getFirst().text());
+    Files.writeString(
+        project.resolve("journal.ded"),
+        page.blocks("ded title=\"journal/journal.ded\"").getFirst().text());
     String manifest = page.blocks("yaml title=\"journal/journal.yaml\"").getFirst().text();
     String diff = page.blocks("diff title=\"journal/journal.yaml\"").getFirst().text();
-    Files.writeString(project.resolve("journal.yaml"), manifest + diff.substring(diff.indexOf('+') + 1));
+    Files.writeString(
+        project.resolve("journal.yaml"), manifest + diff.substring(diff.indexOf('+') + 1));
     new Charts(cluster).prepare(NAMESPACE);
     try (PageCommands commands = new PageCommands(cluster, file, projects)) {
       String output = commands.run(Path.of("target/optimize.txt"));

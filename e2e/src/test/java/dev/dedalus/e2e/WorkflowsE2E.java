@@ -125,7 +125,8 @@ class WorkflowsE2E {
     new Charts(cluster).prepare(NAMESPACE);
     store.apply(NAME, "goals: {maxPods: 4}\n  program: {inline: " + quoted(program) + "}");
     store.awaitReady(NAME);
-    return new RetryingClient(curl, List.of(url()), new RetryingClient.Policy(10, 500, true, false));
+    return new RetryingClient(
+        curl, List.of(url()), new RetryingClient.Policy(10, 500, true, false));
   }
 
   private void stall(RetryingClient http) throws Exception {

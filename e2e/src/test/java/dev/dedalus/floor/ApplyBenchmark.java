@@ -1,8 +1,8 @@
 package dev.dedalus.floor;
 
-import dev.dedalus.load.Targets;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.load.Targets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

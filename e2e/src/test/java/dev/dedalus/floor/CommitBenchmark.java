@@ -1,10 +1,10 @@
 package dev.dedalus.floor;
 
-import dev.dedalus.load.Targets;
 import static dev.dedalus.floor.SideBySide.ROOT;
 import static dev.dedalus.floor.SideBySide.output;
 
 import dev.dedalus.floor.SideBySide.Run;
+import dev.dedalus.load.Targets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

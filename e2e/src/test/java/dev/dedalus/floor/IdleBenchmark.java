@@ -1,9 +1,9 @@
 package dev.dedalus.floor;
 
-import dev.dedalus.load.Targets;
 import static dev.dedalus.floor.SideBySide.ROOT;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.load.Targets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;

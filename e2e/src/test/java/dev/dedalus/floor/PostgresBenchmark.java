@@ -1,6 +1,5 @@
 package dev.dedalus.floor;
 
-
 import dev.dedalus.load.Targets;
 import java.nio.file.Path;
 import java.util.ArrayList;

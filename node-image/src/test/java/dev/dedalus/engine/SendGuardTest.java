@@ -52,7 +52,8 @@ class SendGuardTest {
         executed{by, count}       :+ fired alarms{by, count}.
         note{by, n, body: "%1$s"} :~ fired alarms{by, count}, n in 1..count.
       }
-      """.formatted(BODY);
+      """
+          .formatted(BODY);
   private static final int ELECTION_ROUNDS = 10;
   private static final Placement REVISION_5 = placement(new LibraryRevision(5));
 

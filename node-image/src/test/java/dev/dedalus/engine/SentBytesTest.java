@@ -55,8 +55,7 @@ class SentBytesTest {
   void aFanOutOfALargeValueFailsAlone(int revision) {
     Placement placement =
         TwinNode.placement(PROGRAM, new LibraryFiles(new LibraryRevision(revision)));
-    server =
-        new TwinNode(placement, StepSettings.STANDARD.withLimits(LIMITS)).compiled();
+    server = new TwinNode(placement, StepSettings.STANDARD.withLimits(LIMITS)).compiled();
     for (int round = 0; round < ELECTION_ROUNDS; round++) {
       settle(new Fact("raft::watch", Row.EMPTY));
     }

@@ -80,8 +80,7 @@ class SurvivorBackupTest {
     assertEquals(
         List.of(false, true), backup.shards().stream().map(ShardReport::hasQuorum).toList());
     assertEquals(List.of(1L, 0L), backup.shards().stream().map(ShardReport::unapplied).toList());
-    assertEquals(
-        List.of(1L, 2L), backup.shards().stream().map(ShardReport::certainIndex).toList());
+    assertEquals(List.of(1L, 2L), backup.shards().stream().map(ShardReport::certainIndex).toList());
     assertEquals(List.of(row(11, 1, 0)), written(backup, "server-2-0", "boxes"));
     assertEquals(List.of(row(13, 1, 0)), written(backup, "server-0-1", "boxes"));
   }

@@ -73,7 +73,8 @@ final class FirstStepCheck {
       List<FirstStepCheck> checks =
           parts.stream().map(part -> new FirstStepCheck(after, component, part)).toList();
       if (checks.stream().mapToInt(FirstStepCheck::groupMembers).sum() < 2
-          || checks.stream().allMatch(one -> one.lost.isEmpty() && one.varying.isEmpty() && !one.readsClock)) {
+          || checks.stream()
+              .allMatch(one -> one.lost.isEmpty() && one.varying.isEmpty() && !one.readsClock)) {
         continue;
       }
       for (FirstStepCheck check : checks) {

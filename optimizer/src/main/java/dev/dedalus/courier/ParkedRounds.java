@@ -118,7 +118,8 @@ final class ParkedRounds {
             Value.of(queue.multiplies),
             queue.cursor,
             Value.of(limit)),
-        reply -> reply.filter(_ -> !flow.isResting()).ifPresent(page -> listed(queue, page, limit)));
+        reply ->
+            reply.filter(_ -> !flow.isResting()).ifPresent(page -> listed(queue, page, limit)));
   }
 
   private void listed(Queue queue, Columns page, int limit) {

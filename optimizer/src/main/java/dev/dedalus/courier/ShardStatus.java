@@ -93,7 +93,8 @@ public record ShardStatus(
         load.flag(4),
         Math.max(0, row.tuple(6).number(1)),
         row.tuples(8).stream()
-            .map(one -> new Fronts(one.number(0), one.flag(1), one.number(2), one.number(3), one.number(4)))
+            .map(one ->
+                new Fronts(one.number(0), one.flag(1), one.number(2), one.number(3), one.number(4)))
             .toList(),
         pairs(row.tuples(9)),
         pairs(row.tuples(10)));

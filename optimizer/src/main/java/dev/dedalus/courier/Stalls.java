@@ -23,7 +23,8 @@ final class Stalls {
   private record Queue(int shard, long tag, boolean multiplies) {}
 
   /**
-   * The last sign of progress: another first front, or fewer parked messages than at the sign before.
+   * The last sign of progress: another first front, or fewer parked messages than at the sign
+   * before.
    *
    * @param parked those of the queue's handler in all shards
    */
@@ -52,7 +53,8 @@ final class Stalls {
     for (ShardLink link : links) {
       for (ShardStatus.Fronts fronts : link.status.flow().fronts()) {
         Handlers.Handler handler = handlers.get(fronts.tag());
-        if (link.leader.isLost() || backlog.map(one -> one.yields(handler.stage(), 0)).orElse(true)) {
+        if (link.leader.isLost()
+            || backlog.map(one -> one.yields(handler.stage(), 0)).orElse(true)) {
           continue;
         }
         Queue queue = new Queue(link.shard, fronts.tag(), fronts.multiplies());

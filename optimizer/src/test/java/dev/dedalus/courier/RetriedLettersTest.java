@@ -3,6 +3,7 @@ package dev.dedalus.courier;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.evaluate.sim.StepFunctionCache;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.testing.Tested;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import dev.dedalus.evaluate.sim.StepFunctionCache;
 
 @Tag("tier-2")
 class RetriedLettersTest {

@@ -256,7 +256,10 @@ class RolesTest {
             late()      :- note(_), fell().
             bad@c(i)    :~ go(c, i), late().
             """);
-    refused("first-step", Chain.on(Placement.asWritten(base.program().logged())), roles("r2", "r3", "r4", "r5"));
+    refused(
+        "first-step",
+        Chain.on(Placement.asWritten(base.program().logged())),
+        roles("r2", "r3", "r4", "r5"));
   }
 
   private static void assertNeeded(String condition, String rules, Step step) {

@@ -126,8 +126,8 @@ final class CsvColumns {
   }
 
   /**
-   * Whether a row is another header. It must share a title. If it names several fields, it must be a
-   * valid header or no valid row. If it names one and is a valid row, it must equal the header.
+   * Whether a row is another header. It must share a title. If it names several fields, it must be
+   * a valid header or no valid row. If it names one and is a valid row, it must equal the header.
    */
   boolean isHeader(List<String> cells) {
     if (cells.stream().noneMatch(cell -> titles.contains(ExactColumns.normalized(cell)))) {

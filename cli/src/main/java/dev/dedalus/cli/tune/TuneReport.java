@@ -70,7 +70,9 @@ public record TuneReport(Tuning tuning, Optional<Manifest> manifest, List<String
     String option =
         isDefault
             ? "--write"
-            : tuning.isComplete() ? "--write=" + number : "a longer --timeout, and then --write=NUMBER";
+            : tuning.isComplete()
+                ? "--write=" + number
+                : "a longer --timeout, and then --write=NUMBER";
     return paragraph("Edit " + number + ":", advice.change())
         + paragraph("Speed-up:", speed(advice.speed()))
         + paragraph("Clients:", advice.effects().text())

@@ -21,7 +21,8 @@ public final class Targets {
     if (file == null) {
       assertTrue(isMet, figure);
     } else {
-      Files.writeString(Path.of(file), (isMet ? "met: " : "missed: ") + figure + "\n", CREATE, APPEND);
+      Files.writeString(
+          Path.of(file), (isMet ? "met: " : "missed: ") + figure + "\n", CREATE, APPEND);
     }
   }
 }

@@ -159,7 +159,8 @@ public final class PlannerProcess implements PlanSearch, AutoCloseable {
     if (failed.hasFilledContainer()) {
       throw outOfMemory(
           "the operator and its planner need more than their container's "
-              + memory.containerMebibytes(), true);
+              + memory.containerMebibytes(),
+          true);
     }
     throw new IllegalStateException(
         "the planner process exited with status " + failed.stop(), broken);

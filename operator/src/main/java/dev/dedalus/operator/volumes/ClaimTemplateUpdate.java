@@ -66,7 +66,9 @@ record ClaimTemplateUpdate(
         && api.claims().stream().noneMatch(claim -> claim.isUsedBy(set) && claim.mayHoldData());
   }
 
-  /** Whether a claim is missing, which a quota may refuse for as long as the template is too large. */
+  /**
+   * Whether a claim is missing, which a quota may refuse for as long as the template is too large.
+   */
   private boolean mayBeRefused(StatefulSet set) {
     return ClaimSettings.of(NodeTemplates.template(set)).size().compareTo(settings.size()) > 0
         && isOutdated(set)

@@ -42,13 +42,19 @@ record RecordKeeper(
     boolean holdsData = adopted || wasCopied || wasDeleted;
     api.update(volumes, record -> holdsData ? allStarted(describe(record)) : describe(record));
     completeRestore();
-    api.record(volumes).flatMap(record -> record.get(VolumeRecord.DEPLOYMENT)).ifPresent(this::identifyClaims);
+    api.record(volumes)
+        .flatMap(record -> record.get(VolumeRecord.DEPLOYMENT))
+        .ifPresent(this::identifyClaims);
   }
 
   /** The claim templates of an earlier operator lack the identity, and cannot be changed. */
   private void identifyClaims(String identity) {
     for (Claim claim : volumes.select(api.claims())) {
-      if (!claim.resource().getMetadata().getAnnotations().containsKey(DeploymentIdentity.ANNOTATION)) {
+      if (!claim
+          .resource()
+          .getMetadata()
+          .getAnnotations()
+          .containsKey(DeploymentIdentity.ANNOTATION)) {
         annotate(claim, DeploymentIdentity.ANNOTATION, identity);
       }
     }

@@ -1,6 +1,5 @@
 package dev.dedalus.advice.edit;
 
-import java.util.stream.Stream;
 import dev.dedalus.advice.source.StatementRules;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.TermTree;
@@ -13,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Doubles the instances of a component, if a parameter sets their number or no rule depends on it.
@@ -110,7 +110,9 @@ final class MoreInstances {
             List.of()));
   }
 
-  /** Each instance of a stock or a limit adds to the total. State that may be lost cannot be one. */
+  /**
+   * Each instance of a stock or a limit adds to the total. State that may be lost cannot be one.
+   */
   private static List<String> separateState(CandidateEdit edit, Declaration.Component component) {
     Stream<String> retained =
         Stream.concat(

@@ -79,7 +79,7 @@ record StripedWatermark(Declaration.Table table, int valueColumn) {
         new Change(
             "keep `%s` for each of %d stripes".formatted(table.name(), STRIPES),
             List.of(
-                "A row is forgotten only after a later number of its own stripe, so a stripe that gets none keeps its rows.",
+                "A stripe keeps its rows until it gets a later number itself.",
                 "A number near the least integer can wrap the bound, and delete the rows of its stripe."),
             List.of());
     return isRead ? edit.with(whole, change) : Optional.empty();

@@ -174,7 +174,8 @@ final class ValueFlow {
     List<Domain> reached = new ArrayList<>(List.of(domain));
     for (int i = 0; i < reached.size(); i++) {
       for (Computation one : computations) {
-        if (one.input().contains(reached.get(i)::is) && reached.stream().noneMatch(one.result()::is)) {
+        if (one.input().contains(reached.get(i)::is)
+            && reached.stream().noneMatch(one.result()::is)) {
           reached.add(one.result());
         }
       }

@@ -304,7 +304,9 @@ class CandidateEditsTest {
     assertEquals("", differences(MoreInstances.of(corfu, "gateway")));
     CandidateEdit sellers =
         Edits.start(
-            COUNTER.replace(") -> told", ") to any c -> told").replace("component c", "component c[2]"));
+            COUNTER
+                .replace(") -> told", ") to any c -> told")
+                .replace("component c", "component c[2]"));
     assertTrue(differences(MoreInstances.of(sellers, "c")).contains("its own `last`"));
   }
 
