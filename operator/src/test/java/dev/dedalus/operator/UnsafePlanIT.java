@@ -17,6 +17,7 @@ class UnsafePlanIT {
   void aRunningPlanStaysAndIsReported(TestCluster cluster) throws Exception {
     UnsafePlan unsafe = UnsafePlan.read();
     try (OperatorFixture operator = OperatorFixture.unique(cluster, "unsafe-plan")) {
+      operator.stopOperator();
       operator.search = unsafe.search();
       operator.startOperator();
       operator.apply(
