@@ -201,9 +201,9 @@ class VolumeSettingsIT {
     assertEquals("10Gi", size(volumes.replaceClaim("store-replica-1-0")));
   }
 
-  /** With 12 pods, the replaced volume shares its StatefulSet with others. */
+  /** With 16 pods, the replaced volume shares its StatefulSet with others. */
   @ParameterizedTest
-  @ValueSource(ints = {6, 12})
+  @ValueSource(ints = {6, 16})
   @Tag("slow-operator")
   void aSizeThatAQuotaRefusesForAReplacedVolumeCanBeCorrected(int pods) {
     String expandable = storageClass(true);
