@@ -101,9 +101,13 @@ class ReleaseCheckTest {
   void aFileIsAnInputOfTheChecksThatCanReadIt(String path, String checks) throws Exception {
     write(path, path.equals(KILLS_TEST) ? "slow-kills" : "");
     String readers =
-        "for name in ci kills docs monitoring; do e2e/check-inputs HEAD $name '' | grep %s >/dev/null"
-            + " && printf '%%s ' $name; done";
-    assertEquals(checks, shell(COMMIT + "; " + readers.formatted(path)).output().strip());
+        """
+        for name in ci kills docs monitoring; do
+          e2e/check-inputs HEAD $name '' | grep %s >/dev/null && printf '%%s ' $name
+        done
+        """
+            .formatted(path);
+    assertEquals(checks, shell(COMMIT + "; " + readers).output().strip());
   }
 
   @Test

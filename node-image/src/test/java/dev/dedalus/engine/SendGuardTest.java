@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 @Tag("tier-2")
 class SendGuardTest {
   /** The measured share of the quota that a stored message without values takes. */
-  private static final int MESSAGE_BYTES = 720;
+  private static final long MESSAGE_BYTES = 720;
 
   private static final String BODY = "b".repeat(5_000);
   private static final String PROGRAM =

@@ -47,7 +47,6 @@ class SentBytesTest {
       StepLimits.STANDARD.withRequestBudget(new RequestBudget(10_000_000, 20L * BODY.length()));
   private static final int ELECTION_ROUNDS = 10;
 
-  private CompiledNode server;
   private long millis = 1_000;
 
   @ParameterizedTest
@@ -55,28 +54,29 @@ class SentBytesTest {
   void aFanOutOfALargeValueFailsAlone(int revision) {
     Placement placement =
         TwinNode.placement(PROGRAM, new LibraryFiles(new LibraryRevision(revision)));
-    server = new TwinNode(placement, StepSettings.STANDARD.withLimits(LIMITS)).compiled();
+    CompiledNode server =
+        new TwinNode(placement, StepSettings.STANDARD.withLimits(LIMITS)).compiled();
     for (int round = 0; round < ELECTION_ROUNDS; round++) {
-      settle(new Fact("raft::watch", Row.EMPTY));
+      settle(server, new Fact("raft::watch", Row.EMPTY));
     }
 
-    String refusal = settle(request("post", 1, 1, 7, 99, BODY, false));
+    String refusal = settle(server, request("post", 1, 1, 7, 99, BODY, false));
     assertTrue(refusal.contains("exceeded its budget"), refusal);
-    assertEquals(0, pending());
+    assertEquals(0, pending(server));
 
-    String rejection = settle(request("post", 2, 2, 7, 99, BODY, true));
+    String rejection = settle(server, request("post", 2, 2, 7, 99, BODY, true));
     assertTrue(rejection.contains("a draft"), "it writes nothing, but got " + rejection);
 
-    settle(request("post", 3, 3, 7, 19, BODY, false));
-    assertEquals(19, pending());
+    settle(server, request("post", 3, 3, 7, 19, BODY, false));
+    assertEquals(19, pending(server));
   }
 
-  private int pending() {
+  private static int pending(CompiledNode server) {
     return server.rows(RouterProtocol.LETTERS + "note").size();
   }
 
   /** Runs steps until the server sends itself nothing more, and returns its replies. */
-  private String settle(Fact first) {
+  private String settle(CompiledNode server, Fact first) {
     List<Message> replies = new ArrayList<>();
     Deque<Fact> arrivals = new ArrayDeque<>(List.of(first));
     while (!arrivals.isEmpty()) {
