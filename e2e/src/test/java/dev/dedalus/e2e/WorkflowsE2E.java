@@ -139,7 +139,8 @@ class WorkflowsE2E {
   private void dropParkedMessages() throws Exception {
     long dropped = 0;
     for (boolean isComplete = false; !isComplete; ) {
-      String body = curl.post(url() + "/v1/parked-messages/tell/drop", Map.of(), "").body();
+      Map<String, String> headers = Map.of("Content-Type", "application/json");
+      String body = curl.post(url() + "/v1/parked-messages/tell/drop", headers, "{}").body();
       JsonNode purge = new ObjectMapper().readTree(body);
       dropped += purge.required("dropped").asLong();
       isComplete = purge.required("complete").asBoolean();
