@@ -27,8 +27,7 @@ public final class RolloutPause {
               && Objects.equals(strategy.getRollingUpdate().getPartition(), PARTITION);
       boolean pauses =
           "RollingUpdate".equals(strategy.getType())
-              && (isPaused || isUpdating(set))
-              && new RestartVeto(fetched.assessment(), set).ofNextPod().isPresent();
+              && mustPause(new RestartVeto(fetched.assessment(), set), isPaused);
       if (pauses != isPaused) {
         writer.patch(
             set,
@@ -40,8 +39,12 @@ public final class RolloutPause {
     }
   }
 
-  private static boolean isUpdating(StatefulSet set) {
-    StatefulSetState state = StatefulSetState.of(set);
-    return state.isSeen() && !state.current();
+  /** A change that the controller has not seen yet may be an update, which must delete no data. */
+  private static boolean mustPause(RestartVeto veto, boolean isPaused) {
+    StatefulSetState state = StatefulSetState.of(veto.set());
+    if (isPaused || (state.isSeen() && !state.current())) {
+      return veto.ofNextPod().isPresent();
+    }
+    return !state.isSeen() && veto.forData().isPresent();
   }
 }

@@ -128,6 +128,17 @@ class DataSafetyTest {
   }
 
   @Test
+  void anUpdateThatTheControllerHasNotSeenPausesForADeletedClaim() {
+    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    cluster.edit(RESTART);
+    cluster.reconcile();
+    List<String> pods = cluster.uids(Pod.class, SERVERS);
+    cluster.delete(PersistentVolumeClaim.class, SERVERS);
+    cluster.run(5);
+    assertEquals(pods, cluster.uids(Pod.class, SERVERS));
+  }
+
+  @Test
   void aRollingUpdatePausesBetweenPartitions() {
     SimulatedCluster cluster = new SimulatedCluster(false, GROW);
     List<String> last = cluster.uids(Pod.class, SERVERS + "0-0");
