@@ -17,6 +17,6 @@ final class Namespaces {
 
   /** Starts the deletion and returns at once. */
   static void delete(TestCluster cluster, String name) {
-    cluster.kubectl("delete", "namespace", name, "--wait=false");
+    cluster.kubectl("delete", "namespace", name, "--wait=false", "--ignore-not-found");
   }
 }
