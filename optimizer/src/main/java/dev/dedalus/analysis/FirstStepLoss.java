@@ -76,7 +76,7 @@ public final class FirstStepLoss {
         .anyMatch(one -> !one.volatiles.isEmpty() || !one.varying.isEmpty() || one.readsClock());
   }
 
-  /** The elapsed time can start anew with each incarnation. */
+  /** The elapsed time can be reset by a restart. */
   private boolean readsClock() {
     return part.rules().stream().anyMatch(rule -> rule.reads(Relation.CLOCK));
   }

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** Lets one kind of rounds make one call at a time, and wait for a new status after each round. */
+/** Allows one open call to a shard at a time, and requires a new status between two rounds. */
 final class RoundCalls {
   private final ShardLink link;
   private final LongSupplier clock;

@@ -23,8 +23,8 @@ final class Stalls {
   private record Queue(int shard, long tag, boolean multiplies) {}
 
   /**
-   * The last sign of progress: another first front, or fewer parked messages than at the sign
-   * before.
+   * The state of a queue when it last made progress, that is, when its oldest front changed or the
+   * number of parked messages fell below the recorded one.
    *
    * @param parked those of the queue's handler in all shards
    */

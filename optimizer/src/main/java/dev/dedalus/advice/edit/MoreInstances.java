@@ -111,7 +111,8 @@ final class MoreInstances {
   }
 
   /**
-   * Each instance of a stock or a limit adds to the total. State that may be lost cannot be one.
+   * Warns that durable state, such as a stock of tickets, exists once for each instance. Volatile
+   * state is exempt, because a restart already resets it.
    */
   private static List<String> separateState(CandidateEdit edit, Declaration.Component component) {
     Stream<String> retained =
