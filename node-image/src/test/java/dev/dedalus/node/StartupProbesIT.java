@@ -70,14 +70,17 @@ class StartupProbesIT {
       try (Socket probes = new Socket(InetAddress.getLoopbackAddress(), healthPort)) {
         requireAlive(probes);
         Thread.ofPlatform().daemon().start(running);
-        while (!running.isDone()) {
+        // The target of a migration announces its ports before it runs.
+        while (!running.isDone()
+            || !HealthPortClient.get(running.get().healthPort(), "/metrics")
+                .contains("dedalus_steps_total")) {
           requireAlive(probes);
           LockSupport.parkNanos(Duration.ofMillis(50).toNanos());
         }
         assertEquals(healthPort, running.get().healthPort());
         requireAlive(probes);
       }
-      assertTrue(HealthPortClient.get(healthPort, "/metrics").contains("dedalus_steps_total"));
+
     } finally {
       node.destroyForcibly().waitFor();
     }
