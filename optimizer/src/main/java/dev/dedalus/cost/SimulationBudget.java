@@ -21,6 +21,12 @@ final class SimulationBudget implements NetworkListener {
   static final long MESSAGES_MAX = 100_000;
   static final long DERIVATIONS_MAX = 5_000_000;
 
+  /**
+   * The limit for a service's messages after one wave of requests. Flow control keeps a loop of
+   * them within the other limits for a long time.
+   */
+  static final long BACKGROUND_DERIVATIONS_MAX = 1_000_000;
+
   /** The limit on retained rows and large values. One step may need as much again. */
   static final long BYTES_MAX = 32L << 20;
 
@@ -31,6 +37,7 @@ final class SimulationBudget implements NetworkListener {
   private final LargeValues values = new LargeValues();
   private long messages;
   private long derivations;
+  private long derivationsMax = DERIVATIONS_MAX;
   private long bytes;
   private int lastArrivals;
 
@@ -46,9 +53,17 @@ final class SimulationBudget implements NetworkListener {
 
   /** Throws an {@link ExhaustedException} if a limit has been exceeded. */
   void check() {
-    if (messages > MESSAGES_MAX || derivations > DERIVATIONS_MAX || bytes > BYTES_MAX) {
+    if (messages > MESSAGES_MAX || derivations > derivationsMax || bytes > BYTES_MAX) {
       throw new ExhaustedException();
     }
+  }
+
+  void beginBackground() {
+    derivationsMax = Math.min(DERIVATIONS_MAX, derivations + BACKGROUND_DERIVATIONS_MAX);
+  }
+
+  void endBackground() {
+    derivationsMax = DERIVATIONS_MAX;
   }
 
   void addMessage(List<Value> columns) {

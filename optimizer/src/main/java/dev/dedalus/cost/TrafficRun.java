@@ -237,11 +237,13 @@ final class TrafficRun {
     }
     courierMillis += 1_000;
     inBackground = true;
+    budget.beginBackground();
     for (int round = 0; round < COURIER_ROUNDS && quiet && courier.isPresent(); round++) {
       readReplies();
       courier.get().advance();
       quiet = network.runInTurns(beforeStep);
     }
+    budget.endBackground();
     inBackground = false;
     return quiet;
   }

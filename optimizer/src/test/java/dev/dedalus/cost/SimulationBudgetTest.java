@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.evaluate.sim.NetworkListener;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Aims;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Programs;
@@ -11,6 +13,7 @@ import dev.dedalus.plan.Workload;
 import dev.dedalus.plan.search.Planner;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,7 +74,7 @@ class SimulationBudgetTest {
 
   @Test
   @Tag("slow-rewrites")
-  void aServiceWhoseMessagesMultiplyGetsAPlan() {
+  void aServiceWhoseMessagesMultiplyGetsAPlanFromOneShortSimulation() {
     CheckedProgram program =
         Programs.checked(
             """
@@ -87,7 +90,25 @@ class SimulationBudgetTest {
               price{branch: other, cents} :~ price{branch, cents}, other in 1..1000, other != branch.
             }
             """);
-    PlanResult result = Planner.plan(program, Workload.equalShares(program), Aims.pods(8));
+    Workload workload = Workload.equalShares(program);
+    AtomicInteger steps = new AtomicInteger();
+    Measurement measured =
+        Meter.measure(
+            Placement.asWritten(program),
+            workload.traffic(),
+            steps::incrementAndGet,
+            NetworkListener.NONE);
+    double derived =
+        measured.derived().values().stream()
+            .flatMap(rules -> rules.values().stream())
+            .mapToDouble(rows -> rows)
+            .sum();
+    assertTrue(derived < 3 * SimulationBudget.BACKGROUND_DERIVATIONS_MAX, derived + " rows");
+
+    AtomicInteger polls = new AtomicInteger();
+    PlanResult result =
+        Planner.plan(
+            program, workload, Aims.pods(8), () -> polls.incrementAndGet() >= 2 * steps.get());
     assertTrue(((PlanResult.Planned) result).plan().truncation().isPresent());
   }
 }

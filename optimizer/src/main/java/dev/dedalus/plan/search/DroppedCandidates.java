@@ -1,11 +1,15 @@
 package dev.dedalus.plan.search;
 
 import dev.dedalus.certificate.Certificate;
+import dev.dedalus.cost.Loads;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
+import dev.dedalus.placement.Part;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.Step;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,7 +36,7 @@ public final class DroppedCandidates {
   private final SequencedMap<String, Refusal> errorsByCause = new LinkedHashMap<>();
   private final Set<Shape> rejected = new HashSet<>();
   private boolean rejectsAll;
-  private boolean truncated;
+  private final Map<List<Part>, Loads> truncated = new HashMap<>();
 
   /** A step without its numbers, which the search chooses later. */
   private record Shape(
@@ -85,8 +89,13 @@ public final class DroppedCandidates {
   }
 
   /** Records that a simulation has been truncated. */
-  void stopSimulating() {
-    truncated = true;
+  void stopSimulating(Placement placement, Loads loads) {
+    truncated.put(placement.parts(), loads);
+  }
+
+  /** Returns the loads of a placement whose simulation has been truncated. */
+  Optional<Loads> truncatedLoads(Placement placement) {
+    return Optional.ofNullable(truncated.get(placement.parts()));
   }
 
   /** Returns the reason why no more candidates are simulated, if there is one. */
@@ -97,7 +106,7 @@ public final class DroppedCandidates {
                 Refusal.SIMULATION_LIMIT,
                 "the cost simulation stopped at its limit on messages or memory, so the predicted"
                     + " throughput may be too high. Check that every loop of messages ends"))
-        .filter(_ -> truncated);
+        .filter(_ -> !truncated.isEmpty());
   }
 
   /** Returns the first errors, one for each cause. */

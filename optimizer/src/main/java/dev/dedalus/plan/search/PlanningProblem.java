@@ -4,6 +4,7 @@ import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.Measurement;
 import dev.dedalus.cost.Meter;
+import dev.dedalus.cost.Traffic;
 import dev.dedalus.evaluate.sim.NetworkListener;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Goals;
@@ -49,12 +50,28 @@ public record PlanningProblem(
 
   /** Computes the loads, and reports the events of the simulation to a listener. */
   Loads loads(Placement placement, NetworkListener listener) {
+    return simulate(placement, workload.traffic(), listener);
+  }
+
+  /**
+   * Computes the loads if one instance receives all requests. A truncated simulation is not
+   * repeated, because it would take as long and say no more.
+   */
+  Loads loadsEnteringAt(Placement placement, int entry) {
+    return dropped
+        .truncatedLoads(placement)
+        .orElseGet(
+            () -> simulate(placement, workload.traffic().enteringAt(entry), NetworkListener.NONE));
+  }
+
+  private Loads simulate(Placement placement, Traffic traffic, NetworkListener listener) {
     Measurement measured =
-        Meter.measure(placement, workload.traffic(), cancellation::throwIfCancelled, listener);
+        Meter.measure(placement, traffic, cancellation::throwIfCancelled, listener);
+    Loads loads = Loads.of(measured, profile);
     if (measured.truncated()) {
-      dropped.stopSimulating();
+      dropped.stopSimulating(placement, loads);
     }
-    return Loads.of(measured, profile);
+    return loads;
   }
 
   /** Simulates a placement and predicts its throughput. */

@@ -3,10 +3,8 @@ package dev.dedalus.plan.search;
 import dev.dedalus.cost.CostTerm;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
-import dev.dedalus.cost.Meter;
 import dev.dedalus.cost.NodeWork;
 import dev.dedalus.cost.PartLoad;
-import dev.dedalus.evaluate.sim.NetworkListener;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
@@ -75,7 +73,7 @@ final class ShardLoads {
             .orElse(1);
     List<Loads> byEntry =
         IntStream.range(0, Math.min(instances, ENTRIES_MAX))
-            .mapToObj(entry -> measure(task, unsharded, entry))
+            .mapToObj(entry -> task.loadsEnteringAt(unsharded, entry))
             .toList();
     if (entries.stream().allMatch(part -> readsShard(unsharded, part))) {
       // Every shard's requests arrive at its leader, which is the entry that needs no forwarding.
@@ -84,16 +82,6 @@ final class ShardLoads {
               byEntry.stream().min(Comparator.comparingDouble(Loads::totalMicros)).orElseThrow());
     }
     return new ShardLoads(unsharded, byEntry, task.profile());
-  }
-
-  private static Loads measure(PlanningProblem task, Placement unsharded, int entry) {
-    return Loads.of(
-        Meter.measure(
-            unsharded,
-            task.workload().traffic().enteringAt(entry),
-            task.cancellation()::throwIfCancelled,
-            NetworkListener.NONE),
-        task.profile());
   }
 
   private static boolean readsShard(Placement placement, Part part) {
