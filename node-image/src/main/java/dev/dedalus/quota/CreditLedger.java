@@ -61,10 +61,10 @@ public final class CreditLedger implements NodeSpace {
     return new CreditLedger(placement.shards(), nodes, network);
   }
 
-  /** Returns a ledger for one shard whose nodes have no quota. */
-  public static CreditLedger unlimited() {
+  /** Returns a ledger for shards whose nodes have no quota. */
+  public static CreditLedger unlimited(int shards) {
     return new CreditLedger(
-        1,
+        shards,
         new LinkedHashMap<>(),
         (node, _) -> {
           throw new IllegalStateException(node + " has no quota");

@@ -4,29 +4,18 @@ import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.courier.Topics;
 import dev.dedalus.evaluate.Message;
-import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.RowCodec;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.access.ClientPortSecurity;
-import dev.dedalus.router.binary.BinaryApi;
 import dev.dedalus.router.http.CorsPolicy;
-import dev.dedalus.router.http.HttpApi;
-import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.NodeLinks;
 import dev.dedalus.router.request.ProgramCatalogue;
-import dev.dedalus.router.request.ProgramRejection;
-import dev.dedalus.router.request.ReplyType;
-import dev.dedalus.router.request.RequestForwarder;
-import dev.dedalus.router.request.RequestTracker;
-import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.RouterLinks;
-import dev.dedalus.router.request.RoutingRequestSink;
-import dev.dedalus.router.request.ServiceSink;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.TimerWheel;
 import dev.dedalus.semantics.CheckedProgram;
@@ -37,14 +26,12 @@ import dev.dedalus.syntax.Declaration;
 import dev.dedalus.transport.RouterChannels;
 import dev.dedalus.transport.RowBytes;
 import dev.dedalus.transport.deployment.DeploymentId;
+import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
-import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import io.netty.channel.EventLoop;
 import java.security.SecureRandom;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -57,13 +44,9 @@ import java.util.stream.Stream;
  * block must be called on another thread, and all others on that one.
  */
 public final class DirectRouter implements AutoCloseable {
-  /** More than a frame adds to a reply. */
-  private static final int HEADER_BYTES = 64;
 
   private final CheckedProgram program;
-  private final Map<String, ReplyType> replies = new HashMap<>();
-  private final RequestTracker tracker;
-  private final ServiceSink sink;
+  private final RouterCore core;
   private final ClientServer clients;
   private final Future<?> clock;
   private boolean isRetired;
@@ -82,10 +65,7 @@ public final class DirectRouter implements AutoCloseable {
       Consumer<Message> nodes) {
     this.program = placement.program();
     Catalogue catalogue = ProgramCatalogue.of(program);
-    List<RequestType> entries = RequestType.of(placement, catalogue);
-    List<ReplyType> replyTypes = ReplyType.of(program, catalogue);
-    replyTypes.forEach(reply -> replies.put(reply.name(), reply));
-    RouterLimits limits = RouterLimits.standard();
+
     Links links =
         new Links(
             program,
@@ -95,44 +75,30 @@ public final class DirectRouter implements AutoCloseable {
                 nodes.accept(message);
               }
             });
-    CreditLedger credit = CreditLedger.unlimited();
+
     FlushPass pass = new FlushPass(loop);
     SessionNumbers numbers = new SessionNumbers(0, 1, new SecureRandom());
-    this.tracker = new RequestTracker(entries, placement, links, credit, limits, 0);
-    RequestForwarder forwarder = new RequestForwarder(0, tracker, replyTypes, links, limits);
-    this.sink =
-        new ServiceSink(
+    this.core =
+        new RouterCore(
             placement,
-            new RoutingRequestSink(tracker, numbers, forwarder),
-            tracker,
+            Optional.of(deployment),
+            RouterLimits.standard(),
             numbers,
-            links,
-            credit,
+            new RouterCore.Peers(links, links, CreditLedger.unlimited(1)),
             pass);
     this.clients =
         new ClientServer(
             loop,
             port,
             origins,
-            new HttpApi(program.source().name(), catalogue, entries, replyTypes, sink, limits),
-            new BinaryApi(
-                ProgramCatalogue.greeting(program, limits, Optional.of(deployment)),
-                entries,
-                tracker,
-                numbers,
-                sink,
-                limits,
-                new ClientCounters()),
+            core.httpApi(),
+            core.binaryApi(new ClientCounters()),
             pass,
             ClientPortSecurity.none());
     long startNanos = System.nanoTime();
     this.clock =
         loop.scheduleWithFixedDelay(
-            () -> {
-              tracker.advance(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
-              sink.advance();
-              forwarder.review();
-            },
+            () -> core.advance(TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos), true),
             0,
             TimerWheel.TICK_MILLIS,
             TimeUnit.MILLISECONDS);
@@ -184,23 +150,8 @@ public final class DirectRouter implements AutoCloseable {
 
   /** Takes a node's message to a client. */
   public void deliver(String node, Message message) {
-    ClientValue client = (ClientValue) message.location();
-    Row row = message.row();
-    ReplyType reply = replies.get(message.relation());
-    if (reply != null) {
-      long id = reply.hasId() ? ((Value.IntValue) row.get(reply.idColumn())).value() : 0;
-      WireInput bytes = reply.codec().bytes(row);
-      if (bytes.left() > FrameLayout.BODY_BYTES_MAX - HEADER_BYTES) {
-        tracker.replyTooLarge(0, client, id, reply.name());
-      } else {
-        tracker.replied(node, 0, client, id, new Answer.Replied(reply, bytes));
-      }
-    } else if (RouterProtocol.isReply(message.relation())) {
-      sink.received(node, 0, client, message.relation(), row);
-    } else {
-      ProgramRejection rejection = ProgramRejection.of(row);
-      tracker.rejected(0, client, rejection.id(), rejection.refusal());
-    }
+    core.deliver(
+        node, 0, (ClientValue) message.location(), new Fact(message.relation(), message.row()));
   }
 
   /** Whether this router can also serve another version of its service. */
@@ -240,9 +191,7 @@ public final class DirectRouter implements AutoCloseable {
   public void retire() {
     isRetired = true;
     clients.retire();
-    tracker.stop();
-    sink.waiting().drain();
-    tracker.giveUp();
+    core.stopNow();
   }
 
   /** Releases the port. Blocks. */

@@ -1,9 +1,7 @@
 package dev.dedalus.router;
 
 import dev.dedalus.admin.health.TlsStatus;
-import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
-import dev.dedalus.client.Opened;
 import dev.dedalus.cutover.RouterCommands;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.health.HealthServer;
@@ -11,20 +9,10 @@ import dev.dedalus.health.Log;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.process.PortAnnouncement;
 import dev.dedalus.quota.CreditLedger;
-import dev.dedalus.router.binary.BinaryApi;
-import dev.dedalus.router.http.HttpApi;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ClientCounters;
-import dev.dedalus.router.request.ForwardedRequests;
-import dev.dedalus.router.request.ProgramCatalogue;
 import dev.dedalus.router.request.ProgramRejection;
-import dev.dedalus.router.request.ReplyType;
-import dev.dedalus.router.request.RequestForwarder;
 import dev.dedalus.router.request.RequestTracker;
-import dev.dedalus.router.request.RequestType;
-import dev.dedalus.router.request.RouterLimits;
-import dev.dedalus.router.request.RoutingRequestSink;
-import dev.dedalus.router.request.ServiceSink;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.TimerWheel;
 import dev.dedalus.router.request.WaitNotices;
@@ -88,10 +76,8 @@ final class RouterProcess
   private final PeerLinks peers;
   private final InboundDecoder decoder;
   private final CreditLedger credit;
+  private final RouterCore core;
   private final RequestTracker tracker;
-  private final RequestForwarder forwarder;
-  private final ForwardedRequests forwarded;
-  private final ServiceSink sink;
   private final Successors successors;
   private final Supplier<ChannelHandler> predecessors;
   private final ClientServer clients;
@@ -119,46 +105,48 @@ final class RouterProcess
     this.network = new PeerNetwork(loop, peering, relations, this, registry, log);
     this.credit = CreditLedger.of(settings.placement(), network::queryQuota);
     this.peers = new PeerLinks(network, relations, pass, credit);
-    Catalogue catalogue = ProgramCatalogue.of(settings.placement().program());
-    List<RequestType> entries = RequestType.of(settings.placement(), catalogue);
-    List<ReplyType> replies = ReplyType.of(settings.placement().program(), catalogue);
-    this.decoder = new InboundDecoder(relations, replies, this);
-
-    RouterLimits limits = settings.effectiveLimits();
     long startNanos = System.nanoTime();
-    this.tracker = new RequestTracker(entries, settings.placement(), peers, credit, limits, 0);
+
     SessionNumbers numbers = new SessionNumbers(settings.router(), settings.routers(), random);
-    this.forwarder = new RequestForwarder(settings.router(), tracker, replies, peers, limits);
-    this.forwarded = new ForwardedRequests(tracker, entries, peers);
-    RouterChannels channels = new RouterChannels(network);
-    Opened greeting =
-        ProgramCatalogue.greeting(settings.placement().program(), limits, settings.deployment());
+    this.core =
+        new RouterCore(
+            settings.placement(),
+            settings.deployment(),
+            settings.effectiveLimits(),
+            numbers,
+            new RouterCore.Peers(peers, peers, credit),
+            pass);
+    this.tracker = core.tracker();
+    this.decoder = new InboundDecoder(relations, core.replies(), this);
     this.successors =
-        new Successors(settings.name(), loop, channels, pass, greeting, replies, tracker.cutover());
+        new Successors(
+            settings.name(),
+            loop,
+            new RouterChannels(network),
+            pass,
+            core.greeting(),
+            core.replies(),
+            tracker.cutover());
     ClientCounters counters = new ClientCounters();
     registerMetrics(registry, counters);
-    this.sink =
-        new ServiceSink(
-            settings.placement(),
-            new RoutingRequestSink(tracker, numbers, forwarder),
-            tracker,
-            numbers,
-            peers,
-            credit,
-            pass);
-    sink.waiting().announceTo(new WaitNotices(settings.router(), settings.routers(), peers)::send);
-    RouterMetrics.registerService(registry, sink, settings.placement().shards());
+
+    core.sink()
+        .waiting()
+        .announceTo(new WaitNotices(settings.router(), settings.routers(), peers)::send);
+    RouterMetrics.registerService(registry, core.sink(), settings.placement().shards());
     this.predecessors =
-        () -> new PredecessorConnection(greeting, entries, sink, pass, tracker.memory().unread());
+        () ->
+            new PredecessorConnection(
+                core.greeting(), core.requests(), core.sink(), pass, tracker.memory().unread());
     network.listen();
-    String title = settings.placement().program().source().name();
+
     this.clients =
         new ClientServer(
             group,
             settings.clientPort(),
             settings.origins(),
-            new HttpApi(title, catalogue, entries, replies, sink, limits),
-            new BinaryApi(greeting, entries, tracker, numbers, sink, limits, counters),
+            core.httpApi(),
+            core.binaryApi(counters),
             pass,
             settings.security());
     // No client knows a port that the router has chosen, so it needs no protection.
@@ -216,11 +204,7 @@ final class RouterProcess
     if (hasAddresses) {
       credit.advance(nowMillis);
     }
-    tracker.advance(nowMillis);
-    if (hasAddresses) {
-      sink.advance();
-    }
-    forwarder.review();
+    core.advance(nowMillis, hasAddresses);
   }
 
   @Override
@@ -230,13 +214,13 @@ final class RouterProcess
 
   @Override
   public void routerLinkChanged() {
-    forwarder.review();
+    core.forwarder().review();
   }
 
   @Override
   public void met(String peer, ProtocolLevel level) {
     if (peers.routerNumber(peer) >= 0) {
-      forwarder.started(peers.routerNumber(peer));
+      core.forwarder().started(peers.routerNumber(peer));
     }
   }
 
@@ -324,7 +308,7 @@ final class RouterProcess
   @Override
   public CompletableFuture<Void> hold() {
     return onLoop(() -> {
-      tracker.cutover().hold();
+      core.hold();
       CompletableFuture<Void> quiet = new CompletableFuture<>();
       awaitQuiet(quiet, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(HOLD_MILLIS_MAX));
       return quiet;
@@ -332,8 +316,7 @@ final class RouterProcess
   }
 
   private void awaitQuiet(CompletableFuture<Void> quiet, long untilNanos) {
-    if (System.nanoTime() - untilNanos >= 0
-        || !(tracker.cutover().awaitsNodes() || forwarder.awaitsHomes())) {
+    if (System.nanoTime() - untilNanos >= 0 || !core.awaitsAnswers()) {
       quiet.complete(null);
     } else {
       var _ = loop.schedule(() -> awaitQuiet(quiet, untilNanos), 2, TimeUnit.MILLISECONDS);
@@ -343,10 +326,7 @@ final class RouterProcess
   /** Ends a hold, unless forwarding. May be called from any thread. */
   @Override
   public void resume() {
-    loop.execute(() -> {
-      tracker.cutover().resume();
-      forwarder.review();
-    });
+    loop.execute(core::resume);
   }
 
   /**
@@ -355,12 +335,7 @@ final class RouterProcess
    */
   @Override
   public CompletableFuture<Void> forward() {
-    return CompletableFuture.runAsync(
-        () -> {
-          tracker.cutover().forward(successors);
-          forwarder.review();
-        },
-        loop);
+    return CompletableFuture.runAsync(() -> core.forward(successors), loop);
   }
 
   @Override
@@ -403,8 +378,16 @@ final class RouterProcess
         name ->
             IntStream.of(peers.routerNumber(name))
                 .filter(router -> router >= 0)
-                .forEach(forwarded::announceExit);
-    new RouterDrain(loop, clients, tracker, sink.waiting(), forwarder, network, announceExit, log)
+                .forEach(core.forwarded()::announceExit);
+    new RouterDrain(
+            loop,
+            clients,
+            tracker,
+            core.sink().waiting(),
+            core.forwarder(),
+            network,
+            announceExit,
+            log)
         .run(answersMax);
   }
 
@@ -437,7 +420,7 @@ final class RouterProcess
 
   @Override
   public void notified(int shard, ClientValue client, String reply, Row row) {
-    sink.received(sender, shard, client, reply, row);
+    core.sink().received(sender, shard, client, reply, row);
   }
 
   @Override
@@ -449,7 +432,7 @@ final class RouterProcess
   public void arrived(String relation, Row row) {
     try {
       if (relation.equals(RouterRelations.REQUEST.name())) {
-        forwarded.requested(row);
+        core.forwarded().requested(row);
       } else if (relation.equals(RouterRelations.ANSWER.name())) {
         answered(row);
       } else {
@@ -469,8 +452,8 @@ final class RouterProcess
           reply.id(),
           relations.relation(relations.relationOf(reply.tag())).name());
     } else if (peers.routerNumber(sender) >= 0) {
-      WaitNotices.read(row).ifPresent(sink.waiting()::wake);
-      forwarder.answered(peers.routerNumber(sender), row);
+      WaitNotices.read(row).ifPresent(core.sink().waiting()::wake);
+      core.forwarder().answered(peers.routerNumber(sender), row);
     }
   }
 }

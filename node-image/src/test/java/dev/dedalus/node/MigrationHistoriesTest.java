@@ -219,7 +219,7 @@ class MigrationHistoriesTest {
     }
   }
 
-  /** After each mistake, accounts have impossible balances or a request has two answers. */
+  /** After each mistake, accounts have impossible balances, or a router breaks a promise. */
   @Test
   @Tag("slow-simulation")
   void everyIncorrectMigrationIsDetected() {

@@ -41,6 +41,7 @@ final class MigrationScenario {
   private final int troubleOneIn;
   private final int stepOneIn;
   private final Clients clients;
+  private final RequestOutcomes outcomes;
   private final List<SimulatedPlan> plans = new ArrayList<>();
   private Optional<SimulatedMigration> move = Optional.empty();
   private int begun;
@@ -62,8 +63,11 @@ final class MigrationScenario {
     this.troubleOneIn = 64 << random.nextInt(4);
     this.stepOneIn = 1 << random.nextInt(4);
     this.clients = new Clients(service, CLIENTS, REQUESTS, random, this::send);
+    this.outcomes = new RequestOutcomes(clients);
     Placement first = this.placements.getFirst();
-    plans.add(new SimulatedPlan(first, nodes(first), random));
+    plans.add(
+        new SimulatedPlan(
+            first, nodes(first), new SimulatedRouters.Setting(outcomes, mistake), random));
   }
 
   private MemoryNetwork nodes(Placement placement) throws IOException {
@@ -131,6 +135,8 @@ final class MigrationScenario {
     clients.look();
     calmly(clients::areAnswered, this::askOn);
     compareReplicas();
+    plans.getLast().routers().set(false);
+    outcomes.report();
   }
 
   /** Compares the replicas while the clients continue. */
@@ -230,7 +236,8 @@ final class MigrationScenario {
     for (SimulatedPlan plan : plans) {
       if (plan.routers().areThere() || plan == plans.getLast()) {
         plan.round();
-        plan.routers().answer(clients);
+        plan.routers().round();
+        outcomes.report();
       }
     }
   }

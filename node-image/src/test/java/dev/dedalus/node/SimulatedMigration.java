@@ -83,7 +83,11 @@ final class SimulatedMigration implements AutoCloseable {
     /** A fenced node runs again after a restart. */
     FORGETFUL_FENCE,
     /** The fences are lifted after a commit that has timed out, although it has succeeded. */
-    ROLLBACK_AFTER_COMMIT
+    ROLLBACK_AFTER_COMMIT,
+    /** A router that stops reports its open requests as not sent. */
+    SENT_AS_UNSENT,
+    /** A router that stops keeps the memory of an open request. */
+    LEAKED_RESERVATION
   }
 
   private enum State {
@@ -154,7 +158,7 @@ final class SimulatedMigration implements AutoCloseable {
     this.coordinator = scheduler.process();
     boolean fences =
         switch (mistake) {
-          case LATE_CUTOVER, NO_LAST_DELTA, TWO_PLANS -> false;
+          case LATE_CUTOVER, NO_LAST_DELTA, TWO_PLANS, SENT_AS_UNSENT, LEAKED_RESERVATION -> false;
           case FORGETFUL_FENCE, ROLLBACK_AFTER_COMMIT -> true;
           case NONE, ONE_LEFT_OUT, NO_POSITION_GUARD -> random.nextInt(4) > 0;
         };
@@ -336,7 +340,11 @@ final class SimulatedMigration implements AutoCloseable {
     sources.forEach(source -> add(oldRows, source.node(), inherited(source)));
     from.routers().set(cutover.isPresent() || mistake == Mistake.TWO_PLANS);
     SimulatedPlan plan =
-        new SimulatedPlan(next, MemoryNetwork.waiting(next, compiled, from.now()), random);
+        new SimulatedPlan(
+            next,
+            MemoryNetwork.waiting(next, compiled, from.now()),
+            from.routers().setting(),
+            random);
     held.forEach(plan.routers()::ask);
     from.routers().succeededBy(plan.routers());
     hasRouters = false;

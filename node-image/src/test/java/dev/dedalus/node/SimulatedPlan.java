@@ -36,10 +36,14 @@ final class SimulatedPlan {
   private int lagRounds;
 
   /** Adds routers to the nodes of a network. */
-  SimulatedPlan(Placement placement, MemoryNetwork network, SplittableRandom random) {
+  SimulatedPlan(
+      Placement placement,
+      MemoryNetwork network,
+      SimulatedRouters.Setting setting,
+      SplittableRandom random) {
     this.placement = placement;
     this.network = network;
-    this.routers = new SimulatedRouters(placement, network, random);
+    this.routers = new SimulatedRouters(network, away::contains, setting, random);
     this.random = random;
   }
 

@@ -2,73 +2,149 @@ package dev.dedalus.node;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.client.FlushPass;
 import dev.dedalus.cutover.RouterCommands;
-import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.frame.MalformedFrameException;
-import dev.dedalus.history.Clients;
+import dev.dedalus.frame.WireInput;
 import dev.dedalus.history.Operation;
+import dev.dedalus.node.SimulatedMigration.Mistake;
 import dev.dedalus.placement.PhysicalNode;
-import dev.dedalus.placement.Placement;
-import dev.dedalus.placement.Routing;
-import dev.dedalus.placement.Shard;
-import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.quota.CreditLedger;
+import dev.dedalus.router.RouterCore;
+import dev.dedalus.router.request.NodeLinks;
+import dev.dedalus.router.request.RequestTracker;
+import dev.dedalus.router.request.RequestType;
+import dev.dedalus.router.request.RouterLimits;
+import dev.dedalus.router.request.RouterLinks;
+import dev.dedalus.router.request.SessionNumbers;
+import dev.dedalus.router.request.Submission;
+import dev.dedalus.router.request.SuccessorLinks;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.Request;
+import dev.dedalus.transport.RouterChannels;
+import dev.dedalus.transport.RouterRelations;
+import dev.dedalus.transport.RowBytes;
 import dev.dedalus.transport.WireMessage;
+import dev.dedalus.transport.WireRelations;
+import dev.dedalus.transport.forwarding.Forward;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
-import dev.dedalus.value.Value.NodeValue;
+import dev.dedalus.value.Value.ClientValue;
 import io.netty.buffer.ByteBuf;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
-/** The routers of nodes in memory, as clients see them; or none. */
+/**
+ * Two of the product's routers, with links in memory. The first is the home of all sessions. The
+ * second forwards to it, or serves them itself while it is cut off.
+ */
 final class SimulatedRouters implements RouterCommands.Router {
   private static final String NAME = "router-0";
   private static final Future<?> DONE = CompletableFuture.completedFuture(NAME);
 
-  private final Placement placement;
+  /** The routers' clocks are fast, so that short runs have retries and timeouts. */
+  private static final int ROUND_MILLIS = 25;
+
+  private static final int DISCONNECT_ONE_IN = 64;
+
+  /** What the routers of all plans of a run share. */
+  record Setting(RequestOutcomes outcomes, Mistake mistake) {}
+
+  private interface Delivery {
+    void run() throws MalformedFrameException;
+  }
+
   private final MemoryNetwork network;
+  private final Predicate<PhysicalNode> isDown;
+  private final Setting setting;
   private final SplittableRandom random;
-  private final Routing routing;
-
-  /** The shard of each request that these routers have sent, by client and id. */
-  private final Map<List<Value>, Integer> shards = new HashMap<>();
-
-  private final List<Operation> held = new ArrayList<>();
-  private boolean there = true;
-  private boolean holds;
-  private boolean forwards;
+  private final List<RouterCore> routers = new ArrayList<>();
+  private final List<RequestOutcomes.Attempt> attempts = new ArrayList<>();
+  private final Deque<Delivery> inTransit = new ArrayDeque<>();
+  private long nowMillis;
   private boolean hasOneLeftOut;
   private Optional<SimulatedRouters> successors = Optional.empty();
 
-  SimulatedRouters(Placement placement, MemoryNetwork network, SplittableRandom random) {
-    this.placement = placement;
+  SimulatedRouters(
+      MemoryNetwork network,
+      Predicate<PhysicalNode> isDown,
+      Setting setting,
+      SplittableRandom random) {
     this.network = network;
+    this.isDown = isDown;
+    this.setting = setting;
     this.random = random;
-    this.routing = new Routing(placement);
+    set(true);
+  }
+
+  Setting setting() {
+    return setting;
   }
 
   /** Whether clients are served. */
   boolean areThere() {
-    return there;
+    return !routers.isEmpty();
   }
 
-  /** They end, or are there again. What nodes send to clients meanwhile is lost. */
+  /** Starts or stops the routers. Replies are lost while they are stopped. */
   void set(boolean there) {
-    this.there = there;
+    if (!there) {
+      routers.forEach(this::stop);
+      attempts.forEach(RequestOutcomes.Attempt::requireEnd);
+      attempts.clear();
+      routers.clear();
+      inTransit.clear();
+    } else if (routers.isEmpty()) {
+      nowMillis = 0;
+      routers.addAll(List.of(start(0), start(1)));
+    }
   }
 
-  /** Adds a router that no command reaches, and that keeps its clients. */
+  private RouterCore start(int number) {
+    Links links = new Links(number);
+    return new RouterCore(
+        network.placement(),
+        Optional.empty(),
+        RouterLimits.standard().withWindow(2 << random.nextInt(8)),
+        new SessionNumbers(number, 1, random),
+        new RouterCore.Peers(links, links, CreditLedger.unlimited(network.placement().shards())),
+        new FlushPass(task -> inTransit.add(task::run)));
+  }
+
+  private void stop(RouterCore router) {
+    RequestTracker tracker = router.tracker();
+    if (setting.mistake() == Mistake.SENT_AS_UNSENT) {
+      tracker.refuseUnsent();
+    } else if (setting.mistake() == Mistake.LEAKED_RESERVATION && tracker.unanswered() > 0) {
+      tracker.memory().acquire(0, 0);
+    }
+    router.stopNow();
+    router.advance(nowMillis, true);
+    long reserved =
+        tracker.memory().usage().stream().mapToLong(pool -> Math.abs(pool.bytes().get())).sum()
+            + tracker.counters().shards.stream()
+                .mapToLong(shard -> Math.abs(shard.unanswered.get()))
+                .sum()
+            + Math.abs(tracker.counters().waiting.get());
+    setting.outcomes().require(reserved == 0, "a reservation has leaked");
+  }
+
+  /** Cuts the second router off from the first one and from the coordinator. */
   void leaveOneOut() {
     hasOneLeftOut = true;
+  }
+
+  private Stream<RouterCore> reachable() {
+    return routers.stream().limit(hasOneLeftOut ? 1 : 2);
   }
 
   /** Sets the routers of the plan that has been committed. */
@@ -86,23 +162,19 @@ final class SimulatedRouters implements RouterCommands.Router {
 
   @Override
   public Future<?> hold() {
-    holds = true;
+    reachable().forEach(RouterCore::hold);
     return DONE;
   }
 
   @Override
   public void resume() {
-    holds = false;
-    List<Operation> waiting = List.copyOf(held);
-    held.clear();
-    waiting.forEach(this::ask);
+    routers.forEach(RouterCore::resume);
   }
 
   @Override
   public Future<?> forward() {
     assertTrue(successors.isPresent(), "a router was told to forward before the commit");
-    forwards = true;
-    resume();
+    reachable().forEach(router -> router.forward(new NextPlan(router, successors.get())));
     return DONE;
   }
 
@@ -116,65 +188,144 @@ final class SimulatedRouters implements RouterCommands.Router {
     return DONE;
   }
 
-  /** Takes a request at one of the routers. */
+  /** Takes a request at one of the routers. Its client also hears duplicate replies. */
   void ask(Operation asked) {
-    if ((hasOneLeftOut && random.nextBoolean()) || !(holds || forwards)) {
-      dispatch(asked);
-    } else if (forwards) {
-      successors.orElseThrow().ask(asked);
-    } else {
-      held.add(asked);
-    }
+    ClientValue client = asked.client();
+    routers
+        .getFirst()
+        .tracker()
+        .session(client)
+        .orElseThrow()
+        .connect(reply -> setting.outcomes().hear(client, reply), true);
+    RouterCore router = routers.get(random.nextInt(routers.size()));
+    RequestType type = type(router, asked.request());
+    List<Value> columns = asked.columns();
+    attempts.add(setting.outcomes().new Attempt(asked));
+    router
+        .sink()
+        .submit(
+            client,
+            type,
+            new Submission(
+                ((Value.IntValue) columns.get(0)).value(),
+                ((Value.IntValue) columns.get(1)).value(),
+                type.rows().fields().bytes(Row.of(columns.subList(2, columns.size()))),
+                200L << random.nextInt(7),
+                attempts.getLast()));
   }
 
-  /** Sends a request to whichever instance it may go to. */
-  private void dispatch(Operation asked) {
-    CheckedProgram program = placement.program();
-    Request request =
-        program.requests().stream()
-            .filter(one -> one.relation().equals(asked.request()))
-            .findFirst()
-            .orElseThrow();
-    int instances = program.component(request.component()).instances();
-    int any = random.nextInt(instances);
-    for (int instance = 0; instance < instances; instance++) {
-      if (instance == any || request.target() == Request.Target.ALL) {
-        send(asked, new NodeValue(request.component(), instance));
-      }
-    }
+  private static RequestType type(RouterCore router, String name) {
+    return router.requests().stream()
+        .filter(one -> one.form().name().equals(name))
+        .findFirst()
+        .orElseThrow();
   }
 
-  private void send(Operation asked, NodeValue to) {
-    Relation relation = network.relations().relation(network.relations().number(asked.request()));
-    List<Value> columns = new ArrayList<>(asked.columns());
-    if (relation.columns().stream().noneMatch(column -> column.name().equals("low"))) {
-      columns.remove(1);
-    }
-    columns.addFirst(asked.client());
-    Row row = Row.of(columns);
-    int shard =
-        ShardedNetwork.key(placement.program(), asked.request(), columns.subList(1, columns.size()))
-            .map(key -> Shard.ofKey(key, placement.shards()).index())
-            .orElse(0);
-    shards.put(List.of(asked.client(), asked.columns().getFirst()), shard);
-    WireMessage message = WireMessage.toNode(relation, row).inShard(shard);
-    for (PhysicalNode node :
-        routing.route(relation.name(), to, row, new Shard(shard, placement.shards()))) {
-      network.relations().write(network.box(node.name()), message);
-    }
-  }
-
-  /** Clients hear what nodes have sent to them since the last time. */
-  void answer(Clients clients) throws MalformedFrameException {
+  /** Delivers the messages for the routers, and advances their clocks. */
+  void round() throws MalformedFrameException {
     ByteBuf box = network.box(NAME);
-    while (there && box.isReadable()) {
+    while (box.isReadable()) {
       WireMessage reply = network.relations().read(box);
-      Value.ClientValue client = reply.client().orElseThrow();
-      if (placement.shards() == 1
-          || shards.getOrDefault(List.of(client, reply.row().get(0)), -1) == reply.shard()) {
-        clients.hear(client, new Fact(reply.relation().name(), reply.row()));
-      }
+      Fact message = new Fact(reply.relation().name(), reply.row());
+      routers.forEach(
+          router -> router.deliver("", reply.shard(), reply.client().orElseThrow(), message));
     }
     box.clear();
+    for (int left = inTransit.size(); left > 0; left--) {
+      inTransit.remove().run();
+    }
+    nowMillis += ROUND_MILLIS;
+    for (RouterCore router : routers) {
+      router.advance(nowMillis, true);
+      if (successors.isPresent() && random.nextInt(DISCONNECT_ONE_IN) == 0) {
+        router.tracker().cutover().disconnected(random.nextInt(2));
+      }
+    }
+  }
+
+  private final class Links implements NodeLinks, RouterLinks {
+    private final int self;
+
+    Links(int self) {
+      this.self = self;
+    }
+
+    @Override
+    public long passNanos() {
+      return TimeUnit.MILLISECONDS.toNanos(nowMillis);
+    }
+
+    @Override
+    public NodeLinks.Link to(PhysicalNode node, String name, int shard) {
+      WireRelations relations = network.relations();
+      int number = relations.number(name);
+      return new NodeLinks.Link() {
+        @Override
+        public void send(RowBytes bytes) {
+          Row row = relations.rows(number).row(new WireInput(bytes.array(), 0, bytes.size()));
+          Relation relation = relations.relation(number);
+          if (relation.kind() == Relation.Kind.REQUEST) {
+            setting.outcomes().sent(row);
+          }
+          relations.write(
+              network.box(node.name()), WireMessage.toNode(relation, row).inShard(shard));
+        }
+
+        @Override
+        public boolean isOpen() {
+          return !isDown.test(node);
+        }
+      };
+    }
+
+    @Override
+    public void send(int number, Relation relation, Row row) {
+      RouterCore router = routers.get(number);
+      inTransit.add(
+          relation.equals(RouterRelations.REQUEST)
+              ? () -> router.forwarded().requested(row)
+              : () -> router.forwarder().answered(self, row));
+    }
+
+    @Override
+    public RouterChannels.State watch(int router) {
+      return hasOneLeftOut ? RouterChannels.State.DOWN : RouterChannels.State.OPEN;
+    }
+  }
+
+  private record NextPlan(RouterCore from, SimulatedRouters next) implements SuccessorLinks {
+    @Override
+    public int count() {
+      return 2;
+    }
+
+    @Override
+    public boolean isOpen(int successor) {
+      return next.areThere();
+    }
+
+    @Override
+    public boolean isWritable(int successor) {
+      return next.random.nextInt(4) > 0;
+    }
+
+    @Override
+    public boolean accepts(int successor, RequestType entry) {
+      return type(next.routers.get(successor), entry.form().name()).form().equals(entry.form());
+    }
+
+    @Override
+    public void send(int successor, Forward request) {
+      RouterCore router = next.routers.get(successor);
+      RequestType type = type(router, from.requests().get(request.request()).form().name());
+      Submission submission =
+          new Submission(
+              request.id(),
+              request.low(),
+              request.fields(),
+              request.timeoutMillis(),
+              (_, answer) -> from.tracker().cutover().answered(request.ticket(), answer));
+      next.inTransit.add(() -> router.sink().submit(request.session(), type, submission));
+    }
   }
 }

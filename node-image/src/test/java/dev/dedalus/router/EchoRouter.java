@@ -1,22 +1,14 @@
 package dev.dedalus.router;
 
-import dev.dedalus.client.Catalogue;
 import dev.dedalus.client.FlushPass;
-import dev.dedalus.client.Opened;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.router.access.ClientPortSecurity;
-import dev.dedalus.router.binary.BinaryApi;
 import dev.dedalus.router.http.CorsPolicy;
-import dev.dedalus.router.http.HttpApi;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.FakeNodeLinks;
 import dev.dedalus.router.request.FakeRouterLinks;
-import dev.dedalus.router.request.RequestForwarder;
-import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestTracker;
-import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.RouterLimits;
-import dev.dedalus.router.request.RoutingRequestSink;
 import dev.dedalus.router.request.SampleProgram;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.TimerWheel;
@@ -27,7 +19,7 @@ import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.io.IOException;
-import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -57,8 +49,7 @@ final class EchoRouter implements AutoCloseable {
 
   EchoRouter(RouterLimits limits, ClientPortSecurity security) throws IOException {
     EventLoop loop = group.next();
-    Catalogue catalogue = SampleProgram.catalogue();
-    List<RequestType> entries = SampleProgram.entries();
+
     RequestTracker[] desks = new RequestTracker[1];
     FakeNodeLinks echo =
         new FakeNodeLinks(
@@ -77,9 +68,16 @@ final class EchoRouter implements AutoCloseable {
               }
             },
             node -> true);
-    tracker =
-        new RequestTracker(
-            entries, SampleProgram.placement(), echo, SampleProgram.unlimitedCredit(), limits, 0);
+    FlushPass pass = new FlushPass(loop);
+    RouterCore core =
+        new RouterCore(
+            SampleProgram.placement(),
+            Optional.empty(),
+            limits,
+            new SessionNumbers(0, 1, new SplittableRandom(7)),
+            new RouterCore.Peers(echo, new FakeRouterLinks(), SampleProgram.unlimitedCredit()),
+            pass);
+    tracker = core.tracker();
     desks[0] = tracker;
     long start = System.nanoTime();
     var _ =
@@ -88,23 +86,10 @@ final class EchoRouter implements AutoCloseable {
             TimerWheel.TICK_MILLIS,
             TimerWheel.TICK_MILLIS,
             TimeUnit.MILLISECONDS);
-    SessionNumbers numbers = new SessionNumbers(0, 1, new SplittableRandom(7));
-    RequestForwarder forwarder =
-        new RequestForwarder(
-            0, tracker, SampleProgram.replies(), new FakeRouterLinks(), limits.withWindow(10));
-    RequestSink sink = new RoutingRequestSink(tracker, numbers, forwarder);
-    FlushPass pass = new FlushPass(loop);
-    HttpApi http = new HttpApi("sample", catalogue, entries, SampleProgram.replies(), sink, limits);
-    BinaryApi binary =
-        new BinaryApi(
-            new Opened(ClientValue.NOBODY, 0, catalogue),
-            entries,
-            tracker,
-            numbers,
-            sink,
-            limits,
-            counters);
-    port = new ClientServer(group, 0, ORIGINS, http, binary, pass, security);
+
+    port =
+        new ClientServer(
+            group, 0, ORIGINS, core.httpApi(), core.binaryApi(counters), pass, security);
     port.listenNow();
   }
 

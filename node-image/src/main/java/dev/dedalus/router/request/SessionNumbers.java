@@ -43,7 +43,7 @@ public final class SessionNumbers {
   }
 
   /** Returns this router's number, from 0. */
-  int router() {
+  public int router() {
     return router;
   }
 
