@@ -54,6 +54,7 @@ enum ProductModule {
       "router.memory",
       "router.pacing",
       "cutover progress timer node.flow transfer router.request router.access",
+      "router.service",
       "router.http router.binary router.succession",
       "node router",
       "replicas survivor training"),

@@ -3,7 +3,7 @@ package dev.dedalus.router;
 import dev.dedalus.health.Log;
 import dev.dedalus.router.request.RequestForwarder;
 import dev.dedalus.router.request.RequestTracker;
-import dev.dedalus.router.request.WaitingRequests;
+import dev.dedalus.router.service.WaitingRequests;
 import dev.dedalus.transport.PeerNetwork;
 import dev.dedalus.transport.RouterChannels;
 import io.netty.channel.EventLoop;

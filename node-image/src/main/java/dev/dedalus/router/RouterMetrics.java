@@ -13,7 +13,7 @@ import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.RequestCounters;
 import dev.dedalus.router.request.RequestTracker;
-import dev.dedalus.router.request.ServiceSink;
+import dev.dedalus.router.service.ServiceSink;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -15,7 +15,7 @@ import dev.dedalus.router.request.ProgramRejection;
 import dev.dedalus.router.request.RequestTracker;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.TimerWheel;
-import dev.dedalus.router.request.WaitNotices;
+import dev.dedalus.router.service.WaitNotices;
 import dev.dedalus.router.succession.PredecessorConnection;
 import dev.dedalus.router.succession.Successors;
 import dev.dedalus.semantics.RouterProtocol;

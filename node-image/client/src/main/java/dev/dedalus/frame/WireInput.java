@@ -1,6 +1,7 @@
 package dev.dedalus.frame;
 
 import io.netty.buffer.ByteBuf;
+import java.util.Arrays;
 
 /**
  * A frame's body, or a part of it, as an array, which is read faster than a buffer. Reading past
@@ -112,5 +113,10 @@ public final class WireInput {
     }
     at = from + count;
     return from;
+  }
+
+  /** Returns a copy of the remaining bytes, without consuming them. */
+  public byte[] copyRest() {
+    return Arrays.copyOfRange(array(), position(), position() + left());
   }
 }

@@ -13,7 +13,6 @@ import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.AnswerSize;
 import dev.dedalus.router.request.ClientCounters;
-import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestTracker;
 import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.RouterLimits;
@@ -21,6 +20,7 @@ import dev.dedalus.router.request.Session;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
 import dev.dedalus.router.request.Waiter;
+import dev.dedalus.router.service.ServiceSink;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ public final class BinaryApi {
   private final List<RequestType> entries;
   private final RequestTracker tracker;
   private final SessionNumbers numbers;
-  private final RequestSink sink;
+  private final ServiceSink sink;
   private final RouterLimits limits;
   private final ClientCounters counters;
   private final WireInput input = new WireInput();
@@ -50,7 +50,7 @@ public final class BinaryApi {
       List<RequestType> entries,
       RequestTracker tracker,
       SessionNumbers numbers,
-      RequestSink sink,
+      ServiceSink sink,
       RouterLimits limits,
       ClientCounters counters) {
     this.greeting = greeting;

@@ -8,7 +8,7 @@ import dev.dedalus.client.RequestException;
 import dev.dedalus.courier.Handlers;
 import dev.dedalus.courier.Purges;
 import dev.dedalus.router.request.Answer;
-import dev.dedalus.router.request.DeadLetters;
+import dev.dedalus.router.service.DeadLetters;
 import dev.dedalus.semantics.RouterProtocol;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpMethod;

@@ -6,11 +6,11 @@ import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.request.RangeViolation;
 import dev.dedalus.router.request.ReplyType;
-import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
+import dev.dedalus.router.service.ServiceSink;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
 import io.netty.buffer.ByteBufUtil;
@@ -38,7 +38,7 @@ public final class HttpApi {
 
   private final Catalogue catalogue;
   private final List<RequestType> entries;
-  private final RequestSink sink;
+  private final ServiceSink sink;
   private final RouterLimits limits;
   private final String openApi;
   private final String openApiWithSecurity;
@@ -49,7 +49,7 @@ public final class HttpApi {
       Catalogue catalogue,
       List<RequestType> entries,
       List<ReplyType> replies,
-      RequestSink sink,
+      ServiceSink sink,
       RouterLimits limits) {
     this.catalogue = catalogue;
     this.entries = List.copyOf(entries);

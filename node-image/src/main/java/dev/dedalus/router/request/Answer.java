@@ -15,6 +15,12 @@ public sealed interface Answer {
 
   /** A rejection, an error or a timeout. */
   record Refused(RefusalReason reason, String detail) implements Answer {
+    /** The rejection of requests that arrive during shutdown. */
+    public static final Refused STOPPING =
+        new Refused(
+            RefusalReason.STOPPING,
+            "this router is shutting down; the request was not sent, retry it at another router");
+
     /** The rejection of a request that does not fit the router's memory. */
     public static final Refused NO_MEMORY =
         new Refused(
@@ -25,7 +31,7 @@ public sealed interface Answer {
      * The outcome of an attempt whose reply the service withholds. It passes between routers, but
      * reaches no client.
      */
-    static final Refused NOT_YET = new Refused(RefusalReason.BUSY, "not-yet");
+    public static final Refused NOT_YET = new Refused(RefusalReason.BUSY, "not-yet");
 
     /** Decodes a refusal from another router. */
     public static Refused of(int number, String message) {
@@ -34,7 +40,7 @@ public sealed interface Answer {
     }
 
     /** Returns whether this attempt had no effect, and a later attempt may succeed. */
-    boolean isTemporary() {
+    public boolean isTemporary() {
       return (reason == RefusalReason.BUSY && !equals(NOT_YET))
           || reason == RefusalReason.QUOTA
           || reason == RefusalReason.STOPPING;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <em>forwards</em> them to the routers of the next plan, its <em>successors</em>, from then on
  * (docs/decisions/0059-routers-forward-across-plans.md).
  */
-public final class Cutover {
+public final class Cutover implements Destination {
   /** How long the old nodes' reply may still take, if its request cannot be sent again. */
   static final long GRACE_MILLIS = 250;
 
@@ -31,7 +31,7 @@ public final class Cutover {
 
   private final RequestTracker tracker;
   private final InFlightRequests open;
-  private final NodeDelivery nodes;
+  private final OwnNodes nodes;
   private final TimerWheel clock;
   private final int oneWayMax;
   private final SequencedSet<InFlightRequest> queue = new LinkedHashSet<>();
@@ -47,7 +47,7 @@ public final class Cutover {
   Cutover(
       RequestTracker tracker,
       InFlightRequests open,
-      NodeDelivery nodes,
+      OwnNodes nodes,
       TimerWheel clock,
       int oneWayMax) {
     this.tracker = tracker;
@@ -73,13 +73,17 @@ public final class Cutover {
 
   /** Returns whether the own nodes have a request that they have not answered. */
   public boolean awaitsNodes() {
-    return open.due(InFlightRequest.NEVER).stream().anyMatch(one -> one.atNodes && one.wasSent);
+    return open.due(InFlightRequest.NEVER).stream()
+        .anyMatch(one -> one.progress.is(RequestState.SENT));
   }
 
   /** Queues new requests, and suspends retries. */
   public void hold() {
     active = true;
-    queue.addAll(tracker.takeWaiting());
+    for (InFlightRequest request : nodes.pacing().takeWaiting()) {
+      request.progress.hold();
+      queue.add(request);
+    }
   }
 
   /** Ends a hold, and sends the queued requests to the own nodes. Does nothing once forwarding. */
@@ -88,9 +92,9 @@ public final class Cutover {
       return;
     }
     active = false;
-    tracker.creditChanged();
+    nodes.flush();
     while (!queue.isEmpty()) {
-      tracker.sendToNodes(dequeue());
+      nodes.add(dequeue());
     }
   }
 
@@ -107,12 +111,15 @@ public final class Cutover {
 
   private void takeFromNodes() {
     List<InFlightRequest> earlier = open.due(InFlightRequest.NEVER);
-    earlier.removeIf(one -> !one.atNodes || (one.wasSent && !one.entry().isRepeatable()));
+    earlier.removeIf(one ->
+        !one.progress.isAtNodes()
+            || (one.progress.mayHaveTakenEffect() && !one.entry().isRepeatable()));
     earlier.sort(
         Comparator.comparingLong(InFlightRequest::arrivedNanos)
             .thenComparingLong(InFlightRequest::id));
     for (InFlightRequest request : earlier.reversed()) {
-      nodes.remove(request);
+      nodes.delivery().remove(request);
+      request.progress.hold();
       request.retry(InFlightRequest.NEVER);
       queue.addFirst(request);
     }
@@ -121,57 +128,56 @@ public final class Cutover {
 
   private void abandonNodes() {
     for (InFlightRequest request : open.due(InFlightRequest.NEVER)) {
-      if (request.atNodes) {
+      if (request.progress.isAtNodes()) {
         tracker.timeOut(request, "the migration switched plans");
       }
     }
   }
 
-  /** Returns the rejection of a new request, or null if the cutover admits it. */
-  Answer.@Nullable Refused refusal(RequestType entry) {
-    if (!active) {
-      return null;
-    }
+  @Override
+  public Answer.@Nullable Refused refusal(RequestType entry, int shard) {
     if (isChanged(entry)) {
       return changed(entry);
     }
     return oneWay >= oneWayMax && !entry.form().answered() ? QUEUE_FULL : null;
   }
 
-  /** Takes a new request while the cutover {@linkplain #isActive is active}. */
-  void add(InFlightRequest request) {
+  @Override
+  public void add(InFlightRequest request) {
+    request.progress.hold();
     oneWay += request.entry().form().answered() ? 0 : 1;
     queue.add(request);
     flush();
   }
 
-  /** Handles a client's retry of a request. */
-  void repeat(InFlightRequest request) {
-    if (request.ticket != 0) {
+  @Override
+  public void repeat(InFlightRequest request) {
+    if (request.progress.is(RequestState.FORWARDED)) {
       takeBack(request);
       add(request);
     }
   }
 
-  /** Handles a request whose retry is due. */
-  void retry(InFlightRequest request) {
-    if (request.atNodes) {
-      nodes.postponeRetry(request);
-    } else if (request.ticket == 0) {
+  @Override
+  public void retry(InFlightRequest request) {
+    if (request.progress.isAtNodes()) {
+      nodes.delivery().postponeRetry(request);
+    } else if (request.progress.is(RequestState.HELD)) {
       // The tracker's next flush sends it. A rejection here would end a request that is in use.
       queue.add(request);
     }
   }
 
-  /** Forgets a request that has ended. */
-  void remove(InFlightRequest request) {
+  @Override
+  public void remove(InFlightRequest request) {
     if (active) {
       queue.remove(request);
-      byTicket.remove(request.ticket);
+      byTicket.remove(request.progress.ticket());
     }
   }
 
   /** Forwards the queued requests, in order, as far as the connections take them. */
+  @Override
   public void flush() {
     SuccessorLinks links = successors;
     while (links != null && links.count() > 0 && !queue.isEmpty()) {
@@ -192,9 +198,9 @@ public final class Cutover {
   /** Prefers the session's home, and then takes turns. Returns -1 if no successor is connected. */
   private static int choose(SuccessorLinks links, InFlightRequest request) {
     int first =
-        request.successor < 0
+        request.progress.successor() < 0
             ? HomeRouter.of(request.session().client(), links.count())
-            : request.successor + 1;
+            : request.progress.successor() + 1;
     for (int i = 0; i < links.count(); i++) {
       int successor = (first + i) % links.count();
       if (links.isOpen(successor)) {
@@ -206,28 +212,28 @@ public final class Cutover {
 
   private void send(SuccessorLinks links, int successor, InFlightRequest request) {
     RequestType entry = request.entry();
+    boolean again = request.progress.mayHaveTakenEffect();
     boolean accepted = links.accepts(successor, entry);
     if (accepted) {
       if (entry.form().answered()) {
-        request.ticket = ++lastTicket;
-        request.successor = successor;
-        byTicket.put(request.ticket, request);
+        request.progress.forward(successor, ++lastTicket);
+        byTicket.put(lastTicket, request);
       }
       links.send(
           successor,
           new Forward(
-              request.ticket,
+              request.progress.ticket(),
               request.session().client(),
               entry.number(),
               request.id(),
               request.low(),
               (int) request.remainingMillis(clock.nowMillis()),
-              request.wasSent,
+              again,
               entry.rows().fieldsOf(request.row())));
     }
     if (!entry.form().answered()) {
       tracker.discard(request);
-    } else if (!accepted && request.wasSent) {
+    } else if (!accepted && again) {
       tracker.timeOut(request, "a new program changed this request");
     } else if (!accepted) {
       tracker.end(request, changed(entry));
@@ -259,9 +265,13 @@ public final class Cutover {
     if (request == null) {
       return;
     }
-    request.ticket = 0;
+    if (answer instanceof Answer.Refused refused && refused.isTemporary()) {
+      request.progress.holdRefused();
+    } else {
+      request.progress.hold();
+    }
     if (answer instanceof Answer.Refused refused && isRetried(request, refused)) {
-      request.wasSent |= !refused.isTemporary();
+
       request.retry(clock.tickAfter(RETRY_MILLIS));
       open.plan(request);
     } else {
@@ -274,13 +284,16 @@ public final class Cutover {
     if (refused.reason() == RefusalReason.TIME_OUT) {
       return request.entry().isRepeatable();
     }
-    return refused.isTemporary() && (request.wasSent || refused.reason() != RefusalReason.QUOTA);
+    return refused.isTemporary()
+        && (request.progress.mayHaveTakenEffect() || refused.reason() != RefusalReason.QUOTA);
   }
 
   /** Handles the end of the connection to a successor. */
   public void disconnected(int successor) {
     List<InFlightRequest> lost =
-        byTicket.values().stream().filter(request -> request.successor == successor).toList();
+        byTicket.values().stream()
+            .filter(request -> request.progress.successor() == successor)
+            .toList();
     lost.forEach(this::takeBack);
     List<InFlightRequest> unknown =
         lost.stream().filter(one -> !one.entry().isRepeatable()).toList();
@@ -291,8 +304,7 @@ public final class Cutover {
   }
 
   private void takeBack(InFlightRequest request) {
-    byTicket.remove(request.ticket);
-    request.ticket = 0;
-    request.wasSent = true;
+    byTicket.remove(request.progress.ticket());
+    request.progress.hold();
   }
 }

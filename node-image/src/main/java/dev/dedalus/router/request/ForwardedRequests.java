@@ -65,7 +65,7 @@ public final class ForwardedRequests {
               Row.of(
                   Value.of(ticket),
                   Value.of(replied.reply().number()),
-                  BytesValue.wrap(RequestForwarder.copy(replied.row())));
+                  BytesValue.wrap(replied.row().copyRest()));
           case Answer.Refused refused ->
               Row.of(
                   Value.of(ticket),

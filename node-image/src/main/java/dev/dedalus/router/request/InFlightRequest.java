@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request that has been sent but neither answered nor abandoned, together with all its waiters.
- * The object is reused for another request afterwards.
+ * A request that has been admitted but neither answered nor abandoned, together with all its
+ * waiters. The object is reused for another request afterwards.
  */
 final class InFlightRequest extends PacedRequest {
   private static final int DOUBLINGS_MAX = 6;
@@ -58,34 +58,11 @@ final class InFlightRequest extends PacedRequest {
   /** The size of the reply, or -1 if none has arrived. */
   int replyBytes;
 
-  /** The size of the client's fields, and the number of retries that have joined the request. */
-  int fieldBytes;
-
-  int joined;
-
-  /** Whether the request waits in {@link RequestPacing}, so that no node has received it. */
-  boolean paced;
+  final RequestProgress progress = new RequestProgress();
+  final Admission.Reservation reservation = new Admission.Reservation();
 
   /** When the request left {@link RequestPacing}, on the clock of {@link NodeLinks#passNanos}. */
   long releasedMillis;
-
-  /** Whether a node has answered, with a reply or an error. */
-  boolean answered;
-
-  /** The outcome with which the request ends in place of its next retry, or null. */
-  Answer.@Nullable Refused outcome;
-
-  /** Whether {@link NodeDelivery} has the request, which may still wait for credit there. */
-  boolean atNodes;
-
-  /** Whether an attempt may have taken effect, apart from the one with the current ticket. */
-  boolean wasSent;
-
-  /** The ticket of the attempt that a router of the next plan has, or 0. */
-  long ticket;
-
-  /** The number of the router of the next plan that got the last attempt, or -1. */
-  int successor;
 
   /**
    * A waiter and its timeout.
@@ -117,6 +94,7 @@ final class InFlightRequest extends PacedRequest {
 
   /** Drops the waiters and the row of a completed request. */
   void release() {
+    progress.end();
     waiting.clear();
     row.clear();
     TimerWheel.cancel(mismatch);
@@ -141,10 +119,7 @@ final class InFlightRequest extends PacedRequest {
   /** Encodes the client's submission as the row that nodes receive. */
   void fill(Submission submission, long ofSubmission) {
     fingerprint = ofSubmission;
-    fieldBytes = submission.fields().left();
-    paced = false;
-    answered = false;
-    outcome = null;
+    progress.admit();
     row.clear();
     // Only the router may make a request retry-only.
     low =
@@ -155,10 +130,6 @@ final class InFlightRequest extends PacedRequest {
     retryOnly = false;
     reservedBytes = 0;
     replyBytes = -1;
-    atNodes = false;
-    wasSent = false;
-    ticket = 0;
-    successor = NONE;
   }
 
   /** Gives a request that has not been sent another id and {@code low}. */

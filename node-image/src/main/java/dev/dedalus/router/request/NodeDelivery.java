@@ -38,7 +38,7 @@ final class NodeDelivery {
     RequestType entry = request.entry();
     int unsharded = leaders.instanceFor(request);
     request.instance(policy(request).first(entry, unsharded, clock.nowMillis()));
-    request.atNodes = true;
+    request.progress.awaitCredit();
     boolean admitted = quota(request).admit(request);
     if (!entry.form().answered()) {
       dispatch(request);
@@ -49,9 +49,7 @@ final class NodeDelivery {
 
   /** Sends a request that the client has retried. */
   void repeat(InFlightRequest request) {
-    if (request.wasSent) {
-      dispatcher.send(request);
-    }
+    dispatcher.send(request);
   }
 
   /** Sends or rejects the requests that wait for credit. */
@@ -86,17 +84,17 @@ final class NodeDelivery {
     policy(request).replied(request, clock.nowMillis());
   }
 
-  /** Stops delivering a request that has replies, and settles its credit. */
+  /** Settles the credit of a request with replies that is about to enter another state. */
   void remove(InFlightRequest request) {
-    if (request.atNodes) {
-      request.atNodes = false;
+    if (request.progress.isAtNodes()) {
+
       quota(request).ended(request);
     }
   }
 
   /** Sends a request that has replies for the first time. */
   private void start(InFlightRequest request) {
-    request.wasSent = true;
+    request.progress.send();
     request.sent(clock.nowMillis());
     scheduleRetry(request, request.nextRepeatMillis());
     open.plan(request);
@@ -134,8 +132,7 @@ final class NodeDelivery {
    */
   private void redirect() {
     for (InFlightRequest request : open.due(InFlightRequest.NEVER)) {
-      if (request.atNodes
-          && request.wasSent
+      if (request.progress.is(RequestState.SENT)
           && dispatcher.reachable(request, request.instance()) != request.instance()) {
         resend(request);
       }

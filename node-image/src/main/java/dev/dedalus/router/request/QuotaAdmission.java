@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 /**
  * Applies the storage quota to the requests of one shard (docs/operate/storage.md#storage-quota). A
  * request that the nodes' credit does not cover is held until there is credit or the quota is
- * exceeded. {@link AdmissionControl} bounds the number of held requests, because they count as
+ * exceeded. {@link RequestWindow} bounds the number of held requests, because they count as
  * unanswered.
  */
 final class QuotaAdmission {

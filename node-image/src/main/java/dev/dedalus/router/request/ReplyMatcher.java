@@ -116,7 +116,7 @@ final class ReplyMatcher {
     }
     // A slow replica may still reject an earlier, retry-only attempt of a request that can now run.
     if (request == null
-        || !request.atNodes
+        || !request.progress.isAtNodes()
         || (refusal.reason() == RefusalReason.QUOTA && !request.isRetryOnly())) {
       counters.repliesDropped.increment();
       return;
@@ -148,7 +148,10 @@ final class ReplyMatcher {
   /** Handles the notice that the attempt with this {@code low} has to wait. */
   void withheld(String from, int shard, ClientValue client, long id, long low) {
     InFlightRequest request = open.find(client, id);
-    if (request != null && request.shard() == shard && request.atNodes && request.low() == low) {
+    if (request != null
+        && request.shard() == shard
+        && request.progress.isAtNodes()
+        && request.low() == low) {
       request.replyBytes = 0;
       delivery.replied(request, from);
       pacing.answered(request, 0);

@@ -13,7 +13,6 @@ import dev.dedalus.value.Value.BytesValue;
 import dev.dedalus.value.Value.ClientValue;
 import dev.dedalus.value.Value.IntValue;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -78,7 +77,7 @@ public final class RequestForwarder {
       this.client = client;
       this.entry = entry;
       this.shard = shard;
-      byte[] fields = copy(given.fields());
+      byte[] fields = given.fields().copyRest();
       this.request =
           new Submission(
               given.id(),
@@ -125,7 +124,7 @@ public final class RequestForwarder {
   /** Takes a request whose session has another home. */
   void submit(int home, ClientValue client, RequestType entry, Submission request) {
     if (tracker.isStopping()) {
-      request.waiter().ended(request.id(), RequestTracker.STOPPING);
+      request.waiter().ended(request.id(), Refused.STOPPING);
       return;
     }
     int shard = tracker.shard(entry, request.fields());
@@ -152,8 +151,8 @@ public final class RequestForwarder {
   }
 
   private Place destination(int home) {
-    if (tracker.cutover().isActive()) {
-      return tracker.cutover().isForwarding() ? Place.HERE : Place.PARKED;
+    if (tracker.isCuttingOver()) {
+      return tracker.isForwarding() ? Place.HERE : Place.PARKED;
     }
     return switch (routers.watch(home)) {
       case OPEN -> exiting.get(home) ? Place.PARKED : Place.HOME;
@@ -183,7 +182,7 @@ public final class RequestForwarder {
     }
     Place wanted = destination(one.home);
     if (one.entry.isRepeatable()
-        && !tracker.cutover().isActive()
+        && !tracker.isCuttingOver()
         && now - one.reachedMillis >= CONNECT_MILLIS) {
       wanted = Place.HERE;
     }
@@ -193,7 +192,7 @@ public final class RequestForwarder {
       one.wasSent = true;
       withdraw(one);
       move(one, wanted);
-    } else if (one.place == Place.HOME && !isOpen && tracker.cutover().isForwarding()) {
+    } else if (one.place == Place.HOME && !isOpen && tracker.isForwarding()) {
       timeOut(one, "the migration switched plans before the session's home router answered");
     }
   }
@@ -319,10 +318,6 @@ public final class RequestForwarder {
       return new Answer.Replied(reply, checked(reply.codec(), content));
     }
     return Refused.of(-outcome, new String(((BytesValue) content).array(), StandardCharsets.UTF_8));
-  }
-
-  static byte[] copy(WireInput row) {
-    return Arrays.copyOfRange(row.array(), row.position(), row.position() + row.left());
   }
 
   static WireInput checked(RowCodec codec, Value content) throws MalformedFrameException {

@@ -126,7 +126,7 @@ final class RequestPacing implements NodeWindow.Sender {
       send(request);
       return;
     }
-    request.paced = true;
+    request.progress.queue();
     waiting++;
     request.session().releaseId(request);
   }
@@ -148,6 +148,7 @@ final class RequestPacing implements NodeWindow.Sender {
     if (request.remainingMillis(clock.nowMillis()) < Math.min(waited / 4, RESERVE_MILLIS_MAX)) {
       // Under lasting overload, every request would otherwise time out just after it was sent.
       throttles[request.shard()].remove(request);
+      waiting--;
       endLater(request, OVERDUE, 0);
       return true;
     }
@@ -157,7 +158,7 @@ final class RequestPacing implements NodeWindow.Sender {
   @Override
   public void send(PacedRequest paced) {
     InFlightRequest request = (InFlightRequest) paced;
-    if (request.paced) {
+    if (request.progress.is(RequestState.QUEUED)) {
       endWait(request);
     }
     request.releasedMillis = nowMillis();
@@ -165,7 +166,7 @@ final class RequestPacing implements NodeWindow.Sender {
   }
 
   private void endWait(InFlightRequest request) {
-    request.paced = false;
+
     waiting--;
     if (request.fingerprint() == RequestFingerprints.UNKNOWN) {
       GeneratedIds ids = request.session().generatedIds();
@@ -178,7 +179,7 @@ final class RequestPacing implements NodeWindow.Sender {
   }
 
   private void endLater(InFlightRequest request, Refused outcome, long afterMillis) {
-    request.outcome = outcome;
+    request.progress.fail(outcome);
     request.retry(clock.tickAfter(afterMillis));
     open.plan(request);
   }
@@ -186,7 +187,7 @@ final class RequestPacing implements NodeWindow.Sender {
   /** Removes and returns the waiting requests, in the order of their arrival. */
   List<InFlightRequest> takeWaiting() {
     List<InFlightRequest> taken = open.due(InFlightRequest.NEVER);
-    taken.removeIf(request -> !request.paced || request.outcome != null);
+    taken.removeIf(request -> !request.progress.is(RequestState.QUEUED));
     taken.sort(
         Comparator.comparingLong(InFlightRequest::arrivedNanos)
             .thenComparingLong(InFlightRequest::id));
@@ -200,7 +201,7 @@ final class RequestPacing implements NodeWindow.Sender {
   /** Sends a request again because its client has retried it, if the window allows that. */
   void repeat(InFlightRequest request) {
     NodeWindow window = windows[request.shard()];
-    if (request.atNodes && request.wasSent && window.mayResend(request)) {
+    if (request.progress.is(RequestState.SENT) && window.mayResend(request)) {
       window.resent(request);
       delivery.repeat(request);
     }
@@ -220,7 +221,7 @@ final class RequestPacing implements NodeWindow.Sender {
   void answered(InFlightRequest request, int replyBytes) {
     FailureThrottle throttle = throttles[request.shard()];
     long now = nowMillis();
-    request.answered = true;
+    request.progress.answer();
     throttle.answered(now);
     throttle.served(Math.max(0, now - request.releasedMillis));
     if (throttle.wantsSuccess(now)) {
@@ -233,7 +234,7 @@ final class RequestPacing implements NodeWindow.Sender {
   boolean failed(InFlightRequest request, Refused failure) {
     FailureThrottle throttle = throttles[request.shard()];
     long now = nowMillis();
-    request.answered = true;
+    request.progress.answer();
     throttle.answered(now);
     long cost = throttle.takeCostMillis(request.releasedMillis);
     if (cost == 0) {
@@ -267,9 +268,9 @@ final class RequestPacing implements NodeWindow.Sender {
 
   /** Forgets a request that is about to end. */
   void remove(InFlightRequest request) {
-    if (request.paced) {
+    if (request.progress.is(RequestState.QUEUED)) {
       waiting--;
-    } else if (!request.answered && request.atNodes && request.wasSent) {
+    } else if (!request.progress.isAnswered() && request.progress.is(RequestState.SENT)) {
       windows[request.shard()].abandon(request);
       abandoned.put(
           new RequestId(request.session().client(), request.id()),

@@ -2,7 +2,6 @@ package dev.dedalus.router.request;
 
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.value.Value.ClientValue;
-import java.util.Optional;
 
 /** Accepts the requests of client connections, whichever router is the home of the session. */
 public interface RequestSink {
@@ -22,14 +21,4 @@ public interface RequestSink {
 
   /** Returns whether the router is shutting down and therefore rejects new requests. */
   boolean isStopping();
-
-  /** Returns the waiting requests, if this type of request can wait. */
-  default Optional<WaitingRequests> waiting(RequestType entry) {
-    return Optional.empty();
-  }
-
-  /** Returns the dead letters, if the program has channels or timers. */
-  default Optional<DeadLetters> deadLetters() {
-    return Optional.empty();
-  }
 }

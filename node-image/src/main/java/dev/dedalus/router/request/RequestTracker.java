@@ -15,18 +15,12 @@ import java.util.Optional;
  * Tracks the in-flight requests of this router's sessions: sends them, matches replies to them, and
  * times out those without a reply. Used by one thread.
  */
-public final class RequestTracker {
+public final class RequestTracker implements RequestPath {
   /**
    * The initial delay before an unanswered {@code to any} request may be retried at another
    * instance ({@link RetryPolicy}). Later retries back off exponentially.
    */
   static final long RETRY_MILLIS = 1_000;
-
-  /** The rejection of requests that arrive during shutdown. */
-  static final Refused STOPPING =
-      new Refused(
-          RefusalReason.STOPPING,
-          "this router is shutting down; the request was not sent, retry it at another router");
 
   /** The rejection of a request whose session does not fit the session table. */
   static final Refused TOO_MANY_SESSIONS =
@@ -35,7 +29,8 @@ public final class RequestTracker {
           "the router has too many sessions in use; the request was not sent, retry it later");
 
   private final NodeLinks nodes;
-  private final NodeDelivery delivery;
+  private final OwnNodes ownNodes;
+  private final Admission admission;
   private final RequestPacing pacing;
   private final MemoryPools memory;
   private final Cutover cutover;
@@ -48,8 +43,6 @@ public final class RequestTracker {
   private final ReplyMatcher replies;
   private final RequestCounters counters;
   private final RequestFingerprints fingerprints = new RequestFingerprints();
-
-  private boolean stopping;
 
   /**
    * Creates a tracker without sessions.
@@ -72,7 +65,8 @@ public final class RequestTracker {
     this.shards = new ShardStates(placement.shards(), limits, credit);
     this.counters = new RequestCounters(placement.shards());
 
-    this.delivery = new NodeDelivery(entries, placement, nodes, shards, open, wheel, counters);
+    NodeDelivery delivery =
+        new NodeDelivery(entries, placement, nodes, shards, open, wheel, counters);
     this.memory = new MemoryPools(limits.memory(), placement.shards());
     this.pacing =
         new RequestPacing(
@@ -85,11 +79,13 @@ public final class RequestTracker {
             wheel,
             counters,
             memory.unread());
-    this.cutover = new Cutover(this, open, delivery, wheel, limits.window());
+    this.admission = new Admission(shards, memory, counters, limits.waitersPerRequest());
+    this.ownNodes = new OwnNodes(this, shards, pacing, delivery);
+    this.cutover = new Cutover(this, open, ownNodes, wheel, limits.window());
     this.replies = new ReplyMatcher(this, entries, sessions, open, delivery, pacing, nodes);
   }
 
-  /** Returns or creates a session; empty at the session limit. */
+  @Override
   public Optional<Session> session(ClientValue client) {
     return sessions.getOrOpen(client);
   }
@@ -109,7 +105,8 @@ public final class RequestTracker {
     submitNext(session, entry, shard(entry, fields), fields, timeoutMillis, waiter);
   }
 
-  void submitNext(
+  @Override
+  public void submitNext(
       Session session,
       RequestType entry,
       int shard,
@@ -174,40 +171,32 @@ public final class RequestTracker {
     }
   }
 
-  /** Returns the index of a request's shard. */
-  int shard(RequestType entry, WireInput fields) {
+  @Override
+  public int shard(RequestType entry, WireInput fields) {
     return shardKeys.of(entry, fields);
   }
 
-  /** Takes a place in the shard's window for a new request, or rejects it and returns false. */
+  /** Returns true if a new request may begin, and rejects it otherwise. */
   private boolean admit(
       Session session, RequestType entry, int shard, long id, WireInput fields, Waiter waiter) {
-    ShardStates.State state = shards.get(shard);
-    Refused closed = stopping ? STOPPING : cutover.refusal(entry);
-    if (closed != null) {
-      refuse(session, id, waiter, closed);
-    } else if (!cutover.isActive() && state.quota().rejects(entry)) {
-      counters.errors(RefusalReason.QUOTA).increment();
-      refuse(session, id, waiter, state.quota().refusal());
-    } else if (!memory.fits(shard, fields.left())) {
-      counters.refused.increment();
-      refuse(session, id, waiter, Refused.NO_MEMORY);
-    } else if (entry.form().answered() && !state.admission().tryAcquire(entry.part())) {
-      counters.refused.increment();
-      refuse(session, id, waiter, state.admission().refusal(entry.part()));
-    } else {
-      return true;
+    Refused refusal = admission.check(destination(), entry, shard, fields.left());
+    if (refusal != null) {
+      refuse(session, id, waiter, refusal);
     }
-    return false;
+    return refusal == null;
+  }
+
+  private Destination destination() {
+    return cutover.isActive() ? cutover : ownNodes;
   }
 
   /** Rejects new requests from now on. Retries of in-flight requests are still accepted. */
   public void stop() {
-    stopping = true;
+    admission.stop();
   }
 
   public boolean isStopping() {
-    return stopping;
+    return admission.isStopping();
   }
 
   /** Returns the state of this router in a live migration. */
@@ -215,13 +204,19 @@ public final class RequestTracker {
     return cutover;
   }
 
-  public MemoryPools memory() {
-    return memory;
+  @Override
+  public boolean isCuttingOver() {
+    return cutover.isActive();
   }
 
-  /** Removes and returns the requests that wait to be sent to the nodes. */
-  List<InFlightRequest> takeWaiting() {
-    return pacing.takeWaiting();
+  @Override
+  public boolean isForwarding() {
+    return cutover.isForwarding();
+  }
+
+  @Override
+  public MemoryPools memory() {
+    return memory;
   }
 
   /** Fails all in-flight requests with a timeout. */
@@ -235,11 +230,14 @@ public final class RequestTracker {
   }
 
   private Refused timeOutOf(InFlightRequest request, String when) {
-    if (request.paced && request.waiters() == 0) {
+    Refused error = request.progress.error();
+    boolean isUnsent =
+        request.progress.is(RequestState.QUEUED) || RequestPacing.OVERDUE.equals(error);
+    if (isUnsent && request.waiters() == 0) {
       return overdue(request);
     }
-    if (request.outcome != null) {
-      return request.outcome;
+    if (error != null) {
+      return error;
     }
     counters.timedOut.increment();
     String name = request.entry().form().name();
@@ -257,11 +255,11 @@ public final class RequestTracker {
   /** Rejects all in-flight requests as not sent. The caller ensures that no node receives them. */
   public void refuseUnsent() {
     for (InFlightRequest request : open.due(InFlightRequest.NEVER)) {
-      end(request, STOPPING);
+      end(request, Refused.STOPPING);
     }
   }
 
-  /** Schedules an action, which the returned deadline can cancel. */
+  @Override
   public TimerWheel.Deadline schedule(long afterMillis, Runnable action) {
     return wheel.schedule(wheel.nowMillis() + afterMillis, action);
   }
@@ -286,12 +284,9 @@ public final class RequestTracker {
     replies.replyTooLarge(shard, client, id, reply);
   }
 
-  ReplyMatcher replies() {
-    return replies;
-  }
-
-  private ShardStates.State state(InFlightRequest request) {
-    return shards.get(request.shard());
+  @Override
+  public void withheld(String from, int shard, ClientValue client, long id, long low) {
+    replies.withheld(from, shard, client, id, low);
   }
 
   /** Runs due retries and timeouts. Call at least every {@link TimerWheel#TICK_MILLIS} ms. */
@@ -301,13 +296,13 @@ public final class RequestTracker {
     open.due(tick).forEach(request -> expire(request, tick));
     memory.advance(now);
     pacing.advance();
-    creditChanged();
-    cutover.flush();
+    destination().flush();
     shards.publish(counters);
     counters.unanswered.set(unanswered());
     counters.sessions.set(sessions.size());
   }
 
+  @Override
   public RequestCounters counters() {
     return counters;
   }
@@ -320,7 +315,8 @@ public final class RequestTracker {
         .anyMatch(one -> one.arrivedNanos() - nanos <= 0);
   }
 
-  long nowMillis() {
+  @Override
+  public long nowMillis() {
     return wheel.nowMillis();
   }
 
@@ -341,9 +337,10 @@ public final class RequestTracker {
         fingerprint != RequestFingerprints.UNKNOWN
             ? fingerprint
             : fingerprints.of(session.client(), entry, submission);
+    admission.reserve(request, submission.fields().left());
     request.fill(submission, fingerprint);
     request.describe(entry.number(), request.row().size(), digest, submission.waiter().origin());
-    memory.acquire(shard, request.fieldBytes);
+
     if (fingerprint != RequestFingerprints.UNKNOWN) {
       fingerprints.put(session.client(), submission.id(), fingerprint);
     }
@@ -359,25 +356,12 @@ public final class RequestTracker {
     } else {
       request.session().opened();
     }
-    if (cutover.isActive()) {
-      cutover.add(request);
-    } else {
-      sendToNodes(request);
-    }
-  }
-
-  void sendToNodes(InFlightRequest request) {
-    if (request.entry().form().answered()) {
-      pacing.submit(request);
-    } else {
-      delivery.send(request);
-      discard(request);
-    }
+    destination().add(request);
   }
 
   /** Releases a request without replies. */
   void discard(InFlightRequest request) {
-    memory.release(request.shard(), request.fieldBytes);
+    admission.release(request);
     replies.ended(request);
     request.session().closed(request);
     sessions.closeIfUnused(request.session());
@@ -386,32 +370,18 @@ public final class RequestTracker {
 
   /** Sends or rejects the requests that wait for credit. Call this after each grant. */
   public void creditChanged() {
-    if (!cutover.isActive()) {
-      delivery.release(this::fail);
-    }
+    destination().flush();
   }
 
   private void join(InFlightRequest request, Submission again) {
-    if (!request.canAnswer(again)
-        || request.waiters() >= limits.waitersPerRequest()
-        || !memory.fits(request.shard(), 0)) {
-      counters.refused.increment();
-      again
-          .waiter()
-          .ended(request.id(), state(request).admission().refusal(request.entry().part()));
+    Refused refusal = admission.join(request, again);
+    if (refusal != null) {
+      again.waiter().ended(request.id(), refusal);
       return;
     }
     counters.repeated.increment();
-    if (request.waiters() > request.joined) {
-      request.joined++;
-      memory.acquire(request.shard(), 0);
-    }
     await(request, again);
-    if (cutover.isActive()) {
-      cutover.repeat(request);
-    } else {
-      pacing.repeat(request);
-    }
+    destination().repeat(request);
   }
 
   private void await(InFlightRequest request, Submission submission) {
@@ -442,16 +412,12 @@ public final class RequestTracker {
   /** Processes a request's due retry and timeouts. */
   private void expire(InFlightRequest request, long tick) {
     if (request.takeRetry(tick)) {
-      Refused outcome = request.outcome;
-      if (outcome != null) {
-        end(request, request.paced ? overdue(request) : outcome);
+      Refused error = request.progress.error();
+      if (error != null) {
+        end(request, error.equals(RequestPacing.OVERDUE) ? overdue(request) : error);
         return;
       }
-      if (cutover.isActive()) {
-        cutover.retry(request);
-      } else {
-        pacing.retry(request);
-      }
+      destination().retry(request);
     }
     for (InFlightRequest.Waiting over : request.takeOverdue(tick)) {
       over.waiter().ended(request.id(), timeOutOf(request, "within " + over.waitMillis() + " ms"));
@@ -479,18 +445,13 @@ public final class RequestTracker {
   }
 
   private void close(InFlightRequest request) {
-    pacing.remove(request);
+    ownNodes.remove(request);
+    cutover.remove(request);
     open.remove(request);
     replies.ended(request);
-    delivery.remove(request);
-    cutover.remove(request);
-    state(request).admission().release(request.entry().part());
-    memory.release(request.shard(), request.fieldBytes);
-    for (; request.joined > 0; request.joined--) {
-      memory.release(request.shard(), 0);
-    }
+    admission.release(request);
     sessions.closeIfUnused(request.session());
-    if (request.answered) {
+    if (request.progress.isAnswered()) {
       pacing.release(request.shard());
     }
   }

@@ -38,7 +38,7 @@ public final class SessionNumbers {
   }
 
   /** Returns this router's place among the couriers. */
-  Courier.Rank rank() {
+  public Courier.Rank rank() {
     return new Courier.Rank(router, routers);
   }
 

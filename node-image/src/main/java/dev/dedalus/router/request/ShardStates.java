@@ -11,7 +11,7 @@ import java.util.function.Consumer;
  */
 final class ShardStates {
   /** The state of one shard. */
-  record State(AdmissionControl admission, QuotaAdmission quota, RetryPolicy retryPolicy) {}
+  record State(RequestWindow window, QuotaAdmission quota, RetryPolicy retryPolicy) {}
 
   private final State[] states;
   private int firstReleased;
@@ -22,7 +22,7 @@ final class ShardStates {
       Shard shard = new Shard(index, count);
       states[index] =
           new State(
-              new AdmissionControl(limits.windowPerShard(count), shard),
+              new RequestWindow(limits.windowPerShard(count), shard),
               new QuotaAdmission(credit.shard(index)),
               new RetryPolicy(shard));
     }
@@ -46,7 +46,7 @@ final class ShardStates {
   /** Updates the gauges of unanswered requests. */
   void publish(RequestCounters counters) {
     for (int index = 0; index < states.length; index++) {
-      counters.shards.get(index).unanswered.set(states[index].admission().unanswered());
+      counters.shards.get(index).unanswered.set(states[index].window().unanswered());
     }
   }
 }

@@ -6,8 +6,8 @@
  * applies admission control, dispatches the request to nodes, and handles retries and timeouts. The
  * first matching reply goes to the request's {@link Waiter}.
  *
- * <p>{@link NodeDelivery} takes a request to the nodes, unless the {@link Cutover} of a live
- * migration holds it or forwards it to the next plan.
+ * <p>{@link Admission} makes one reservation for a request. The request then goes to a {@link
+ * Destination}, and passes through the {@link RequestState}s.
  *
  * <p>An <em>instance</em> is a logical node of the component that receives a request. A
  * <em>tick</em> in this package is one interval of the {@link TimerWheel}. All of this code runs on

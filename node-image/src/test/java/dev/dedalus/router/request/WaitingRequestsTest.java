@@ -3,9 +3,10 @@ package dev.dedalus.router.request;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.client.FlushPass;
-import dev.dedalus.courier.Topics;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.router.service.ServiceSink;
+import dev.dedalus.router.service.WaitingRequests;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
@@ -62,14 +63,16 @@ service s {
             tracker,
             numbers,
             new RequestForwarder(0, tracker, router.replies, alone, RouterLimits.standard()));
-    WaitingRequests waiting =
-        new WaitingRequests(
-            new Topics(placement.program()),
+    ServiceSink service =
+        new ServiceSink(
+            placement,
+            sink,
             tracker,
             numbers,
-            sink,
-            (_, _, _, _) -> {},
+            new FakeNodeLinks((_, _, _) -> {}, _ -> true),
+            SampleProgram.unlimitedCredit(),
             new FlushPass(_ -> {}));
+    WaitingRequests waiting = service.waiting();
     waiting.submit(
         Optional.of(ShardedTracker.CLIENT),
         router.entry("take"),
@@ -79,7 +82,7 @@ service s {
     assertEquals(List.of(), router.ended);
     tracker.stop();
     waiting.drain();
-    waiting.advance();
+    service.advance();
     assertEquals(List.of("7 TIME_OUT"), router.ended);
   }
 }

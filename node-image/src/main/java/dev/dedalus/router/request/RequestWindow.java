@@ -6,25 +6,23 @@ import java.util.HashMap;
 import java.util.Map;
 
 /** Limits the number of unanswered requests of one shard at each entry part. */
-final class AdmissionControl {
+final class RequestWindow {
   private final int requestsMax;
   private final String shardName;
   private final Map<String, int[]> unanswered = new HashMap<>();
   private final Map<String, Answer.Refused> refusals = new HashMap<>();
 
-  AdmissionControl(int requestsMax, Shard shard) {
+  RequestWindow(int requestsMax, Shard shard) {
     this.shardName = shard.count() == 1 ? "" : "shard " + shard.index() + " of ";
     this.requestsMax = requestsMax;
   }
 
-  /** Admits a request, or returns false if the part is at its limit. */
-  boolean tryAcquire(String part) {
-    int[] now = of(part);
-    if (now[0] >= requestsMax) {
-      return false;
-    }
-    now[0]++;
-    return true;
+  boolean isFull(String part) {
+    return of(part)[0] >= requestsMax;
+  }
+
+  void acquire(String part) {
+    of(part)[0]++;
   }
 
   /** Returns the cached rejection for a part that is at its limit. */

@@ -1,4 +1,4 @@
-package dev.dedalus.router.request;
+package dev.dedalus.router.service;
 
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.RefusalReason;
@@ -11,6 +11,15 @@ import dev.dedalus.frame.WireInput;
 import dev.dedalus.health.SingleWriterCounter;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.quota.CreditLedger;
+import dev.dedalus.router.request.Answer;
+import dev.dedalus.router.request.NodeLinks;
+import dev.dedalus.router.request.RequestPath;
+import dev.dedalus.router.request.RequestSink;
+import dev.dedalus.router.request.RequestType;
+import dev.dedalus.router.request.Session;
+import dev.dedalus.router.request.SessionNumbers;
+import dev.dedalus.router.request.Submission;
+import dev.dedalus.router.request.Waiter;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.Declaration;
@@ -36,7 +45,7 @@ public final class ServiceSink implements RequestSink {
           "too many messages wait for their execution; the request was not sent, retry it later");
 
   private final RequestSink next;
-  private final RequestTracker tracker;
+  private final RequestPath path;
   private final CreditLedger credit;
   private final ServerChannels channels;
   private final ClientValue self;
@@ -60,35 +69,29 @@ public final class ServiceSink implements RequestSink {
   public ServiceSink(
       Placement placement,
       RequestSink next,
-      RequestTracker tracker,
+      RequestPath path,
       SessionNumbers numbers,
       NodeLinks nodes,
       CreditLedger credit,
       FlushPass pass) {
     CheckedProgram program = placement.program();
     this.next = next;
-    this.tracker = tracker;
+    this.path = path;
     this.credit = credit;
     this.shards = placement.shards();
-    this.channels = new ServerChannels(placement, nodes, tracker.cutover());
+    this.channels = new ServerChannels(placement, nodes, path);
     this.self = numbers.draw();
 
     this.replies = ReplyMerger.declarations(program);
     this.waiting =
-        new WaitingRequests(new Topics(program), tracker, numbers, this, channels.of(self), pass);
+        new WaitingRequests(new Topics(program), path, numbers, this, channels.of(self), pass);
     this.courier =
         Optional.of(program)
             .filter(Courier::isNeededBy)
             .map(_ ->
                 new Courier(
-                    program,
-                    shards,
-                    numbers.rank(),
-                    channels.of(self),
-                    credit,
-                    tracker::nowMillis));
-    this.deadLetters =
-        courier.map(one -> new DeadLetters(placement, tracker, numbers, channels, one));
+                    program, shards, numbers.rank(), channels.of(self), credit, path::nowMillis));
+    this.deadLetters = courier.map(one -> new DeadLetters(placement, path, numbers, channels, one));
     RouterProtocol.facts(program, RouterProtocol.SENDER)
         .forEach(row -> senders.add(new Columns(row.values()).text(0)));
     for (int number = 0; number < program.requests().size(); number++) {
@@ -96,7 +99,7 @@ public final class ServiceSink implements RequestSink {
           number, ReplyMerger.isNeededBy(program, program.requests().get(number).relation()));
     }
     if (!spanning.isEmpty()) {
-      reads = tracker.session(numbers.draw()).orElseThrow();
+      reads = path.session(numbers.draw()).orElseThrow();
       reads.connect(_ -> {}, false);
     }
   }
@@ -129,15 +132,15 @@ public final class ServiceSink implements RequestSink {
       RequestType entry, long id, WireInput fields, long timeoutMillis, Waiter waiter) {
     if (reads != null && spanning.get(entry.number())) {
       new AllShardsRead(
-              tracker, reads, entry, new Submission(id, id, fields, timeoutMillis, waiter), replies)
+              path, reads, entry, new Submission(id, id, fields, timeoutMillis, waiter), replies)
           .start();
       return true;
     }
-    if (!isCongested || !senders.contains(entry.form().name()) || tracker.cutover().isActive()) {
+    if (!isCongested || !senders.contains(entry.form().name()) || path.isCuttingOver()) {
       return false;
     }
     if (exceededQuota.isPresent() && !entry.request().exemptFromQuota()) {
-      tracker.counters().errors(RefusalReason.QUOTA).increment();
+      path.counters().errors(RefusalReason.QUOTA).increment();
       waiter.ended(
           id,
           new Answer.Refused(
@@ -148,9 +151,9 @@ public final class ServiceSink implements RequestSink {
     }
     boolean isFull =
         courier.orElseThrow().refusesSenders()
-            || courier.orElseThrow().status(tracker.shard(entry, fields)).isOutboxFull();
+            || courier.orElseThrow().status(path.shard(entry, fields)).isOutboxFull();
     if (isFull) {
-      tracker.counters().refused.increment();
+      path.counters().refused.increment();
       waiter.ended(id, OUTBOX_FULL);
     }
     return isFull;
@@ -161,7 +164,7 @@ public final class ServiceSink implements RequestSink {
     return next.isStopping();
   }
 
-  @Override
+  /** Returns the waiting requests, if this type of request can wait. */
   public Optional<WaitingRequests> waiting(RequestType entry) {
     return Optional.of(waiting).filter(_ -> entry.details().canWait());
   }
@@ -171,7 +174,7 @@ public final class ServiceSink implements RequestSink {
     return waiting;
   }
 
-  @Override
+  /** Returns the dead letters, if the program has channels or timers. */
   public Optional<DeadLetters> deadLetters() {
     return deadLetters;
   }
@@ -184,7 +187,7 @@ public final class ServiceSink implements RequestSink {
   public void received(String from, int shard, ClientValue session, String reply, Row row) {
     if (reply.equals(RouterProtocol.NOT_YET)) {
       Columns attempt = new Columns(row.values());
-      tracker.replies().withheld(from, shard, session, attempt.number(0), attempt.number(1));
+      path.withheld(from, shard, session, attempt.number(0), attempt.number(1));
     } else if (!session.equals(self)) {
       deadLetters.ifPresent(letters -> letters.received(session, row));
     } else if (reply.equals(RouterProtocol.NOTIFICATION)) {
@@ -196,11 +199,11 @@ public final class ServiceSink implements RequestSink {
 
   /** A migration may wait for the replicas to reach the same position. */
   private Courier activeCourier() {
-    courier.orElseThrow().rest(tracker.cutover().isActive() || isStopping());
+    courier.orElseThrow().rest(path.isCuttingOver() || isStopping());
     return courier.orElseThrow();
   }
 
-  /** Runs what is due. Call this after {@link RequestTracker#advance}. */
+  /** Runs what is due. Call this after the clock has advanced. */
   public void advance() {
     waiting.advance();
     waiters.set(waiting.size());

@@ -1,10 +1,17 @@
-package dev.dedalus.router.request;
+package dev.dedalus.router.service;
 
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.courier.ReplyMerger;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.pacing.Origin;
+import dev.dedalus.router.request.Answer;
+import dev.dedalus.router.request.ReplyType;
+import dev.dedalus.router.request.RequestPath;
+import dev.dedalus.router.request.RequestType;
+import dev.dedalus.router.request.Session;
+import dev.dedalus.router.request.Submission;
+import dev.dedalus.router.request.Waiter;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.transport.RouterRelations;
 import dev.dedalus.value.Fact;
@@ -24,7 +31,7 @@ final class AllShardsRead implements Waiter {
   /** The objects of a merged row. */
   private static final int ROW_BYTES = 192;
 
-  private final RequestTracker tracker;
+  private final RequestPath path;
   private final Session session;
   private final RequestType entry;
   private final Submission request;
@@ -37,28 +44,28 @@ final class AllShardsRead implements Waiter {
   private int chargedBytes;
 
   AllShardsRead(
-      RequestTracker tracker,
+      RequestPath path,
       Session session,
       RequestType entry,
       Submission request,
       Map<String, Declaration.Reply> declarations) {
-    this.tracker = tracker;
+    this.path = path;
     this.session = session;
     this.entry = entry;
     this.request = request;
-    this.fields = RequestForwarder.copy(request.fields());
+    this.fields = request.fields().copyRest();
     this.declarations = declarations;
   }
 
   /** A router of the next plan asks all its shards, so it gets the read only once. */
   void start() {
-    isForwarded = tracker.cutover().isForwarding();
-    int shards = isForwarded ? 1 : tracker.counters().shards.size();
+    isForwarded = path.isForwarding();
+    int shards = isForwarded ? 1 : path.counters().shards.size();
     missing = shards;
     merger = new ReplyMerger(declarations);
-    tracker.memory().acquire(0, chargedBytes);
+    path.memory().acquire(0, chargedBytes);
     for (int shard = 0; shard < shards && merger != null; shard++) {
-      tracker.submitNext(session, entry, shard, input(), request.timeoutMillis(), this);
+      path.submitNext(session, entry, shard, input(), request.timeoutMillis(), this);
     }
   }
 
@@ -79,12 +86,12 @@ final class AllShardsRead implements Waiter {
     }
     if (!(answer instanceof Answer.Replied replied)) {
       end(answer);
-    } else if (tracker.cutover().isForwarding() && !isForwarded) {
+    } else if (path.isForwarding() && !isForwarded) {
       release();
       Submission again =
           new Submission(
               request.id(), request.low(), input(), request.timeoutMillis(), request.waiter());
-      new AllShardsRead(tracker, session, entry, again, declarations).start();
+      new AllShardsRead(path, session, entry, again, declarations).start();
     } else {
       merge(merging, replied).ifPresent(this::end);
     }
@@ -105,10 +112,10 @@ final class AllShardsRead implements Waiter {
     if (--missing == 0) {
       return Optional.of(result(merging));
     }
-    tracker.memory().release(0, chargedBytes);
+    path.memory().release(0, chargedBytes);
     chargedBytes = (int) merging.bytes() + ROW_BYTES * merging.rows();
-    boolean fits = tracker.memory().fits(0, chargedBytes);
-    tracker.memory().acquire(0, chargedBytes);
+    boolean fits = path.memory().fits(0, chargedBytes);
+    path.memory().acquire(0, chargedBytes);
     return fits ? Optional.empty() : Optional.of(Answer.Refused.NO_MEMORY);
   }
 
@@ -134,7 +141,7 @@ final class AllShardsRead implements Waiter {
 
   private void release() {
     merger = null;
-    tracker.memory().release(0, chargedBytes);
+    path.memory().release(0, chargedBytes);
   }
 
   private void end(Answer answer) {

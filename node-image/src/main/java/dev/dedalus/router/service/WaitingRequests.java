@@ -1,4 +1,4 @@
-package dev.dedalus.router.request;
+package dev.dedalus.router.service;
 
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.RefusalReason;
@@ -8,6 +8,15 @@ import dev.dedalus.courier.Waiters;
 import dev.dedalus.frame.Bytes;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.pacing.Origin;
+import dev.dedalus.router.request.Answer;
+import dev.dedalus.router.request.RequestPath;
+import dev.dedalus.router.request.RequestSink;
+import dev.dedalus.router.request.RequestType;
+import dev.dedalus.router.request.Retirable;
+import dev.dedalus.router.request.SessionNumbers;
+import dev.dedalus.router.request.Submission;
+import dev.dedalus.router.request.TimerWheel;
+import dev.dedalus.router.request.Waiter;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -48,7 +57,7 @@ public final class WaitingRequests {
           RefusalReason.TIME_OUT,
           "no reply arrived after the wait; the request may still take effect");
 
-  private final RequestTracker tracker;
+  private final RequestPath path;
   private final SessionNumbers numbers;
   private final RequestSink sink;
   private final FlushPass pass;
@@ -111,19 +120,18 @@ public final class WaitingRequests {
 
   WaitingRequests(
       Topics topics,
-      RequestTracker tracker,
+      RequestPath path,
       SessionNumbers numbers,
       RequestSink sink,
       ServerLinks links,
       FlushPass pass) {
     this.topics = topics;
-    this.tracker = tracker;
+    this.path = path;
     this.numbers = numbers;
     this.sink = sink;
     this.pass = pass;
     this.waiters =
-        new Waiters<>(
-            topics, tracker.counters().shards.size(), links, tracker::nowMillis, this::send);
+        new Waiters<>(topics, path.counters().shards.size(), links, path::nowMillis, this::send);
     this.dispatch = waiters::dispatch;
     // Several routers can hold the same request.
     this.lastLow = RouterProtocol.MAY_WAIT_LOW - (numbers.draw().low() >>> 4);
@@ -137,12 +145,12 @@ public final class WaitingRequests {
    */
   public void submit(
       Optional<ClientValue> session, RequestType entry, Submission given, long waitMillis) {
-    if (!tracker.memory().tryAcquireWaiting(cost(entry, given.fields().left()))) {
-      tracker.counters().refused.increment();
+    if (!path.memory().tryAcquireWaiting(cost(entry, given.fields().left()))) {
+      path.counters().refused.increment();
       given.waiter().ended(given.id(), FULL);
       return;
     }
-    byte[] fields = RequestForwarder.copy(given.fields());
+    byte[] fields = given.fields().copyRest();
     long id = session.isPresent() ? given.id() : ++lastId;
     // The clock can be a tick behind, and a wait must not end early.
     long millis = waitMillis + TimerWheel.TICK_MILLIS;
@@ -157,7 +165,7 @@ public final class WaitingRequests {
                 given.waiter()),
             session.orElseGet(() -> spareSessions.isEmpty() ? numbers.draw() : spareSessions.pop()),
             session.isEmpty(),
-            tracker.nowMillis() + millis + given.timeoutMillis());
+            path.nowMillis() + millis + given.timeoutMillis());
     requests.add(request);
     if (canBeRepeated(request)) {
       byCommand
@@ -167,7 +175,7 @@ public final class WaitingRequests {
     waiters.add(
         request,
         new Fact(entry.form().name(), entry.rows().fields().row(request.input())),
-        tracker.shard(entry, request.input()),
+        path.shard(entry, request.input()),
         millis);
   }
 
@@ -211,8 +219,7 @@ public final class WaitingRequests {
     long id = session.equals(request.session) ? request.submission.id() : ++lastId;
     long timeoutMillis =
         Math.max(
-            1,
-            Math.min(request.submission.timeoutMillis(), request.endMillis - tracker.nowMillis()));
+            1, Math.min(request.submission.timeoutMillis(), request.endMillis - path.nowMillis()));
     sink.submit(
         session,
         request.entry,
@@ -231,11 +238,11 @@ public final class WaitingRequests {
       attempt.failed();
       sent.isUncertain |=
           refused.reason().mayHaveTakenEffect() && !topics.isRead(sent.entry.form().name());
-      if (tracker.nowMillis() >= sent.endMillis || sink.isStopping()) {
+      if (path.nowMillis() >= sent.endMillis || sink.isStopping()) {
         end(sent, UNANSWERED);
       }
     } else if (answer instanceof Answer.Replied replied) {
-      byte[] row = RequestForwarder.copy(replied.row());
+      byte[] row = replied.row().copyRest();
       for (Request request : attempt.finished()) {
         Bytes.LITTLE_LONG.set(row, 0, request.submission.id());
         end(request, new Answer.Replied(replied.reply(), new WireInput(row, 0, row.length)));
@@ -264,7 +271,7 @@ public final class WaitingRequests {
         wake(request.command());
         otherRouters.accept(request.command());
       }
-      tracker.memory().releaseWaiting(cost(request.entry, request.fields.length));
+      path.memory().releaseWaiting(cost(request.entry, request.fields.length));
       if (request.isBorrowed) {
         spareSessions.push(request.session);
       }
@@ -299,8 +306,8 @@ public final class WaitingRequests {
   }
 
   void advance() {
-    if (tracker.nowMillis() - sweptMillis >= SWEEP_MILLIS) {
-      sweptMillis = tracker.nowMillis();
+    if (path.nowMillis() - sweptMillis >= SWEEP_MILLIS) {
+      sweptMillis = path.nowMillis();
       requests.stream()
           .filter(one -> one.hasLeft() && waiters.isParked(one))
           .toList()
@@ -309,7 +316,7 @@ public final class WaitingRequests {
           .filter(one -> one.endMillis < sweptMillis)
           .toList()
           .forEach(late -> end(late, UNANSWERED));
-      if (tracker.cutover().isForwarding()) {
+      if (path.isForwarding()) {
         waiters.poll();
       }
     }
@@ -329,7 +336,7 @@ public final class WaitingRequests {
    */
   private void dismiss(Request request) {
     if (request.submission.waiter() instanceof Retirable && !request.isUncertain) {
-      end(request, RequestTracker.STOPPING);
+      end(request, Answer.Refused.STOPPING);
     } else {
       waiters.expire(request);
     }

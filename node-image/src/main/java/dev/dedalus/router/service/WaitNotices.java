@@ -1,6 +1,8 @@
-package dev.dedalus.router.request;
+package dev.dedalus.router.service;
 
+import dev.dedalus.courier.Columns;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.router.request.RouterLinks;
 import dev.dedalus.transport.RouterChannels;
 import dev.dedalus.transport.RouterRelations;
 import dev.dedalus.value.Row;
@@ -40,7 +42,7 @@ public record WaitNotices(int self, int routers, RouterLinks links) {
 
   /** Reads a row of {@link RouterRelations#ANSWER}, and returns empty if it is no notice. */
   public static Optional<Command> read(Row answer) throws MalformedFrameException {
-    if (RequestForwarder.number(answer, 0) != RouterRelations.WAIT_TICKET) {
+    if (new Columns(answer.values()).number(0) != RouterRelations.WAIT_TICKET) {
       return Optional.empty();
     }
     ByteBuffer session = ByteBuffer.wrap(((Value.BytesValue) answer.get(2)).array());
@@ -50,6 +52,6 @@ public record WaitNotices(int self, int routers, RouterLinks links) {
     return Optional.of(
         new Command(
             new ClientValue(session.getLong(), session.getLong()),
-            RequestForwarder.number(answer, 1)));
+            new Columns(answer.values()).number(1)));
   }
 }

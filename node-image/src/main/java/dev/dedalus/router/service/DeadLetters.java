@@ -1,4 +1,4 @@
-package dev.dedalus.router.request;
+package dev.dedalus.router.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.client.RefusalReason;
@@ -13,6 +13,8 @@ import dev.dedalus.encoding.CanonicalValues;
 import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.router.request.RequestPath;
+import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.DeclaredTypes;
 import dev.dedalus.semantics.RouterProtocol;
@@ -39,7 +41,7 @@ public final class DeadLetters {
   private static final int ATTEMPTS_MAX = 10;
   private static final long BULK_MILLIS_MAX = 20_000;
 
-  private final RequestTracker tracker;
+  private final RequestPath path;
   private final SessionNumbers numbers;
   private final ServerChannels channels;
   private final Courier courier;
@@ -125,11 +127,11 @@ public final class DeadLetters {
 
   DeadLetters(
       Placement placement,
-      RequestTracker tracker,
+      RequestPath path,
       SessionNumbers numbers,
       ServerChannels channels,
       Courier courier) {
-    this.tracker = tracker;
+    this.path = path;
     this.numbers = numbers;
     this.channels = channels;
     this.courier = courier;
@@ -177,7 +179,7 @@ public final class DeadLetters {
    * Fails with a {@link RequestException}.
    */
   public CompletableFuture<Progress<List<Letter>>> list(Filter filter, Id after) {
-    return next(filter, after, tracker.nowMillis() + BULK_MILLIS_MAX);
+    return next(filter, after, path.nowMillis() + BULK_MILLIS_MAX);
   }
 
   private CompletableFuture<Progress<List<Letter>>> next(Filter filter, Id after, long endMillis) {
@@ -185,7 +187,7 @@ public final class DeadLetters {
         .thenCompose(page -> {
           List<Letter> selected = page.stream().filter(filter::matches).toList();
           Optional<Id> last = page.stream().map(Letter::id).reduce((_, later) -> later);
-          return selected.isEmpty() && last.isPresent() && tracker.nowMillis() < endMillis
+          return selected.isEmpty() && last.isPresent() && path.nowMillis() < endMillis
               ? next(filter, last.get(), endMillis)
               : CompletableFuture.completedFuture(new Progress<>(selected, last));
         });
@@ -215,7 +217,7 @@ public final class DeadLetters {
    * them. Fails with a {@link RequestException}.
    */
   public CompletableFuture<Progress<Long>> applyToAll(Action action, Filter filter, Id after) {
-    Bulk bulk = new Bulk(action, filter, tracker.nowMillis() + BULK_MILLIS_MAX);
+    Bulk bulk = new Bulk(action, filter, path.nowMillis() + BULK_MILLIS_MAX);
     bulk.continueAfter(after);
     return bulk.result;
   }
@@ -241,7 +243,7 @@ public final class DeadLetters {
               .whenComplete((last, failure) -> {
                 if (failure != null) {
                   result.completeExceptionally(failure);
-                } else if (last.isPresent() && tracker.nowMillis() < endMillis) {
+                } else if (last.isPresent() && path.nowMillis() < endMillis) {
                   continueAfter(last.get());
                 } else {
                   result.complete(new Progress<>(count, last));
@@ -275,7 +277,7 @@ public final class DeadLetters {
               RefusalReason.CONSTRAINT,
               "revision 5 of the library parks no messages; set spec.program.libraryRevision to 6"));
     }
-    if (purges.get().isActive() || tracker.cutover().isActive()) {
+    if (purges.get().isActive() || path.isCuttingOver()) {
       return CompletableFuture.failedFuture(busy());
     }
     CompletableFuture<Purges.Result> result = new CompletableFuture<>();
@@ -294,7 +296,7 @@ public final class DeadLetters {
   }
 
   private CompletableFuture<List<Letter>> review(Review review) {
-    if (open.size() >= REVIEWS_MAX || tracker.cutover().isActive()) {
+    if (open.size() >= REVIEWS_MAX || path.isCuttingOver()) {
       return CompletableFuture.failedFuture(busy());
     }
     ClientValue session = numbers.draw();
@@ -323,7 +325,7 @@ public final class DeadLetters {
       channels
           .of(session)
           .send(review.shard(), ServerLinks.ALL, RouterProtocol.REVIEW, columns(review));
-      tracker.schedule(RESEND_MILLIS, () -> send(session, review, attempt + 1));
+      path.schedule(RESEND_MILLIS, () -> send(session, review, attempt + 1));
     } else if (mail != null) {
       open.remove(session);
       mail.completeExceptionally(

@@ -1,4 +1,4 @@
-package dev.dedalus.router.request;
+package dev.dedalus.router.service;
 
 import dev.dedalus.courier.ServerLinks;
 import dev.dedalus.frame.RowCodec;
@@ -8,6 +8,8 @@ import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Routing;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.router.request.NodeLinks;
+import dev.dedalus.router.request.RequestPath;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.transport.RowBytes;
@@ -29,17 +31,17 @@ final class ServerChannels {
 
   private final Placement placement;
   private final NodeLinks nodes;
-  private final Cutover cutover;
+  private final RequestPath path;
   private final Map<String, RowCodec> codecs = new HashMap<>();
   private final Map<Destination, List<NodeLinks.Link>> links = new HashMap<>();
   private final RowBytes row = new RowBytes(ROW_BYTES_KEPT);
 
   private record Destination(String channel, int shard) {}
 
-  ServerChannels(Placement placement, NodeLinks nodes, Cutover cutover) {
+  ServerChannels(Placement placement, NodeLinks nodes, RequestPath path) {
     this.placement = placement;
     this.nodes = nodes;
-    this.cutover = cutover;
+    this.path = path;
   }
 
   /** Returns the links of a session, which receives the replies. */
@@ -56,7 +58,7 @@ final class ServerChannels {
     row.writeBytes(bytes.array(), bytes.position(), bytes.left());
     List<NodeLinks.Link> servers = links.computeIfAbsent(to, this::servers);
     for (NodeLinks.Link link : server == ServerLinks.ALL ? servers : List.of(servers.get(server))) {
-      if (link.isOpen() && !cutover.isForwarding()) {
+      if (link.isOpen() && !path.isForwarding()) {
         link.send(row);
       }
     }
