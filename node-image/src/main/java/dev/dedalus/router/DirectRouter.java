@@ -86,13 +86,14 @@ public final class DirectRouter implements AutoCloseable {
             numbers,
             new RouterCore.Peers(links, links, CreditLedger.unlimited(1)),
             pass);
+    ClientCounters counters = new ClientCounters();
     this.clients =
         new ClientServer(
             loop,
             port,
             origins,
-            core.httpApi(),
-            core.binaryApi(new ClientCounters()),
+            core.httpApi(counters),
+            core.binaryApi(counters),
             pass,
             ClientPortSecurity.none());
     long startNanos = System.nanoTime();

@@ -7,6 +7,7 @@ import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.binary.BinaryApi;
+import dev.dedalus.router.http.BatchApi;
 import dev.dedalus.router.http.HttpApi;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ClientCounters;
@@ -45,6 +46,7 @@ public final class RouterCore {
   private final String title;
   private final RouterLimits limits;
   private final SessionNumbers numbers;
+  private final FlushPass pass;
   private final Opened greeting;
   private final List<RequestType> requests;
   private final List<ReplyType> replies;
@@ -67,6 +69,7 @@ public final class RouterCore {
     this.title = placement.program().source().name();
     this.limits = limits;
     this.numbers = numbers;
+    this.pass = pass;
     this.greeting = ProgramCatalogue.greeting(placement.program(), limits, deployment);
     this.requests = RequestType.of(placement, greeting.catalogue());
     this.replies = ReplyType.of(placement.program(), greeting.catalogue());
@@ -116,8 +119,9 @@ public final class RouterCore {
     return greeting;
   }
 
-  HttpApi httpApi() {
-    return new HttpApi(title, greeting.catalogue(), requests, replies, sink, limits);
+  HttpApi httpApi(ClientCounters counters) {
+    BatchApi batches = new BatchApi(requests, sink, tracker, numbers, pass, counters);
+    return new HttpApi(title, greeting.catalogue(), requests, replies, sink, batches, limits);
   }
 
   BinaryApi binaryApi(ClientCounters counters) {

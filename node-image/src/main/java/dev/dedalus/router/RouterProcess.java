@@ -145,7 +145,7 @@ final class RouterProcess
             group,
             settings.clientPort(),
             settings.origins(),
-            core.httpApi(),
+            core.httpApi(counters),
             core.binaryApi(counters),
             pass,
             settings.security());

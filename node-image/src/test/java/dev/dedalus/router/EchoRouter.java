@@ -89,7 +89,7 @@ final class EchoRouter implements AutoCloseable {
 
     port =
         new ClientServer(
-            group, 0, ORIGINS, core.httpApi(), core.binaryApi(counters), pass, security);
+            group, 0, ORIGINS, core.httpApi(counters), core.binaryApi(counters), pass, security);
     port.listenNow();
   }
 

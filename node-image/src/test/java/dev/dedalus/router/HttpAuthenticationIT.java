@@ -12,6 +12,7 @@ import dev.dedalus.certificates.TestAuthority;
 import dev.dedalus.certificates.TestCertificate;
 import dev.dedalus.router.access.Rejection.Cause;
 import dev.dedalus.router.request.SessionNumbers;
+import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import java.io.IOException;
 import java.util.List;
@@ -187,5 +188,30 @@ class HttpAuthenticationIT extends SecuredRouterFixture {
     assertEquals(2, router.counters.handshakeFailures.get());
     assertContains("does not speak TLS", files.logged.getFirst());
     assertEquals(0, router.sessions.size());
+  }
+
+  @Test
+  void eachRequestOfABatchIsAuthorizedAlone() throws IOException {
+    String body =
+        BatchIT.command("YQ==", "") + "{\"request\": \"note\", \"fields\": {\"text\": \"a\"}}";
+    assertStatus(401, exchange(BatchIT.call("", "", body)));
+    String response = exchange(BatchIT.call("", CLOSE + files.bearer("shop/notes"), body));
+    assertContains("{\"index\":0,\"status\":403,", response);
+    assertContains("{\"index\":1,\"status\":202}", response);
+    assertEquals(0, router.sessions.size());
+  }
+
+  @Test
+  void theSessionOfABatchBelongsToItsCaller() throws IOException {
+    String query = "?low=1&session=80" + "0".repeat(30);
+    assertStatus(
+        200,
+        exchange(
+            BatchIT.call(
+                query, CLOSE + files.bearer("shop/web"), BatchIT.command("YQ==", ", \"id\": 1"))));
+    assertEquals(
+        SessionNumbers.ofCaller(
+            "serviceaccount:shop/web", new Value.ClientValue(Long.MIN_VALUE, 0)),
+        router.sessions.remove());
   }
 }

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 final class Burst {
   static final int PIPELINED = 4;
   private static final int SESSIONS_MAX = 8;
+  private static final int BATCH_MAX = 1024;
 
   /**
    * The router may not read all bodies at once, so the clients cannot wait for each other forever.
@@ -37,7 +38,9 @@ final class Burst {
     HTTP,
     KEYED,
     BINARY,
-    SLOW_READERS
+    SLOW_READERS,
+    BATCHES,
+    UNREAD_BATCHES
   }
 
   /** The requests of a burst, which many threads ask for. */
@@ -74,6 +77,7 @@ final class Burst {
       case HTTP, KEYED -> burst.overHttp(style == Style.KEYED);
       case BINARY -> burst.inSessions();
       case SLOW_READERS -> burst.withoutReading();
+      case BATCHES, UNREAD_BATCHES -> burst.inBatches(style == Style.BATCHES);
     }
     return burst.outcomes;
   }
@@ -101,6 +105,31 @@ final class Burst {
               source.observe(index, response);
               return Integer.toString(response.status());
             });
+          }
+        });
+  }
+
+  /** Sends as many requests as the other styles do, over a few connections. */
+  private void inBatches(boolean reads) {
+    int connections = Math.min(clients, SESSIONS_MAX);
+    int size = Math.min(BATCH_MAX, clients / connections * (reads ? 1 : PIPELINED));
+    Load.complete(
+        connections,
+        connections,
+        (_, _) -> {
+          try (BatchClient client = new BatchClient(router)) {
+            do {
+              List<Request> requests =
+                  Stream.generate(() -> source.request(next.getAndIncrement()))
+                      .limit(size)
+                      .toList();
+              List<String> statuses =
+                  reads ? client.ask(requests) : client.sendWithoutReading(requests, NOT_READING);
+              statuses.forEach(status -> outcomes.merge(status, 1, Integer::sum));
+              if (!statuses.contains("200")) {
+                LockSupport.parkNanos(Math.min(BACKOFF.toNanos(), end.remaining().toNanos()));
+              }
+            } while (reads && !end.hasPassed());
           }
         });
   }

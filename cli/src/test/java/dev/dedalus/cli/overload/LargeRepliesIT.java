@@ -20,6 +20,19 @@ class LargeRepliesIT {
           Request get = Request.of("get", "key", "k");
           StoreOverloadIT.requireServedOrBusy(
               Burst.once(service, 2000, _ -> get.withTimeout(Duration.ofMinutes(1))));
+          Burst.send(
+              service,
+              Burst.Style.UNREAD_BATCHES,
+              2000,
+              Duration.ZERO,
+              _ -> get.withTimeout(Duration.ofSeconds(5)));
+          StoreOverloadIT.requireServedOrBusy(
+              Burst.send(
+                  service,
+                  Burst.Style.BATCHES,
+                  1000,
+                  Duration.ZERO,
+                  _ -> get.withTimeout(Duration.ofMinutes(1))));
           for (Pod node : service.nodes()) {
             assertEquals(
                 0,

@@ -55,6 +55,9 @@ final class RequestGenerator {
    */
   RequestGenerator(JsonNode openApi, boolean large, SplittableRandom random) {
     for (JsonNode path : openApi.path("paths")) {
+      if (path.path("post").has("tags")) {
+        continue;
+      }
       declarations.put(
           path.at("/post/operationId").asText(),
           path.at("/post/requestBody/content/application~1json/schema/properties"));

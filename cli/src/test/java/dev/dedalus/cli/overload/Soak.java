@@ -125,7 +125,11 @@ final class Soak {
       throws IOException {
     Burst.Style style = RequestGenerator.oneOf(random, List.of(Burst.Style.values()));
     int bytes = mix.stream().mapToInt(generator::bytes).sum() / mix.size();
-    int bytesEach = (1 + bytes) * (style == Burst.Style.SLOW_READERS ? Burst.PIPELINED : 1);
+    int bytesEach =
+        (1 + bytes)
+            * (style == Burst.Style.SLOW_READERS || style == Burst.Style.UNREAD_BATCHES
+                ? Burst.PIPELINED
+                : 1);
     int clients =
         Math.min(
             RequestGenerator.oneOf(random, List.of(1, 16, 128, 500, 2000, 2000)),

@@ -1,18 +1,10 @@
 package dev.dedalus.router.http;
 
 import dev.dedalus.client.Catalogue;
-import dev.dedalus.client.Wait;
-import dev.dedalus.frame.FrameLayout;
-import dev.dedalus.frame.WireInput;
-import dev.dedalus.router.request.RangeViolation;
 import dev.dedalus.router.request.ReplyType;
 import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.RouterLimits;
-import dev.dedalus.router.request.SessionNumbers;
-import dev.dedalus.router.request.Submission;
 import dev.dedalus.router.service.ServiceSink;
-import dev.dedalus.value.Row;
-import dev.dedalus.value.Value.ClientValue;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpHeaderNames;
@@ -30,15 +22,10 @@ public final class HttpApi {
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
   private static final String PREFER = "Prefer";
 
-  /**
-   * The limit on a request's fields in the wire encoding, which can be four times as large as their
-   * JSON. The rest of a frame is left for the columns that routers and rules add.
-   */
-  private static final int ENCODED_BYTES_MAX = FrameLayout.BODY_BYTES_MAX - 64 * 1024;
-
   private final Catalogue catalogue;
   private final List<RequestType> entries;
   private final ServiceSink sink;
+  private final BatchApi batches;
   private final RouterLimits limits;
   private final String openApi;
   private final String openApiWithSecurity;
@@ -50,10 +37,12 @@ public final class HttpApi {
       List<RequestType> entries,
       List<ReplyType> replies,
       ServiceSink sink,
+      BatchApi batches,
       RouterLimits limits) {
     this.catalogue = catalogue;
     this.entries = List.copyOf(entries);
     this.sink = sink;
+    this.batches = batches;
     this.limits = limits;
     this.openApi = OpenApi.describe(title, entries, replies, limits);
     this.openApiWithSecurity = OpenApi.describeWithSecurity(title, entries, replies, limits);
@@ -86,6 +75,11 @@ public final class HttpApi {
       methods.require(request);
       if (request.method().equals(HttpMethod.OPTIONS)) {
         exchange.allowed(methods);
+      } else if (path.equals(BatchApi.BATCH)) {
+        requireDecoded(request);
+        batches.submit(request, uri, timeoutMillis(uri, request), authentication, exchange);
+      } else if (path.equals(BatchApi.SESSIONS)) {
+        batches.openSession(exchange);
       } else if (methods == PathMethods.TAKES) {
         submit(path.substring(PREFIX.length()), uri, request, authentication, exchange);
       } else if (methods == PathMethods.TELLS) {
@@ -107,6 +101,7 @@ public final class HttpApi {
     }
     return switch (path) {
       case "/openapi.json" -> PathMethods.TELLS;
+      case BatchApi.BATCH, BatchApi.SESSIONS -> PathMethods.TAKES;
       case "*" -> PathMethods.ANY;
       default -> throw new ProblemException(Problem.noPath(path));
     };
@@ -134,72 +129,31 @@ public final class HttpApi {
       throw new ProblemException(Problem.noRequest(name, catalogue.requestNames()));
     }
     String caller = authentication.isPresent() ? authentication.get().authorize(name) : null;
-    String encoding = header(request, HttpHeaderNames.CONTENT_ENCODING.toString());
-    if (!encoding.isEmpty() && !encoding.equalsIgnoreCase("identity")) {
-      throw new ProblemException(Problem.encoding(encoding));
-    }
+    requireDecoded(request);
     long timeoutMillis = timeoutMillis(uri, request);
     RequestType entry = entries.get(number);
-    WireInput values = encodedFields(entry, request);
-    String key = header(request, IDEMPOTENCY_KEY);
-    if (key.length() > HttpExchange.KEY_LENGTH_MAX) {
-      throw new ProblemException(
-          Problem.parameter(
-              IDEMPOTENCY_KEY,
-              "the key exceeds the limit of " + HttpExchange.KEY_LENGTH_MAX + " characters"));
-    }
-    long waitMillis = waitMillis(uri, entry);
-    if (!key.isEmpty() || waitMillis > 0) {
-      long id = SessionNumbers.IDEMPOTENCY_KEY_ID;
-      Submission submission = new Submission(id, id, values, timeoutMillis, exchange);
-      Optional<ClientValue> session =
-          Optional.of(key)
-              .filter(text -> !text.isEmpty())
-              .map(SessionNumbers::ofIdempotencyKey)
-              .map(own -> caller == null ? own : SessionNumbers.ofCaller(caller, own));
-      if (waitMillis > 0) {
-        sink.waiting(entry).orElseThrow().submit(session, entry, submission, waitMillis);
-      } else {
-        sink.submit(session.orElseThrow(), entry, submission);
-      }
-    } else if (caller == null) {
-      sink.submit(entry, values, timeoutMillis, exchange);
-    } else {
-      sink.submitFor(caller, entry, values, timeoutMillis, exchange);
-    }
+    IntegerFormat integers = IntegerFormat.of(uri);
+    String mediaType = header(request, HttpHeaderNames.CONTENT_TYPE);
+    List<String> waits = uri.parameters().get("wait");
+    exchange.writeIntegersAs(integers);
+    new HttpCall(
+            entry,
+            fields.read(entry, mediaType, ByteBufUtil.getBytes(request.content()), integers),
+            caller,
+            HttpCall.Identity.ofKey(IDEMPOTENCY_KEY, header(request, IDEMPOTENCY_KEY)),
+            HttpCall.parseWait(entry, waits == null ? null : waits.getFirst()))
+        .submit(sink, timeoutMillis, exchange);
     if (!entry.form().answered()) {
       exchange.accepted();
     }
   }
 
-  /** Validates the body of a request, and returns its fields in the wire encoding. */
-  private WireInput encodedFields(RequestType entry, FullHttpRequest request)
-      throws ProblemException {
-    String mediaType = header(request, HttpHeaderNames.CONTENT_TYPE.toString());
-    Row given = fields.read(entry, mediaType, ByteBufUtil.getBytes(request.content()));
-    WireInput values = entry.rows().fields().bytes(given);
-    if (values.left() > ENCODED_BYTES_MAX) {
-      throw new ProblemException(Problem.encodedTooLarge(values.left(), ENCODED_BYTES_MAX));
+  /** The pipeline has removed the encodings that it knows. */
+  private static void requireDecoded(FullHttpRequest request) throws ProblemException {
+    String encoding = header(request, HttpHeaderNames.CONTENT_ENCODING);
+    if (!encoding.isEmpty() && !encoding.equalsIgnoreCase("identity")) {
+      throw new ProblemException(Problem.encoding(encoding));
     }
-    Optional<RangeViolation> violation = RangeViolation.find(entry, values);
-    if (violation.isPresent()) {
-      throw new ProblemException(Problem.of(violation.get()));
-    }
-    return values;
-  }
-
-  /** A request that cannot wait ignores the parameter, like any unknown one. */
-  private long waitMillis(QueryStringDecoder uri, RequestType entry) throws ProblemException {
-    List<String> given = uri.parameters().getOrDefault("wait", List.of());
-    if (given.isEmpty() || sink.waiting(entry).isEmpty()) {
-      return 0;
-    }
-    OptionalLong millis = RequestTimeout.ofDuration(given.getFirst());
-    if (millis.isEmpty() || millis.getAsLong() > Wait.MILLIS_MAX) {
-      throw new ProblemException(
-          Problem.parameter("wait", "expected a duration such as 500ms, 30s or 1m, at most 5m"));
-    }
-    return millis.getAsLong();
   }
 
   private long timeoutMillis(QueryStringDecoder uri, FullHttpRequest request)
@@ -230,7 +184,7 @@ public final class HttpApi {
     }
   }
 
-  private static String header(FullHttpRequest request, String name) {
+  private static String header(FullHttpRequest request, CharSequence name) {
     return Objects.requireNonNullElse(request.headers().get(name), "");
   }
 }

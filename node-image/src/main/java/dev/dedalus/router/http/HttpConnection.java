@@ -17,10 +17,13 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.http.FullHttpRequest;
-import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpObject;
+import io.netty.handler.codec.http.HttpResponse;
+import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.timeout.IdleStateEvent;
+import io.netty.util.AsciiString;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -40,8 +43,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   /** How long the last response of a retiring connection waits for a pipelined request. */
   private static final int SILENCE_MILLIS = 50;
 
-  /** The objects of a response, without its body. */
-  private static final int RESPONSE_BYTES = 512;
+  private static final AsciiString FORWARDED_FOR = AsciiString.cached("x-forwarded-for");
+  private static final AsciiString FORWARDED = AsciiString.cached("forwarded");
 
   private final HttpApi requests;
   private final CorsPolicy cors;
@@ -131,7 +134,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
       begin(KeepAlive.ENDS).refuse(unauthenticated.get());
       return;
     }
-    HttpExchange exchange = begin(KeepAlive.of(request));
+    HttpExchange exchange = begin(KeepAlive.of(request), originOf(request));
     if (cors.permits(request.headers(), ctx.channel().localAddress())) {
       handled = exchange;
       requests.handle(request, authentication, exchange);
@@ -251,19 +254,25 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
         .refuse(Problem.malformed(detail == null ? "the input is not valid HTTP" : detail));
   }
 
+  /** Any client can forge these headers, and then gains as much as by opening new connections. */
+  private Origin originOf(FullHttpRequest request) {
+    String client = request.headers().get(FORWARDED_FOR, request.headers().get(FORWARDED));
+    return client == null ? origin : origin.proxiedFor(client);
+  }
+
   private HttpExchange begin(KeepAlive keepAlive) {
-    HttpExchange exchange = new HttpExchange(keepAlive, origin, this::completed);
+    return begin(keepAlive, origin);
+  }
+
+  private HttpExchange begin(KeepAlive keepAlive, Origin from) {
+    HttpExchange exchange = new HttpExchange(keepAlive, from, this::produced);
     exchanges.add(exchange);
     return exchange;
   }
 
-  private void completed(FullHttpResponse response) {
-    blockedBytes += cost(response);
+  private void produced(long bytes) {
+    blockedBytes += bytes;
     drain();
-  }
-
-  private static int cost(FullHttpResponse response) {
-    return RESPONSE_BYTES + response.content().readableBytes();
   }
 
   private void drain() {
@@ -271,34 +280,42 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
     if (ctx == null || !ctx.channel().isOpen()) {
       return;
     }
-    while (!exchanges.isEmpty()) {
+    while (!exchanges.isEmpty() && !exchanges.getFirst().output().isEmpty()) {
       HttpExchange first = exchanges.getFirst();
-      Optional<FullHttpResponse> response = first.response();
-      if (response.isEmpty()) {
-        break;
-      }
       retiring |= first.needsOtherRouter();
-      boolean retires = retiring && exchanges.size() == 1 && first.keepAlive() != KeepAlive.ENDS;
-      if (retires && !awaitSilence(ctx, first)) {
-        break;
+      if (first.output().element() instanceof HttpResponse head) {
+        if (retiring && exchanges.size() == 1 && first.keepAlive() != KeepAlive.ENDS) {
+          if (!awaitSilence(ctx, first)) {
+            break;
+          }
+          closing = true;
+          first.endConnection();
+        }
+        first.keepAlive().tell(head);
       }
-      exchanges.removeFirst();
-      blockedBytes -= cost(response.get());
-      blocked.hold(0);
-      closing |= retires;
-      boolean last = retires || first.keepAlive() == KeepAlive.ENDS;
-      (last ? KeepAlive.ENDS : first.keepAlive()).tell(response.get());
-      var written = ctx.write(response.get());
-      if (last && closing) {
-        written.addListener(sent -> linger(ctx));
-      } else if (last) {
-        written.addListener(ChannelFutureListener.CLOSE);
-      }
+      writeNext(ctx, first);
     }
     blocked.hold(ctx.channel().isOpen() ? blockedBytes : 0);
     pass.add(this);
     pace(ctx);
     endIfAnswered(ctx);
+  }
+
+  private void writeNext(ChannelHandlerContext ctx, HttpExchange first) {
+    HttpObject part = first.output().remove();
+    blockedBytes -= HttpExchange.cost(part);
+    blocked.hold(0);
+    boolean last = false;
+    if (part instanceof LastHttpContent) {
+      exchanges.removeFirst();
+      last = first.keepAlive() == KeepAlive.ENDS;
+    }
+    var written = ctx.write(part);
+    if (last && closing) {
+      written.addListener(sent -> linger(ctx));
+    } else if (last) {
+      written.addListener(ChannelFutureListener.CLOSE);
+    }
   }
 
   /**

@@ -4,38 +4,45 @@ import dev.dedalus.client.RefusalReason;
 import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.Waiter;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.netty.handler.codec.http.FullHttpResponse;
+import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.Queue;
+import java.util.function.LongConsumer;
 
 /** One HTTP request and its response, which is queued until earlier responses have been sent. */
 final class HttpExchange implements Waiter {
-  /** The maximum length of an {@code Idempotency-Key}, in characters. */
-  static final int KEY_LENGTH_MAX = 256;
+  /** The objects of a response or a chunk, without its body. */
+  private static final int PART_BYTES = 512;
 
-  private final KeepAlive keepAlive;
   private final Origin origin;
-  private final Consumer<FullHttpResponse> completed;
+  private final LongConsumer produced;
+  private final Queue<HttpObject> output = new ArrayDeque<>(1);
+  private KeepAlive keepAlive;
+  private IntegerFormat integers = IntegerFormat.NUMBERS;
   private boolean abandoned;
-  private Optional<FullHttpResponse> response = Optional.empty();
+  private boolean started;
   private boolean needsOtherRouter;
 
   /**
    * Starts an exchange.
    *
    * @param keepAlive whether the connection stays open after the response
-   * @param completed is called when the response is ready
+   * @param produced receives the {@link #cost} of each addition to the output
    */
-  HttpExchange(KeepAlive keepAlive, Origin origin, Consumer<FullHttpResponse> completed) {
+  HttpExchange(KeepAlive keepAlive, Origin origin, LongConsumer produced) {
     this.origin = origin;
     this.keepAlive = keepAlive;
-    this.completed = completed;
+    this.produced = produced;
   }
 
   @Override
@@ -46,7 +53,25 @@ final class HttpExchange implements Waiter {
   /** Drops the response, because the connection has closed. */
   void abandon() {
     abandoned = true;
-    response = Optional.empty();
+    output.clear();
+  }
+
+  boolean isAbandoned() {
+    return abandoned;
+  }
+
+  /** Returns whether the response has its status. */
+  boolean hasStarted() {
+    return started;
+  }
+
+  void writeIntegersAs(IntegerFormat format) {
+    integers = format;
+  }
+
+  /** Makes this response the last one of its connection. */
+  void endConnection() {
+    keepAlive = KeepAlive.ENDS;
   }
 
   KeepAlive keepAlive() {
@@ -58,9 +83,32 @@ final class HttpExchange implements Waiter {
     return needsOtherRouter;
   }
 
-  /** Returns the response, or empty if it is not ready yet. */
-  Optional<FullHttpResponse> response() {
-    return response;
+  /** Records a refusal that the response reports. */
+  void noteRefusal(Answer.Refused refused) {
+    needsOtherRouter |= refused.reason() == RefusalReason.STOPPING;
+  }
+
+  /** Returns the parts of the response that the connection has not taken yet. */
+  Queue<HttpObject> output() {
+    return output;
+  }
+
+  /** Adds a whole response, or its next parts. */
+  void produce(HttpObject... parts) {
+    started = true;
+    if (!abandoned) {
+      long bytes = 0;
+      for (HttpObject part : parts) {
+        output.add(part);
+        bytes += cost(part);
+      }
+      produced.accept(bytes);
+    }
+  }
+
+  /** Returns the memory that a part of the output takes. */
+  static int cost(HttpObject part) {
+    return PART_BYTES + (part instanceof HttpContent chunk ? chunk.content().capacity() : 0);
   }
 
   @Override
@@ -71,7 +119,7 @@ final class HttpExchange implements Waiter {
     switch (answer) {
       case Answer.Replied replied -> reply(replied);
       case Answer.Refused refused -> {
-        needsOtherRouter = refused.reason() == RefusalReason.STOPPING;
+        noteRefusal(refused);
         refuse(Problem.of(refused));
       }
     }
@@ -90,9 +138,7 @@ final class HttpExchange implements Waiter {
 
   /** Responds with 202 to a request that has no reply, unless the request was already rejected. */
   void accepted() {
-    if (response.isEmpty()) {
-      complete(HttpResponseStatus.ACCEPTED, "application/json", "{}");
-    }
+    complete(HttpResponseStatus.ACCEPTED, "application/json", "{}");
   }
 
   /** Responds to {@code OPTIONS} with the methods that the path allows. */
@@ -109,23 +155,25 @@ final class HttpExchange implements Waiter {
   }
 
   private void complete(FullHttpResponse whole) {
-    if (response.isEmpty()) {
-      response = Optional.of(whole);
-      completed.accept(whole);
+    if (!started) {
+      produce(whole);
     }
   }
 
   private static FullHttpResponse document(
       HttpResponseStatus status, String mediaType, byte[] text) {
-    FullHttpResponse document =
-        new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, Unpooled.wrappedBuffer(text));
+    return document(status, mediaType, Unpooled.wrappedBuffer(text));
+  }
+
+  static FullHttpResponse document(HttpResponseStatus status, String mediaType, ByteBuf body) {
+    FullHttpResponse document = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, body);
     document.headers().set(HttpHeaderNames.CONTENT_TYPE, mediaType);
     document.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, document.content().readableBytes());
     return document;
   }
 
   private void reply(Answer.Replied replied) {
-    Optional<byte[]> json = ReplyJson.of(replied);
+    Optional<byte[]> json = ReplyJson.of(replied, integers);
     if (json.isPresent()) {
       complete(
           document(
@@ -133,10 +181,7 @@ final class HttpExchange implements Waiter {
               "application/json",
               json.get()));
     } else {
-      String detail =
-          "the reply %s exceeds %d MiB as JSON; the request may have taken effect; ask for less data"
-              .formatted(replied.reply().name(), ReplyJson.BYTES_MAX >> 20);
-      refuse(Problem.of(new Answer.Refused(RefusalReason.REPLY_TOO_LARGE, detail)));
+      refuse(Problem.replyTooLarge(replied.reply().name()));
     }
   }
 }

@@ -50,11 +50,12 @@ final class HttpFields {
    * @param mediaType the {@code Content-Type} header; if it is empty, the body must be JSON or
    *     empty
    */
-  Row read(RequestType request, String mediaType, byte[] body) throws ProblemException {
+  Row read(RequestType request, String mediaType, byte[] body, IntegerFormat integers)
+      throws ProblemException {
     RequestForm form = request.form();
     String type = mediaType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
     return switch (type) {
-      case "", "application/json" -> json(form, request.details(), body);
+      case "", "application/json" -> read(request, object(request, body), integers);
       case "text/plain", "application/octet-stream" -> Row.of(plain(form, type, mediaType, body));
       default ->
           throw new ProblemException(
@@ -93,11 +94,22 @@ final class HttpFields {
     }
   }
 
-  private Row json(RequestForm form, FieldDetails details, byte[] body) throws ProblemException {
-    JsonNode object =
-        body.length == 0 && details.defaults().size() == form.fields().size()
-            ? mapper.createObjectNode()
-            : parse(body);
+  private JsonNode object(RequestType request, byte[] body) throws ProblemException {
+    if (body.length == 0 && request.details().defaults().size() == request.form().fields().size()) {
+      return mapper.createObjectNode();
+    }
+    JsonNode json = parse(body, 0, body.length, "body");
+    if (!json.isObject()) {
+      throw new ProblemException(Problem.body("expected a JSON object with the request's fields"));
+    }
+    return json;
+  }
+
+  /** Reads the fields from the members of an object. */
+  static Row read(RequestType request, JsonNode object, IntegerFormat integers)
+      throws ProblemException {
+    RequestForm form = request.form();
+    FieldDetails details = request.details();
     Iterator<String> names = object.fieldNames();
     while (names.hasNext()) {
       refuseUnknown(form, names.next());
@@ -117,7 +129,7 @@ final class HttpFields {
                 field.name(), field.name() + " is missing; expected " + details.type(field)));
       }
       try {
-        values[i] = JsonValues.read(json, details.type(field), JsonValues::read);
+        values[i] = JsonValues.read(json, details.type(field), integers::read);
       } catch (IllegalArgumentException e) {
         throw new ProblemException(
             Problem.field(field.name(), field.name() + ": " + e.getMessage()));
@@ -126,19 +138,19 @@ final class HttpFields {
     return Row.wrap(values);
   }
 
-  private JsonNode parse(byte[] body) throws ProblemException {
+  JsonNode parse(byte[] body, BatchLine line) throws ProblemException {
+    return parse(body, line.offset(), line.length(), "line");
+  }
+
+  private JsonNode parse(byte[] body, int offset, int length, String what) throws ProblemException {
     try {
-      JsonNode json = mapper.readTree(body);
-      if (json.isObject()) {
-        return json;
-      }
+      return mapper.readTree(body, offset, length);
     } catch (JsonProcessingException e) {
       throw new ProblemException(
-          Problem.body("the body is not valid JSON: " + e.getOriginalMessage()));
+          Problem.body("the " + what + " is not valid JSON: " + e.getOriginalMessage()));
     } catch (IOException | NumberFormatException e) {
-      throw new ProblemException(Problem.body("the body is not valid JSON"));
+      throw new ProblemException(Problem.body("the " + what + " is not valid JSON"));
     }
-    throw new ProblemException(Problem.body("expected a JSON object with the request's fields"));
   }
 
   private static void refuseUnknown(RequestForm form, String name) throws ProblemException {

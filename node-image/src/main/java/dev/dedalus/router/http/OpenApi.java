@@ -1,6 +1,7 @@
 package dev.dedalus.router.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -14,6 +15,9 @@ import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -79,7 +83,22 @@ final class OpenApi {
       schemas.set("reply." + reply.name(), replySchema(reply));
     }
     schemas.set("problem", problemSchema());
+    addBatches(paths, schemas);
     return root;
+  }
+
+  /** Generated clients put these operations into a class of their own, because of their tag. */
+  private void addBatches(ObjectNode paths, ObjectNode schemas) {
+    JsonNode batches;
+    try (InputStream in = OpenApi.class.getResourceAsStream("batches.json")) {
+      batches = new ObjectMapper().readTree(in);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    paths.setAll(batches.withObjectProperty("paths"));
+    schemas.setAll(batches.withObjectProperty("schemas"));
+    JsonNode timeout = parameters().get(0);
+    paths.path(BatchApi.BATCH).path("post").withArrayProperty("parameters").add(timeout);
   }
 
   private ObjectNode operation(RequestType request) {
@@ -208,7 +227,7 @@ final class OpenApi {
         "description",
         "Lets the protocol recognize a retry. Use a new key for each request, and the same key"
             + " for its retries.");
-    key.putObject("schema").put("type", "string").put("maxLength", HttpExchange.KEY_LENGTH_MAX);
+    key.putObject("schema").put("type", "string").put("maxLength", HttpCall.KEY_LENGTH_MAX);
     return parameters;
   }
 
@@ -242,6 +261,7 @@ final class OpenApi {
     }
     properties.putObject("status").put("type", "integer");
     properties.putObject("bytesMax").put("type", "integer").put("format", "int64");
+    properties.putObject("requestsMax").put("type", "integer");
     properties.putObject("requests").put("type", "array").putObject("items").put("type", "string");
     return schema;
   }

@@ -2,6 +2,7 @@ package dev.dedalus.router.http;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.client.RefusalReason;
 import dev.dedalus.router.access.Rejection;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.RangeViolation;
@@ -52,7 +53,7 @@ record Problem(
     return of(400, "malformed", "Malformed request", detail);
   }
 
-  /** A URL parameter or a header is invalid. */
+  /** A URL parameter, a header or a member of a batch's line is invalid. */
   static Problem parameter(String name, String detail) {
     return of(400, "parameter", "Invalid parameter", detail).with("parameter", name);
   }
@@ -88,7 +89,8 @@ record Problem(
         404,
         "path",
         "Unknown path",
-        path + " does not exist; use POST /v1/requests/{name} or GET /openapi.json");
+        path
+            + " does not exist; use POST /v1/requests/{name}, POST /v1/batch or GET /openapi.json");
   }
 
   /** The path does not allow the request's method. */
@@ -118,6 +120,25 @@ record Problem(
     Problem problem = of(413, "size", "Request too large", detail);
     problem.members.put("bytesMax", bytesMax);
     return problem;
+  }
+
+  /** A batch has more lines than the limit. */
+  static Problem tooManyRequests(int requestsMax) {
+    Problem problem =
+        of(
+            413,
+            "size",
+            "Request too large",
+            "the batch exceeds the limit of " + requestsMax + " requests; none was sent");
+    problem.members.put("requestsMax", requestsMax);
+    return problem;
+  }
+
+  static Problem replyTooLarge(String reply) {
+    String detail =
+        "the reply %s exceeds %d MiB as JSON; the request may have taken effect; ask for less data"
+            .formatted(reply, ReplyJson.BYTES_MAX >> 20);
+    return of(new Answer.Refused(RefusalReason.REPLY_TOO_LARGE, detail));
   }
 
   /** The request does not accept this media type. */

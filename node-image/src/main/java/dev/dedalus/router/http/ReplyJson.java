@@ -32,20 +32,23 @@ final class ReplyJson {
   private final JsonGenerator out;
   private final WireInput in;
   private final NodeCodec nodes;
+  private final IntegerFormat integers;
 
-  private ReplyJson(ByteArrayBuilder text, JsonGenerator out, Answer.Replied replied) {
+  private ReplyJson(
+      ByteArrayBuilder text, JsonGenerator out, Answer.Replied replied, IntegerFormat integers) {
     WireInput row = replied.row();
     this.text = text;
     this.out = out;
+    this.integers = integers;
     this.in = new WireInput(row.array(), row.position(), row.position() + row.left());
     this.nodes = replied.reply().codec().nodes();
   }
 
   /** Returns the document in UTF-8, or empty if it exceeds {@link #BYTES_MAX}. */
-  static Optional<byte[]> of(Answer.Replied replied) {
+  static Optional<byte[]> of(Answer.Replied replied, IntegerFormat integers) {
     ByteArrayBuilder text = new ByteArrayBuilder();
     try (JsonGenerator out = FACTORY.createGenerator(text)) {
-      new ReplyJson(text, out, replied).reply(replied.reply());
+      new ReplyJson(text, out, replied, integers).reply(replied.reply());
     } catch (TooLargeException stopped) {
       return Optional.empty();
     } catch (IOException | MalformedFrameException e) {
@@ -109,7 +112,13 @@ final class ReplyJson {
 
   private void basic(Type.Basic type) throws IOException, MalformedFrameException {
     switch (type) {
-      case INT -> out.writeNumber(in.readLongLe());
+      case INT -> {
+        if (integers == IntegerFormat.STRINGS) {
+          out.writeString(Long.toString(in.readLongLe()));
+        } else {
+          out.writeNumber(in.readLongLe());
+        }
+      }
       case BOOL -> out.writeBoolean(in.readUnsignedByte() != 0);
       case STRING -> {
         int length = in.readIntLe();

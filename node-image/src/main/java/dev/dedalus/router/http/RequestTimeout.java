@@ -71,6 +71,9 @@ final class RequestTimeout {
 
   /** Parses a preference such as {@code wait=2} (seconds, RFC 7240) to milliseconds, if present. */
   static OptionalLong ofPreference(String header) {
+    if (header.isEmpty()) {
+      return OptionalLong.empty();
+    }
     Matcher matcher = PREFERENCE.matcher(header);
     return matcher.find()
         ? OptionalLong.of(Long.parseLong(matcher.group(1)) * 1_000)

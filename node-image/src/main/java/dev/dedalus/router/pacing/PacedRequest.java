@@ -59,7 +59,7 @@ public abstract class PacedRequest {
         type,
         digest,
         key,
-        System.identityHashCode(origin),
+        origin == null ? 0 : origin.connection(),
         31L * (origin == null ? 0 : origin.address) + magnitude);
   }
 

@@ -110,7 +110,7 @@ public final class TimerWheel {
   }
 
   /** Cancels a deadline if there is one. */
-  static void cancel(@Nullable Deadline deadline) {
+  public static void cancel(@Nullable Deadline deadline) {
     if (deadline != null) {
       deadline.cancel();
     }

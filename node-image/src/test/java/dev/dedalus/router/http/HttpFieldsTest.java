@@ -3,7 +3,11 @@ package dev.dedalus.router.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.dedalus.router.request.SampleProgram;
+import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -14,7 +18,9 @@ class HttpFieldsTest {
 
   private List<Value> read(String request, String mediaType, String body) throws ProblemException {
     byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
-    return fields.read(SampleProgram.entry(request), mediaType, bytes).values();
+    return fields
+        .read(SampleProgram.entry(request), mediaType, bytes, IntegerFormat.NUMBERS)
+        .values();
   }
 
   private Problem problem(String request, String mediaType, String body) {
@@ -73,6 +79,23 @@ class HttpFieldsTest {
             "100e2147483647",
             "1e99999999999")) {
       assertEquals(400, problem("put", "", "{\"k\": " + number + "}").status(), number);
+    }
+  }
+
+  @Test
+  void stringsAreIntegersOnlyWhereTheTypeSaysSo() throws Exception {
+    Type pairs = new Type.SetOf(new Type.Tuple(List.of(Type.Basic.INT, Type.Basic.STRING)));
+    JsonNode json = new ObjectMapper().readTree("[[\"-9223372036854775808\", \"7\"]]");
+    assertThrows(IllegalArgumentException.class, () -> IntegerFormat.NUMBERS.read(json, pairs));
+    assertEquals(
+        new Value.SetValue(
+            List.of(new Value.TupleValue(List.of(Value.of(Long.MIN_VALUE), Value.of("7"))))),
+        IntegerFormat.STRINGS.read(json, pairs));
+    for (String wrong : List.of("9223372036854775808", "", " 1", "1.0", "0x1")) {
+      assertThrows(
+          IllegalArgumentException.class,
+          () ->
+              IntegerFormat.STRINGS.read(JsonNodeFactory.instance.textNode(wrong), Type.Basic.INT));
     }
   }
 }

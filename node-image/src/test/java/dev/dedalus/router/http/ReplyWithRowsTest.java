@@ -21,6 +21,7 @@ import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value;
+import io.netty.handler.codec.http.FullHttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,9 @@ class ReplyWithRowsTest {
 
     assertEquals(
         "{\"reply\":\"page\",\"fields\":{\"id\":1,\"rows\":[{\"key\":\"a\"},{\"key\":\"b\"}]}}",
-        exchange.response().orElseThrow().content().toString(StandardCharsets.UTF_8));
+        ((FullHttpResponse) exchange.output().element())
+            .content()
+            .toString(StandardCharsets.UTF_8));
   }
 
   @Test
@@ -96,7 +99,9 @@ class ReplyWithRowsTest {
             List.of(DeclaredType.of(type)),
             200,
             codec);
-    byte[] json = ReplyJson.of(new Answer.Replied(reply, codec.bytes(Row.of(value)))).orElseThrow();
+    byte[] json =
+        ReplyJson.of(new Answer.Replied(reply, codec.bytes(Row.of(value))), IntegerFormat.NUMBERS)
+            .orElseThrow();
     assertEquals(
         "{\"reply\":\"r\",\"fields\":{\"v\":" + JsonValues.write(value) + "}}",
         new String(json, StandardCharsets.UTF_8));

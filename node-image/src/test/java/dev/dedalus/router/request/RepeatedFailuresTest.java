@@ -23,6 +23,7 @@ class RepeatedFailuresTest {
   private final Origin connection = new Origin(null);
   private final Set<Long> executed = new HashSet<>();
   private final Set<RefusalReason> errors = EnumSet.noneOf(RefusalReason.class);
+  private boolean sharesConnection;
   private int offenders;
   private int keys;
   private int workedMillis;
@@ -59,6 +60,20 @@ class RepeatedFailuresTest {
     assertEquals(0, service.router.tracker.counters().delayed.get());
   }
 
+  @ParameterizedTest
+  @CsvSource({"1, false", "1, true", "128, true"})
+  void othersOnAPooledConnectionKeepMostOfTheirThroughput(int concurrent, boolean variesKey) {
+    sharesConnection = true;
+    othersKeepMostOfTheirThroughput(concurrent, false, variesKey, 500, 10_000);
+  }
+
+  private Origin origin(boolean isNew) {
+    if (sharesConnection) {
+      return connection.pooled();
+    }
+    return isNew ? new Origin(null) : connection;
+  }
+
   private void run(
       int concurrent, boolean reconnects, boolean variesKey, int costMillis, int timeoutMillis) {
     // Beside a client that waits for its responses, even unknown keys and connections pass.
@@ -71,7 +86,7 @@ class RepeatedFailuresTest {
             variesKey ? --keys : -1,
             0,
             timeoutMillis,
-            reconnects ? new Origin(null) : connection,
+            origin(reconnects),
             (_, answer) -> {
               offenders--;
               errors.add(((Answer.Refused) answer).reason());
@@ -84,7 +99,7 @@ class RepeatedFailuresTest {
             newKeys ? step : 1,
             0,
             10_000,
-            new Origin(null),
+            origin(true),
             (_, answer) -> {
               assertInstanceOf(Answer.Replied.class, answer, () -> served + " served, " + executed);
               bystanderWaits = false;

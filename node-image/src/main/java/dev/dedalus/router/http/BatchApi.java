@@ -1,0 +1,185 @@
+package dev.dedalus.router.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.admin.failure.Causes;
+import dev.dedalus.client.FlushPass;
+import dev.dedalus.router.request.ClientCounters;
+import dev.dedalus.router.request.RequestPath;
+import dev.dedalus.router.request.RequestType;
+import dev.dedalus.router.request.SessionNumbers;
+import dev.dedalus.router.service.ServiceSink;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.handler.codec.http.FullHttpRequest;
+import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Serves {@code /v1/batch} and {@code /v1/sessions} (docs/reference/batches.md). */
+public final class BatchApi {
+  static final String BATCH = "/v1/batch";
+  static final String SESSIONS = "/v1/sessions";
+
+  private static final List<String> MEMBERS = List.of("request", "fields", "id", "key", "wait");
+
+  private final Map<String, RequestType> types = new LinkedHashMap<>();
+  private final ServiceSink sink;
+  private final RequestPath path;
+  private final SessionNumbers numbers;
+  private final FlushPass pass;
+  private final ClientCounters counters;
+  private final HttpFields fields = new HttpFields();
+
+  /** What the requests of a batch share. */
+  private record Batch(
+      int size,
+      Optional<BatchSession> session,
+      IntegerFormat integers,
+      Optional<HttpAuthentication> authentication) {}
+
+  public BatchApi(
+      List<RequestType> requests,
+      ServiceSink sink,
+      RequestPath path,
+      SessionNumbers numbers,
+      FlushPass pass,
+      ClientCounters counters) {
+    requests.forEach(type -> types.put(type.form().name(), type));
+    this.sink = sink;
+    this.path = path;
+    this.numbers = numbers;
+    this.pass = pass;
+    this.counters = counters;
+  }
+
+  /** Responds with a new session number. The router stores nothing for it. */
+  void openSession(HttpExchange exchange) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("session", BatchSession.format(numbers.draw()));
+    ArrayNode deduplicated = json.putArray("deduplicated");
+    types.values().stream()
+        .filter(type -> type.details().isDeduplicated())
+        .forEach(type -> deduplicated.add(type.form().name()));
+    exchange.complete(HttpResponseStatus.OK, "application/json", json.toString());
+  }
+
+  /**
+   * Sends the requests of a batch.
+   *
+   * @throws ProblemException only before the first request has been sent
+   */
+  void submit(
+      FullHttpRequest request,
+      QueryStringDecoder uri,
+      long timeoutMillis,
+      Optional<HttpAuthentication> authentication,
+      HttpExchange exchange)
+      throws ProblemException {
+    byte[] body = ByteBufUtil.getBytes(request.content());
+    List<BatchLine> lines = BatchLine.split(body);
+    Batch batch =
+        new Batch(lines.size(), BatchSession.of(uri), IntegerFormat.of(uri), authentication);
+    // The connection has counted the call as one request.
+    counters.httpRequests.add(Math.max(0, lines.size() - 1));
+    BatchResponse response =
+        new BatchResponse(exchange, request.protocolVersion(), batch.integers(), path, pass);
+    response.expect(lines.size());
+    for (int index = 0; index < lines.size(); index++) {
+      BatchResponse.Line outcome = response.new Line(index);
+      try {
+        HttpCall call = read(batch, fields.parse(body, lines.get(index)));
+        call.submit(sink, timeoutMillis, outcome);
+        if (!call.type().form().answered()) {
+          outcome.accepted();
+        }
+      } catch (ProblemException refused) {
+        outcome.refuse(refused.problem());
+      } catch (RuntimeException defect) {
+        outcome.refuse(Problem.internal(Causes.describe(defect)));
+      }
+    }
+  }
+
+  private HttpCall read(Batch batch, JsonNode line) throws ProblemException {
+    RequestType type = type(line);
+    String caller =
+        batch.authentication().isPresent()
+            ? batch.authentication().get().authorize(type.form().name())
+            : null;
+    JsonNode given = line.path("fields");
+    if (!given.isObject() && line.hasNonNull("fields")) {
+      throw new ProblemException(
+          Problem.parameter("fields", "expected a JSON object with the request's fields"));
+    }
+    Optional<HttpCall.Identity> identity = identity(batch, line);
+    long waitMillis = HttpCall.parseWait(type, text(line, "wait"));
+    // The attempts of a wait have no low of their own, so they free all earlier answers.
+    if (waitMillis > 0
+        && batch.session().isPresent()
+        && (batch.size() > 1 || identity.orElseThrow().id() != batch.session().get().low())) {
+      throw new ProblemException(
+          Problem.parameter(
+              "wait",
+              "a request that waits must be the only open request of its session; give it another session, or a key"));
+    }
+    return new HttpCall(
+        type, HttpFields.read(type, given, batch.integers()), caller, identity, waitMillis);
+  }
+
+  private RequestType type(JsonNode line) throws ProblemException {
+    for (Map.Entry<String, JsonNode> member : line.properties()) {
+      if (!MEMBERS.contains(member.getKey())) {
+        throw new ProblemException(
+            Problem.parameter(
+                member.getKey(), "a line has only the members " + String.join(", ", MEMBERS)));
+      }
+    }
+    String name = text(line, "request");
+    if (name == null) {
+      throw new ProblemException(
+          Problem.parameter(
+              "request", "expected a line such as {\"request\": NAME, \"fields\": {...}}"));
+    }
+    RequestType type = types.get(name);
+    if (type == null) {
+      throw new ProblemException(Problem.noRequest(name, List.copyOf(types.keySet())));
+    }
+    return type;
+  }
+
+  private static Optional<HttpCall.Identity> identity(Batch batch, JsonNode line)
+      throws ProblemException {
+    String key = text(line, "key");
+    if (batch.session().isPresent()) {
+      if (key != null) {
+        throw new ProblemException(
+            Problem.parameter("key", "a request in a session has an id instead of a key"));
+      }
+      return Optional.of(batch.session().get().identify(line.path("id")));
+    }
+    if (line.hasNonNull("id")) {
+      throw new ProblemException(
+          Problem.parameter("id", "an id needs the query parameters session and low"));
+    }
+    // The bytes of a header are read as Latin-1, and a key must mean the same in both places.
+    return key == null
+        ? Optional.empty()
+        : HttpCall.Identity.ofKey(
+            "key", new String(key.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+  }
+
+  private static @Nullable String text(JsonNode line, String member) throws ProblemException {
+    JsonNode value = line.path(member);
+    if (!value.isTextual() && !value.isMissingNode() && !value.isNull()) {
+      throw new ProblemException(Problem.parameter(member, "expected a string"));
+    }
+    return value.textValue();
+  }
+}

@@ -1,0 +1,54 @@
+package dev.dedalus.router.http;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.dedalus.value.Value.ClientValue;
+import io.netty.handler.codec.http.QueryStringDecoder;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The query parameters {@code session} and {@code low} of a batch. */
+record BatchSession(ClientValue number, long low) {
+  /** A generated session starts with the bit 1. */
+  private static final Pattern NUMBER = Pattern.compile("[89a-f][0-9a-f]{31}");
+
+  private static final Pattern LOW = Pattern.compile("[1-9][0-9]{0,17}");
+
+  static Optional<BatchSession> of(QueryStringDecoder uri) throws ProblemException {
+    List<String> sessions = uri.parameters().get("session");
+    if (sessions == null) {
+      return Optional.empty();
+    }
+    String digits = sessions.getFirst();
+    if (!NUMBER.matcher(digits).matches()) {
+      throw new ProblemException(
+          Problem.parameter("session", "expected a session from POST /v1/sessions"));
+    }
+    String low = uri.parameters().getOrDefault("low", List.of("")).getFirst();
+    if (!LOW.matcher(low).matches()) {
+      throw new ProblemException(
+          Problem.parameter(
+              "low", "expected the session's lowest unanswered id, which is at least 1"));
+    }
+    ClientValue number =
+        new ClientValue(
+            HexFormat.fromHexDigitsToLong(digits, 0, 16),
+            HexFormat.fromHexDigitsToLong(digits, 16, 32));
+    return Optional.of(new BatchSession(number, Long.parseLong(low)));
+  }
+
+  static String format(ClientValue number) {
+    return HexFormat.of().toHexDigits(number.high()) + HexFormat.of().toHexDigits(number.low());
+  }
+
+  /** Returns the identity of the request with this member {@code id}. */
+  HttpCall.Identity identify(JsonNode id) throws ProblemException {
+    if (!id.isIntegralNumber() || !id.canConvertToLong() || id.longValue() < low) {
+      throw new ProblemException(
+          Problem.parameter(
+              "id", "a request in a session needs an integer id of at least low, " + low));
+    }
+    return new HttpCall.Identity(number, id.longValue(), low);
+  }
+}
