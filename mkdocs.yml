@@ -103,6 +103,8 @@ nav:
       - Custom resources: reference/resources.md
       - Conditions and events: reference/conditions.md
       - Client API: reference/client-api.md
+      - Batches: reference/batches.md
+      - Clients for Go and Python: reference/clients.md
       - Metrics: reference/metrics.md
       - Performance: reference/performance.md
       - Error codes: errors/index.md

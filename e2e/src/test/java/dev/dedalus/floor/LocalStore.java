@@ -84,6 +84,13 @@ final class LocalStore implements AutoCloseable {
     return processes;
   }
 
+  /** Starts to measure one node or router. */
+  Processes measure(String name) {
+    processes.measure(
+        List.of(ProcessHandle.of(Objects.requireNonNull(processIds.get(name))).orElseThrow()));
+    return processes;
+  }
+
   @Override
   public void close() {
     processes.close();

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,7 @@ class AuthenticationPageIT {
       assertExamplesWork(store.url());
       assertEquals(1, store.metric("router-0", "dedalus_client_token_verifications_total"));
       assertTrue(store.metric("router-0", "dedalus_client_access_denied_total") >= 1);
+      assertLibrariesWork(store.url());
 
       Files.writeString(directory.resolve("kv.ded"), WITH_NOTE);
       CliProcess applied = CliProcess.run(temporary, words("apply @kv.ded"));
@@ -88,6 +90,24 @@ class AuthenticationPageIT {
           "2 of 2 rows: 2 stored, 0 rejected\n",
           call("--token-file @token " + store.url() + " put --from @rows.csv").out());
       assertFails(3, "may require TLS", store.call("kv", "get", "hello"));
+    }
+  }
+
+  private void assertLibrariesWork(String url) throws Exception {
+    Path token = directory.resolve("rotated");
+    for (String language : List.of("go", "python")) {
+      try (TestClient client =
+              TestClient.start(language, url, 60, directory.resolve("ca.crt"), token);
+          TestClient distrustful = TestClient.start(language, url, 60)) {
+        for (var expected : Map.of("token", "stored 0", "reader", "forbidden").entrySet()) {
+          Files.writeString(token, Files.readString(directory.resolve(expected.getKey())));
+          assertEquals(
+              expected.getValue(), client.send("put", Map.of("key", "a", "value", "b"), 0).get());
+        }
+        Files.writeString(token, "a.b.c");
+        assertEquals("unauthenticated", client.call("get", "a"));
+        assertEquals("not sent", distrustful.call("get", "a"));
+      }
     }
   }
 

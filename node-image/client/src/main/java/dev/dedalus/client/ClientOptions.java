@@ -32,4 +32,9 @@ public record ClientOptions(
   public ClientOptions withOutstandingMax(int requests) {
     return new ClientOptions(session, firstId, timeout, requests);
   }
+
+  /** Returns the timeout, or the routers' default. */
+  Duration effectiveTimeout() {
+    return timeout.isZero() ? Duration.ofSeconds(10) : timeout;
+  }
 }

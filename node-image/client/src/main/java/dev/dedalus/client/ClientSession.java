@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The requests of a {@link DedalusClient}, and the connections that carry them. When a router
  * retires the current connection, the session is resumed on a new one, and the old one closes after
- * its last reply. A request is sent again only if a router has rejected it as not sent. Used by the
- * loop's thread, unless stated otherwise.
+ * its last reply. A request is sent again only if a router has rejected it as not sent, or by the
+ * {@link Retries}. Used by the loop's thread, unless stated otherwise.
  */
 final class ClientSession {
   /** How long a request waits for a new connection, and how long the client tries without one. */
@@ -33,6 +33,11 @@ final class ClientSession {
 
   private static final long PAUSE_MILLIS = 100;
   private static final long ATTEMPT_MILLIS_MAX = 3_000;
+
+  /** How long after a request's timeout its router counts as dead. */
+  private static final long SILENCE_MILLIS_MAX = 5_000;
+
+  private static final long WATCH_MILLIS = 1_000;
 
   /** What a router said when it opened the session. */
   record Description(
@@ -50,18 +55,19 @@ final class ClientSession {
   private final RouterAddress address;
   private final ClientSecurity security;
   private final ClientOptions options;
+  private final Retries retries;
   private final Duration patience;
 
   /** The requests whose futures have not completed, by id. */
-  private final SortedMap<Long, Request> unanswered = new TreeMap<>();
+  private final SortedMap<Long, ClientRequest> unanswered = new TreeMap<>();
 
   /** The same for the requests that may wait, which must not hold down the others' {@code low}. */
-  private final Map<Long, Request> waiters = new LinkedHashMap<>();
+  private final Map<Long, ClientRequest> waiters = new LinkedHashMap<>();
 
   private final BitSet lanes = new BitSet();
 
   /** The requests that wait for the next connection, by id. */
-  private final SortedMap<Long, Request> unsent = new TreeMap<>();
+  private final SortedMap<Long, ClientRequest> unsent = new TreeMap<>();
 
   private final Set<Connection> connections = new LinkedHashSet<>();
   private Connection current = new Connection();
@@ -71,43 +77,18 @@ final class ClientSession {
   private String lastFailure = "";
   private String closedWhy = "";
 
-  /** A request. One without a future has been posted. */
-  private static final class Request {
-    final long id;
-    final RequestForm form;
-    final FieldDetails details;
-    final Row fields;
-    final @Nullable CompletableFuture<Reply> future;
-    @Nullable Connection connection;
-    boolean hasDeadline;
-    boolean isOverdue;
-    int lane = -1;
-    long waitEndNanos;
-
-    Request(
-        long id,
-        RequestForm form,
-        FieldDetails details,
-        Row fields,
-        @Nullable CompletableFuture<Reply> future) {
-      this.id = id;
-      this.form = form;
-      this.details = details;
-      this.fields = fields;
-      this.future = future;
-    }
-  }
-
   ClientSession(
       EventLoop loop,
       SocketAddress router,
       ClientSecurity security,
       ClientOptions options,
+      Retries retries,
       Duration patience) {
     this.loop = loop;
     this.address = new RouterAddress(router);
     this.security = security;
     this.options = options;
+    this.retries = retries;
     this.patience = patience;
     this.lastId = options.firstId() - 1;
   }
@@ -147,12 +128,12 @@ final class ClientSession {
                   + options.outstandingMax()
                   + " requests in flight; the request was not sent, retry it later"));
     } else {
-      Request request = new Request(++lastId, form, details, fields, future);
+      ClientRequest request = new ClientRequest(++lastId, form, details, fields, future);
       if (wait.isZero() || !details.canWait()) {
         unanswered.put(request.id, request);
       } else {
         request.lane = lanes.nextClearBit(0);
-        request.waitEndNanos = System.nanoTime() + wait.toNanos();
+        request.waitMillis = wait.toMillis();
         lanes.set(request.lane);
         waiters.put(request.id, request);
       }
@@ -163,7 +144,7 @@ final class ClientSession {
   /** Sends a request whose outcome is ignored, or drops it if there is no room or connection. */
   void post(RequestForm form, FieldDetails details, Row fields) {
     if (closedWhy.isEmpty() && (current.link != null || unsent.size() < options.outstandingMax())) {
-      submit(new Request(++lastId, form, details, fields, null));
+      submit(new ClientRequest(++lastId, form, details, fields, null));
     }
   }
 
@@ -174,12 +155,12 @@ final class ClientSession {
   }
 
   /** Two records can have the same encoding, with their members in another order. */
-  private boolean hasTypesOf(Request request) {
+  private boolean hasTypesOf(ClientRequest request) {
     return request.details.types().isEmpty()
         || request.details.types().equals(description().details(request.form.name()).types());
   }
 
-  private void submit(Request request) {
+  private void submit(ClientRequest request) {
     Link link = current.link;
     if (link == null) {
       postpone(request);
@@ -200,6 +181,10 @@ final class ClientSession {
               + "; the request was not sent");
       return;
     }
+    if (request.isUncertain && !mayRetry(request)) {
+      fail(request, RefusalReason.TIME_OUT, "no reply arrived; the request may still take effect");
+      return;
+    }
     try {
       link.send(number, request.id, low(request), request.fields);
     } catch (IllegalArgumentException removedNode) {
@@ -208,21 +193,19 @@ final class ClientSession {
     }
     if (request.future != null) {
       request.connection = current;
+      request.sentAtMillis = retries.areEnabled() ? request.ageMillis() : 0;
       current.inFlight++;
     }
   }
 
-  private long low(Request request) {
+  private long low(ClientRequest request) {
     if (request.lane >= 0) {
-      return new Wait(
-              request.lane,
-              Math.max(0, TimeUnit.NANOSECONDS.toMillis(request.waitEndNanos - System.nanoTime())))
-          .low();
+      return new Wait(request.lane, Math.max(0, request.waitMillis - request.ageMillis())).low();
     }
     return unanswered.isEmpty() ? request.id : Math.min(request.id, unanswered.firstKey());
   }
 
-  private void forget(Request request) {
+  private void forget(ClientRequest request) {
     if (request.lane < 0) {
       unanswered.remove(request.id);
     } else if (waiters.remove(request.id) != null) {
@@ -230,32 +213,59 @@ final class ClientSession {
     }
   }
 
-  private void postpone(Request request) {
+  private void postpone(ClientRequest request) {
     unsent.put(request.id, request);
-    if (!request.hasDeadline) {
+    if (!request.hasDeadline || retries.areEnabled()) {
       request.hasDeadline = true;
-      later(patience.toMillis(), () -> expire(request));
+      later(
+          retries.areEnabled() ? request.millisLeft(retries) : patience.toMillis(),
+          () -> expire(request));
     }
   }
 
-  private void expire(Request request) {
+  private void expire(ClientRequest request) {
     // A wait can outlast several routers.
-    request.isOverdue = request.lane < 0 || System.nanoTime() - request.waitEndNanos > 0;
+    request.isOverdue = request.lane < 0 || request.ageMillis() > request.waitMillis;
     request.hasDeadline = request.isOverdue;
     if (unsent.containsKey(request.id)) {
       fail(
           request,
           RefusalReason.STOPPING,
-          "the client has reached only routers that are stopping; the request was not sent");
+          "the client has reached only routers that are stopping or down; the request was not sent");
     }
   }
 
-  private void fail(Request request, RefusalReason reason, String detail) {
+  private void fail(ClientRequest request, RefusalReason reason, String detail) {
     forget(request);
     unsent.remove(request.id);
-    if (request.future != null) {
-      request.future.completeExceptionally(new RequestException(reason, detail));
+    request.fail(reason, detail);
+  }
+
+  /** Ends an attempt, and also the request unless a retry is safe and can help. */
+  private void retryOrFail(ClientRequest request, RefusalReason reason, String detail) {
+    request.isUncertain |= reason.mayHaveTakenEffect();
+    if (!retries.cover(reason) || !mayRetry(request)) {
+      fail(request, reason, detail);
+      return;
     }
+    unsent.put(request.id, request);
+    later(
+        request.nextPauseMillis(),
+        () -> {
+          if (unsent.remove(request.id) != null) {
+            submit(request);
+          }
+        });
+  }
+
+  private boolean mayRetry(ClientRequest request) {
+    String name = request.form.name();
+    boolean isRepeatable =
+        retries.repeatable().contains(name)
+            || (request.details.isDeduplicated() && description().details(name).isDeduplicated());
+    return closedWhy.isEmpty()
+        && request.millisLeft(retries) > 0
+        && (isRepeatable || !request.isUncertain);
   }
 
   private void end(String why) {
@@ -327,10 +337,28 @@ final class ClientSession {
               opened.details());
       Connection old = current;
       current = this;
-      List<Request> waiting = List.copyOf(unsent.values());
+      List<ClientRequest> waiting = List.copyOf(unsent.values());
       unsent.clear();
       waiting.forEach(ClientSession.this::submit);
       old.closeIfDone();
+      if (retries.areEnabled()) {
+        watch();
+      }
+    }
+
+    /** Closes the connection if its router does not even report timeouts. */
+    private void watch() {
+      long limit = options.effectiveTimeout().toMillis() + SILENCE_MILLIS_MAX;
+      if (carried().anyMatch(request -> request.silentMillis() > limit)) {
+        close();
+      } else if (link != null) {
+        later(WATCH_MILLIS, this::watch);
+      }
+    }
+
+    private Stream<ClientRequest> carried() {
+      return Stream.concat(unanswered.values().stream(), waiters.values().stream())
+          .filter(request -> equals(request.connection));
     }
 
     @Override
@@ -344,7 +372,7 @@ final class ClientSession {
     @Override
     public void replied(ReplyForm reply, Row row) {
       if (reply.idColumn() >= 0 && row.get(reply.idColumn()) instanceof Value.IntValue id) {
-        Request request = take(id.value());
+        ClientRequest request = take(id.value());
         if (request != null && request.future != null) {
           forget(request);
           request.future.complete(new Reply(reply, row));
@@ -354,7 +382,7 @@ final class ClientSession {
 
     @Override
     public void refused(long id, RefusalReason reason, String detail) {
-      Request request = take(id);
+      ClientRequest request = take(id);
       if (request == null) {
         return;
       }
@@ -362,7 +390,7 @@ final class ClientSession {
           || !isRetiring
           || request.isOverdue
           || !closedWhy.isEmpty()) {
-        fail(request, reason, detail);
+        retryOrFail(request, reason, detail);
       } else if (equals(current)) {
         postpone(request);
       } else {
@@ -373,8 +401,8 @@ final class ClientSession {
     /**
      * Returns the request with this id, if this connection carries it, and no longer carries it.
      */
-    private @Nullable Request take(long id) {
-      Request request = unanswered.get(id);
+    private @Nullable ClientRequest take(long id) {
+      ClientRequest request = unanswered.get(id);
       if (request == null) {
         request = waiters.get(id);
       }
@@ -405,16 +433,16 @@ final class ClientSession {
     public void closed(String why) {
       link = null;
       connections.remove(this);
-      if (equals(current) && !isRetiring) {
+      if (retries.areEnabled() && description != null) {
+        retiring();
+      } else if (equals(current) && !isRetiring) {
         end(why);
       } else if (equals(current)) {
         later(patience.toMillis(), this::giveUp);
       }
-      for (Request request :
-          Stream.concat(unanswered.values().stream(), waiters.values().stream()).toList()) {
-        if (equals(request.connection)) {
-          fail(request, RefusalReason.UNREACHABLE, why);
-        }
+      for (ClientRequest request : carried().toList()) {
+        request.connection = null;
+        retryOrFail(request, RefusalReason.UNREACHABLE, why);
       }
     }
 

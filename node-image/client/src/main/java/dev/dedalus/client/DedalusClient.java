@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * A session with a running protocol, over a connection to a router. Any thread may send requests,
  * and their futures complete on the connection's thread. If the router announces that it stops, the
  * client connects to the same address again and resumes the session. If the connection breaks, all
- * unanswered requests fail, but they may still take effect.
+ * unanswered requests fail, but they may still take effect. {@link Retries} change that.
  */
 public final class DedalusClient implements AutoCloseable {
   private final EventLoopGroup group;
@@ -50,15 +50,35 @@ public final class DedalusClient implements AutoCloseable {
    */
   public static DedalusClient connect(
       SocketAddress router, ClientOptions options, ClientSecurity security) {
-    return connect(router, options, security, ClientSession.PATIENCE);
+    return connect(router, options, security, Retries.NONE);
+  }
+
+  /**
+   * Connects a client that reconnects and retries, and blocks until the session is open.
+   *
+   * @throws IllegalArgumentException if the retries and the timeout together exceed four minutes
+   * @throws RequestException if this first connection fails
+   */
+  public static DedalusClient connect(
+      SocketAddress router, ClientOptions options, ClientSecurity security, Retries retries) {
+    if (retries.areEnabled()
+        && retries.within().plus(options.effectiveTimeout()).compareTo(Retries.TOTAL_MAX) > 0) {
+      throw new IllegalArgumentException(
+          "the retries and the timeout together must not exceed 4 minutes, because stored answers expire");
+    }
+    return connect(router, options, security, retries, ClientSession.PATIENCE);
   }
 
   static DedalusClient connect(
-      SocketAddress router, ClientOptions options, ClientSecurity security, Duration patience) {
+      SocketAddress router,
+      ClientOptions options,
+      ClientSecurity security,
+      Retries retries,
+      Duration patience) {
     EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
     try {
       EventLoop loop = group.next();
-      ClientSession session = new ClientSession(loop, router, security, options, patience);
+      ClientSession session = new ClientSession(loop, router, security, options, retries, patience);
       session.open(router).join();
       return new DedalusClient(group, loop, session);
     } catch (CompletionException e) {

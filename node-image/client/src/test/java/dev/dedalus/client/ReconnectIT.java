@@ -3,6 +3,7 @@ package dev.dedalus.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameLayout;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -120,11 +122,16 @@ class ReconnectIT {
   }
 
   private CompletableFuture<DedalusClient> connect(Duration patience) {
+    return connect(Retries.NONE, patience);
+  }
+
+  private CompletableFuture<DedalusClient> connect(Retries retries, Duration patience) {
     return CompletableFuture.supplyAsync(() ->
         DedalusClient.connect(
             port.getLocalSocketAddress(),
             ClientOptions.newSession(),
             ClientSecurity.NONE,
+            retries,
             patience));
   }
 
@@ -214,5 +221,52 @@ class ReconnectIT {
       posted.join();
       assertEquals(List.of("0 2 2", "0 3 2"), router.requests(2));
     }
+  }
+
+  @Test
+  void onlyRepeatableRequestsAreRetriedAndNoRefusalDeniesThem() throws Exception {
+    var connecting = connect(new Retries(Duration.ofMinutes(1), Set.of("put")), Duration.ZERO);
+    try (Router broken = new Router().greet(true, PUT, GET);
+        DedalusClient client = connecting.join()) {
+      CompletableFuture<Reply> retried = client.send("put", KEY);
+      CompletableFuture<Reply> refused = client.send("put", KEY);
+      CompletableFuture<Reply> unsafe = client.send("get");
+      broken.requests(3);
+      broken.write(new Refused(3, RefusalReason.BUSY, "busy")::write);
+      assertEquals(List.of("1 3 1"), broken.requests(1));
+      broken.hangUp();
+      assertEquals(RefusalReason.UNREACHABLE, reason(unsafe));
+      try (Router next = new Router().greet(true, PUT, GET)) {
+        assertEquals(SESSION, next.open.session());
+        assertEquals(List.of("0 1 1", "0 2 1"), next.requests(2));
+        next.write(new Refused(2, RefusalReason.QUOTA, "full")::write);
+        next.reply(1);
+        assertEquals("stored", retried.join().relation());
+        assertEquals(RefusalReason.TIME_OUT, reason(refused));
+      }
+    }
+  }
+
+  @Test
+  void retriesEndWithTheirTime() throws Exception {
+    var connecting =
+        connect(new Retries(Duration.ofMillis(300), Set.of("put")), Duration.ofHours(1));
+    try (Router broken = new Router().greet(true, PUT);
+        DedalusClient client = connecting.join()) {
+      port.close();
+      CompletableFuture<Reply> unknown = client.send("put", KEY);
+      broken.requests(1);
+      broken.hangUp();
+      assertTrue(reason(unknown).mayHaveTakenEffect());
+      assertEquals(RefusalReason.STOPPING, reason(client.send("put", KEY)));
+    }
+    assertThrows(
+        IllegalArgumentException.class,
+        () ->
+            DedalusClient.connect(
+                port.getLocalSocketAddress(),
+                ClientOptions.newSession(),
+                ClientSecurity.NONE,
+                Retries.within(Duration.ofMinutes(4))));
   }
 }

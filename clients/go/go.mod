@@ -1,0 +1,3 @@
+module dedalus.dev/client
+
+go 1.21
