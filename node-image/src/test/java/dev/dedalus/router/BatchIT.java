@@ -212,6 +212,11 @@ class BatchIT {
               "POST /v1/requests/command HTTP/1.1\r\nIdempotency-Key: é\r\nContent-Type: text/plain\r\nContent-Length: 1\r\n\r\na"
                   .getBytes(StandardCharsets.UTF_8))
           .readTo("}}");
+      assertTrue(
+          socket
+              .send(call("", "Idempotency-Key: k\r\n", PLAIN))
+              .readTo("}")
+              .startsWith("HTTP/1.1 400"));
     }
     ClientValue ofBatch = router.sessions.remove();
     assertEquals(List.of(ofBatch), List.copyOf(router.sessions));

@@ -77,6 +77,7 @@ public final class HttpApi {
         exchange.allowed(methods);
       } else if (path.equals(BatchApi.BATCH)) {
         requireDecoded(request);
+        requireNoKey(request);
         batches.submit(request, uri, timeoutMillis(uri, request), authentication, exchange);
       } else if (path.equals(BatchApi.SESSIONS)) {
         batches.openSession(exchange);
@@ -145,6 +146,15 @@ public final class HttpApi {
         .submit(sink, timeoutMillis, exchange);
     if (!entry.form().answered()) {
       exchange.accepted();
+    }
+  }
+
+  /** Ignoring the header would make a client believe that it can retry the batch. */
+  private static void requireNoKey(FullHttpRequest batch) throws ProblemException {
+    if (batch.headers().contains(IDEMPOTENCY_KEY)) {
+      throw new ProblemException(
+          Problem.parameter(
+              IDEMPOTENCY_KEY, "a batch has no key of its own; give each line the member key"));
     }
   }
 
