@@ -132,7 +132,7 @@ final class Applier {
         .ifPresent(plan ->
             new MigrationFinalizer(fetched, plan)
                 .liftFences(context.getClient(), services.migrations(), decision.blueprint(plan)));
-    RolloutPause.update(fetched, writer);
+    RolloutPause.update(fetched, observed.volumes().activePlan(fetched), writer);
     Applied applied =
         switch (decision.action()) {
           case ReconcileAction.Wait _, ReconcileAction.Commit _ -> Applied.NOTHING;

@@ -1,5 +1,6 @@
 package dev.dedalus.operator.apply;
 
+import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.StatefulSetState;
 import dev.dedalus.operator.replicas.RestartVeto;
@@ -7,6 +8,7 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /**
  * Pauses the rolling update of a StatefulSet between two of its pods. The StatefulSet controller
@@ -18,9 +20,13 @@ public final class RolloutPause {
 
   private RolloutPause() {}
 
-  /** Pauses the updates to which the assessment objects, and resumes the others. */
-  public static void update(Fetched fetched, ObjectWriter writer) {
-    for (StatefulSet set : fetched.activePlan().map(fetched::setsOf).orElse(List.of())) {
+  /**
+   * Pauses the updates to which the assessment objects, and resumes the others.
+   *
+   * @param active the active plan, even if a user has just deleted its resource
+   */
+  public static void update(Fetched fetched, Optional<PlanResource> active, ObjectWriter writer) {
+    for (StatefulSet set : active.map(fetched::setsOf).orElse(List.of())) {
       var strategy = set.getSpec().getUpdateStrategy();
       boolean isPaused =
           strategy.getRollingUpdate() != null

@@ -127,13 +127,17 @@ class DataSafetyTest {
     cluster.awaitReady();
   }
 
-  @Test
-  void anUpdateThatTheControllerHasNotSeenPausesForADeletedClaim() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anUpdateThatTheControllerHasNotSeenPausesForADeletedClaim(boolean deletesPlan) {
     SimulatedCluster cluster = new SimulatedCluster(false, "{}");
     cluster.edit(RESTART);
     cluster.reconcile();
     List<String> pods = cluster.uids(Pod.class, SERVERS);
     cluster.delete(PersistentVolumeClaim.class, SERVERS);
+    if (deletesPlan) {
+      cluster.delete(PlanResource.class, "");
+    }
     cluster.run(5);
     assertEquals(pods, cluster.uids(Pod.class, SERVERS));
   }
