@@ -228,7 +228,7 @@ class RaftTest {
         10,
         () -> {
           if (!group.retained(server(absent), "raft::installing").isEmpty()
-              && random.nextInt(8) == 0
+              && (random.nextInt(8) == 0 || changes[0] == 0)
               && changes[0]++ < 30) {
             change(group, random, random.nextInt(3));
             if (seed > 1 && random.nextInt(10) == 0) {
@@ -237,7 +237,10 @@ class RaftTest {
           }
         });
     group.assertAgreement();
-    assertTrue(group.sent("raft::chunk").size() > 5 && changes[0] > 0, "seed " + seed);
+    int chunks = group.sent("raft::chunk").size();
+    assertTrue(
+        chunks > 5 && changes[0] > 0,
+        "seed %d: %d chunks and %d changes".formatted(seed, chunks, changes[0]));
   }
 
   private static void change(RaftCluster group, SplittableRandom random, int to) {
