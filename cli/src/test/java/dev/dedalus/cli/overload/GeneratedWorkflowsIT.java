@@ -30,11 +30,16 @@ class GeneratedWorkflowsIT {
   private static final int REPAIRS_MAX = 8;
   private static final Duration PATIENCE = Duration.ofMinutes(10);
 
+  /** A wide loop of small messages in a nearly full service exhausts the heap of version 0.5.0. */
+  private static final long LOOP_SEED = 83_315;
+
   @TestFactory
   Stream<DynamicTest> workflowsEndOrStallUntilTheirRepair() {
     long first =
         Long.getLong("overload.seed", SERVICES * LocalDate.now(ZoneOffset.UTC).toEpochDay());
-    return LongStream.range(first, first + SERVICES)
+    LongStream pinned =
+        Long.getLong("overload.seed") == null ? LongStream.of(LOOP_SEED) : LongStream.empty();
+    return LongStream.concat(pinned, LongStream.range(first, first + SERVICES))
         .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed)));
   }
 
