@@ -20,14 +20,6 @@ class BatchBenchmark {
   private static final int BATCH = 64;
   private static final String FIELDS = "{\"payload\":\"MDEyMzQ1Njc4OWFiY2RlZg==\"}";
 
-  private static final String SCRIPT =
-      """
-      wrk.method, wrk.body = "POST", ('%s\\n'):rep(%d)
-      wrk.headers["Content-Type"] = "application/json"
-      function response(_, _, body) if body:find("problem", 1, true) then os.exit(1) end end
-      function done(summary) print(summary.requests) end
-      """;
-
   @TempDir private Path directory = Path.of("");
 
   @Test
@@ -87,13 +79,13 @@ class BatchBenchmark {
 
   private double routerMicros(LocalStore store, int size, int seconds) throws Exception {
     String line = size == 1 ? FIELDS : "{\"request\":\"command\",\"fields\":" + FIELDS + "}";
-    Path script = Files.writeString(directory.resolve("load.lua"), SCRIPT.formatted(line, size));
+    Path script = Files.writeString(directory.resolve("load.lua"), wrkScript(line, size));
     String url = store.router() + (size == 1 ? "/v1/requests/command" : "/v1/batch");
     Processes router = store.measure("router-0");
     double calls =
         lastNumber(
             ROOT, "wrk", "-t1", size == 1 ? "-c256" : "-c8", "-d" + seconds, "-s" + script, url);
-    return router.figures((long) calls * size, seconds, 0, 0).allMicros();
+    return router.figures(Math.round(calls * size), seconds, 0, 0).allMicros();
   }
 
   private static double putsPerSecond(LocalStore store, int seconds) throws Exception {
@@ -110,5 +102,15 @@ class BatchBenchmark {
   private static double lastNumber(Path in, String... command) throws Exception {
     return Double.parseDouble(
         SideBySide.output(Processes.launch(List.of(command), in)).lines().toList().getLast());
+  }
+
+  private static String wrkScript(String line, int count) {
+    return """
+    wrk.method, wrk.body = "POST", ('%s\\n'):rep(%d)
+    wrk.headers["Content-Type"] = "application/json"
+    function response(_, _, body) if body:find("problem", 1, true) then os.exit(1) end end
+    function done(summary) print(summary.requests) end
+    """
+        .formatted(line, count);
   }
 }

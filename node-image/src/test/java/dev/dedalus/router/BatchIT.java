@@ -245,6 +245,7 @@ class BatchIT {
             "?session=" + session,
             query.replace("low=7", "low=-1"),
             "?low=1&session=" + "0".repeat(32),
+            "?low=1",
             "?integers=x")) {
       assertEquals(400, post("/v1/batch" + wrong, PLAIN).statusCode(), wrong);
     }

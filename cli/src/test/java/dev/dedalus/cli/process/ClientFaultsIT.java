@@ -31,17 +31,6 @@ class ClientFaultsIT {
   private static final int CALLERS = 8;
   private static final int TIMEOUT_SECONDS = 220;
 
-  private static final String NGINX =
-      """
-      daemon off; master_process off; pid nginx.pid; error_log stderr crit;
-      events {}
-      http {
-        access_log off;
-        client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .; uwsgi_temp_path .; scgi_temp_path .;
-        server { listen 127.0.0.1:%d; location / { proxy_pass %s; proxy_read_timeout 8s; } }
-      }
-      """;
-
   @TempDir private Path temporary = Path.of("");
   @TempDir private Path work = Path.of("");
 
@@ -77,7 +66,7 @@ class ClientFaultsIT {
         port = free.getLocalPort();
       }
       Path configuration =
-          Files.writeString(work.resolve("nginx.conf"), NGINX.formatted(port, service.url()));
+          Files.writeString(work.resolve("nginx.conf"), nginxConfiguration(port, service.url()));
       Process nginx =
           new ProcessBuilder("nginx", "-p", work.toString(), "-c", configuration.toString())
               .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -173,5 +162,18 @@ class ClientFaultsIT {
         """
             .formatted(pods, TestClient.COUNTERS.formatted(1).indent(6));
     return Files.writeString(work.resolve("counters.yaml"), text).toString();
+  }
+
+  private static String nginxConfiguration(int port, String router) {
+    return """
+    daemon off; master_process off; pid nginx.pid; error_log stderr crit;
+    events {}
+    http {
+      access_log off;
+      client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .; uwsgi_temp_path .; scgi_temp_path .;
+      server { listen 127.0.0.1:%d; location / { proxy_pass %s; proxy_read_timeout 8s; } }
+    }
+    """
+        .formatted(port, router);
   }
 }

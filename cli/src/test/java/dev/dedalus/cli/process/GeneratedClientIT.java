@@ -97,6 +97,11 @@ class GeneratedClientIT {
       [checks]
       not_a_server_error.expected-statuses = ["2xx", "4xx", "504"]
       positive_data_acceptance.expected-statuses = ["2xx", "404", "409", "422", "504"]
+
+      [[operations]]
+      include-path = "/v1/batch"
+      # OpenAPI cannot say that session and low require each other.
+      checks.positive_data_acceptance.expected-statuses = ["200", "400"]
       """;
 
   @TempDir private Path temporary = Path.of("");

@@ -17,10 +17,10 @@ record BatchSession(ClientValue number, long low) {
 
   static Optional<BatchSession> of(QueryStringDecoder uri) throws ProblemException {
     List<String> sessions = uri.parameters().get("session");
-    if (sessions == null) {
+    if (sessions == null && !uri.parameters().containsKey("low")) {
       return Optional.empty();
     }
-    String digits = sessions.getFirst();
+    String digits = sessions == null ? "" : sessions.getFirst();
     if (!NUMBER.matcher(digits).matches()) {
       throw new ProblemException(
           Problem.parameter("session", "expected a session from POST /v1/sessions"));
