@@ -10,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class VersionTest {
   @ParameterizedTest
   @CsvSource({
+    "clients/python/pyproject.toml, version =",
     "helm/dedalus-crds/Chart.yaml, version:",
     "helm/dedalus-crds/Chart.yaml, appVersion:",
     "helm/dedalus-operator/Chart.yaml, version:",
@@ -17,6 +18,6 @@ class VersionTest {
     "e2e/src/test/resources/dev/dedalus/e2e/one-node.yaml, image: dedalus/dedalus-node:"
   })
   void aFileHasTheVersionOfTheProject(String file, String key) {
-    assertEquals(Repository.version(), Repository.valueAfter(Path.of(file), key));
+    assertEquals(Repository.version(), Repository.valueAfter(Path.of(file), key).replace("\"", ""));
   }
 }

@@ -36,7 +36,7 @@ final class BatchClient implements AutoCloseable {
             .map(call ->
                 call.handleAsync(
                     (response, broken) -> broken == null ? statuses(response) : List.of("0"),
-                    Thread::startVirtualThread))
+                    Thread.ofPlatform().daemon()::start))
             .toList();
     return reading.stream().flatMap(one -> one.join().stream()).toList();
   }

@@ -53,7 +53,7 @@ class ClientFaultsIT {
             }
             return client.call("read", name);
           });
-      Thread.startVirtualThread(total);
+      Thread.ofPlatform().daemon().start(total);
     }
   }
 

@@ -37,7 +37,7 @@ final class FaultyProxy implements AutoCloseable {
 
   FaultyProxy(String router) throws IOException {
     this.router = router;
-    server.setExecutor(Thread::startVirtualThread);
+    server.setExecutor(Thread.ofPlatform().daemon()::start);
     server.createContext("/", this::forward);
     server.start();
   }

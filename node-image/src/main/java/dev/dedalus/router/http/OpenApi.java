@@ -1,7 +1,6 @@
 package dev.dedalus.router.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -9,6 +8,7 @@ import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.RequestForm;
 import dev.dedalus.client.Wait;
+import dev.dedalus.encoding.Json;
 import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.router.request.ReplyType;
 import dev.dedalus.router.request.RequestType;
@@ -91,7 +91,7 @@ final class OpenApi {
   private void addBatches(ObjectNode paths, ObjectNode schemas) {
     JsonNode batches;
     try (InputStream in = OpenApi.class.getResourceAsStream("batches.json")) {
-      batches = new ObjectMapper().readTree(in);
+      batches = Json.MAPPER.readTree(in);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
