@@ -271,7 +271,6 @@ public final class Cutover implements Destination {
       request.progress.hold();
     }
     if (answer instanceof Answer.Refused refused && isRetried(request, refused)) {
-
       request.retry(clock.tickAfter(RETRY_MILLIS));
       open.plan(request);
     } else {

@@ -87,7 +87,6 @@ final class NodeDelivery {
   /** Settles the credit of a request with replies that is about to enter another state. */
   void remove(InFlightRequest request) {
     if (request.progress.isAtNodes()) {
-
       quota(request).ended(request);
     }
   }

@@ -166,7 +166,6 @@ final class RequestPacing implements NodeWindow.Sender {
   }
 
   private void endWait(InFlightRequest request) {
-
     waiting--;
     if (request.fingerprint() == RequestFingerprints.UNKNOWN) {
       GeneratedIds ids = request.session().generatedIds();
