@@ -209,9 +209,9 @@ class BatchIT {
     try (RawSocket socket = new RawSocket(router.port())) {
       socket
           .send(
-              "POST /v1/requests/command HTTP/1.1\r\nIdempotency-Key: é\r\n"
-                  + "Content-Type: text/plain\r\nContent-Length: 1\r\n\r\na"
-                      .getBytes(StandardCharsets.UTF_8))
+              ("POST /v1/requests/command HTTP/1.1\r\nIdempotency-Key: é\r\n"
+                      + "Content-Type: text/plain\r\nContent-Length: 1\r\n\r\na")
+                  .getBytes(StandardCharsets.UTF_8))
           .readTo("}}");
       assertTrue(
           socket
