@@ -128,6 +128,14 @@ final class RequestGenerator {
     return sizes(request).values().stream().mapToInt(Integer::intValue).sum();
   }
 
+  /** Like {@link #bytes}, but sets count four times, because each element is several objects. */
+  int weight(String request) {
+    return sizes(request).entrySet().stream()
+        .mapToInt(
+            field -> field.getValue() * (fields(request).path(field.getKey()).has("items") ? 4 : 1))
+        .sum();
+  }
+
   /** Shrinks the largest fields until the request fits. */
   private Map<String, Integer> sizes(String request) {
     List<String> fields = new ArrayList<>(sizedFields(fields(request)));

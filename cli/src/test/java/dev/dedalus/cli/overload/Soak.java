@@ -125,8 +125,9 @@ final class Soak {
       throws IOException {
     Burst.Style style = RequestGenerator.oneOf(random, List.of(Burst.Style.values()));
     int bytes = mix.stream().mapToInt(generator::bytes).sum() / mix.size();
+    int weight = mix.stream().mapToInt(generator::weight).sum() / mix.size();
     int bytesEach =
-        (1 + bytes)
+        (1 + weight)
             * (style == Burst.Style.SLOW_READERS || style == Burst.Style.UNREAD_BATCHES
                 ? Burst.PIPELINED
                 : 1);
