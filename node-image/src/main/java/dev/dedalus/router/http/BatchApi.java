@@ -62,7 +62,7 @@ public final class BatchApi {
   /** Responds with a new session number. The router stores nothing for it. */
   void openSession(HttpExchange exchange) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
-    json.put("session", BatchSession.format(numbers.draw()));
+    json.put("session", SessionNumbers.digits(numbers.draw()));
     ArrayNode deduplicated = json.putArray("deduplicated");
     types.values().stream()
         .filter(type -> type.details().isDeduplicated())

@@ -24,7 +24,7 @@ record BatchLine(int offset, int length) {
         continue;
       }
       if (lines.size() == COUNT_MAX) {
-        throw new ProblemException(Problem.tooManyRequests(COUNT_MAX));
+        throw new ProblemException(Problem.batchTooLarge(COUNT_MAX));
       }
       int start = at;
       while (at < body.length && body[at] != '\n') {

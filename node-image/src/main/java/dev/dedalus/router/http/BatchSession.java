@@ -38,10 +38,6 @@ record BatchSession(ClientValue number, long low) {
     return Optional.of(new BatchSession(number, Long.parseLong(low)));
   }
 
-  static String format(ClientValue number) {
-    return HexFormat.of().toHexDigits(number.high()) + HexFormat.of().toHexDigits(number.low());
-  }
-
   /** Returns the identity of the request with this member {@code id}. */
   HttpCall.Identity identify(JsonNode id) throws ProblemException {
     if (!id.isIntegralNumber() || !id.canConvertToLong() || id.longValue() < low) {

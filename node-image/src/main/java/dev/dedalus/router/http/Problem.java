@@ -102,14 +102,7 @@ record Problem(
 
   /** The body is larger than the limit. */
   static Problem tooLarge(int bytesMax) {
-    Problem problem =
-        of(
-            413,
-            "size",
-            "Request too large",
-            "the body exceeds the limit of " + bytesMax + " bytes");
-    problem.members.put("bytesMax", bytesMax);
-    return problem;
+    return size("the body exceeds the limit of " + bytesMax + " bytes", "bytesMax", bytesMax);
   }
 
   /** The body is within its limit, but its fields are too large in the wire encoding. */
@@ -117,20 +110,20 @@ record Problem(
     String detail =
         "the fields take %d bytes in the binary encoding, and the limit is %d; send fewer values"
             .formatted(bytes, bytesMax);
-    Problem problem = of(413, "size", "Request too large", detail);
-    problem.members.put("bytesMax", bytesMax);
-    return problem;
+    return size(detail, "bytesMax", bytesMax);
   }
 
   /** A batch has more lines than the limit. */
-  static Problem tooManyRequests(int requestsMax) {
-    Problem problem =
-        of(
-            413,
-            "size",
-            "Request too large",
-            "the batch exceeds the limit of " + requestsMax + " requests; none was sent");
-    problem.members.put("requestsMax", requestsMax);
+  static Problem batchTooLarge(int requestsMax) {
+    return size(
+        "the batch exceeds the limit of " + requestsMax + " requests; none was sent",
+        "requestsMax",
+        requestsMax);
+  }
+
+  private static Problem size(String detail, String member, int limit) {
+    Problem problem = of(413, "size", "Request too large", detail);
+    problem.members.put(member, limit);
     return problem;
   }
 

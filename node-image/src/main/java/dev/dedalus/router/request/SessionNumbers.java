@@ -75,11 +75,15 @@ public final class SessionNumbers {
    * @param caller the caller's name, such as {@code serviceaccount:shop/web}
    */
   public static ClientValue ofCaller(String caller, ClientValue number) {
-    String digits = HEX.toHexDigits(number.high()) + HEX.toHexDigits(number.low());
-    ByteBuffer bytes = ByteBuffer.wrap(Sha256.of("caller:" + caller + ":" + digits));
+    ByteBuffer bytes = ByteBuffer.wrap(Sha256.of("caller:" + caller + ":" + digits(number)));
     return number.high() < 0
         ? HomeRouter.drawn(HomeRouter.of(number, 1), bytes.getLong(), bytes.getLong())
         : HomeRouter.ofKey(bytes.getLong(), bytes.getLong());
+  }
+
+  /** Returns a session number as 32 hexadecimal digits. */
+  public static String digits(ClientValue number) {
+    return HEX.toHexDigits(number.high()) + HEX.toHexDigits(number.low());
   }
 
   /** Derives the session of the waiting requests in one lane of a session. */
