@@ -7,7 +7,6 @@ import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.crds.manifest.Place;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
-import dev.dedalus.plan.GateDurabilityCheck;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanFormatException;
 import dev.dedalus.plan.PlanResult;
@@ -150,9 +149,8 @@ public record PlanningOutcome(
         reading,
         text,
         () ->
-            GateDurabilityCheck.check(
-                Planner.follow(
-                    inputs.program(), inputs.workload(), inputs.goals(), inputs.profile(), read)),
+            Planner.follow(
+                inputs.program(), inputs.workload(), inputs.goals(), inputs.profile(), read),
         _ -> Optional.empty());
   }
 

@@ -4,7 +4,6 @@ import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.plan.GateDurabilityCheck;
 import dev.dedalus.storage.NodeStorage;
 import dev.dedalus.storage.StorageEnvironment;
 import dev.dedalus.timer.Clock;
@@ -93,7 +92,7 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
     return new NodeWal(
         Optional.empty(),
         (header, settings) -> new WriteAheadLog(DirectoryDisk.await(folder), header, settings),
-        schema(placement, node, plan),
+        WalSchema.of(placement, node, plan),
         say);
   }
 
@@ -109,17 +108,8 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
     return new NodeWal(
         Optional.of(storage),
         (header, settings) -> storage.open(header, settings, environment),
-        schema(placement, node, plan),
+        WalSchema.of(placement, node, plan),
         say);
-  }
-
-  private static WalSchema schema(Placement placement, PhysicalNode node, String plan)
-      throws IOException {
-    if (GateDurabilityCheck.first(placement).isPresent()) {
-      throw new IOException(
-          "the plan has a gate at a part with durable relations, which a WAL cannot support");
-    }
-    return WalSchema.of(placement, node, plan);
   }
 
   /** Returns the node's directory, if losses are tracked. */

@@ -27,8 +27,8 @@ import java.util.TreeSet;
  *   <li>The first step after a crash starts from the durable relations. It counts only if some
  *       retained relation is not durable. Otherwise the node recovers the quiet state that it had
  *       before, and derives only repeats.
- *   <li>Behind an acknowledged gate, the step that applies a batch can join the batch with every
- *       retained relation.
+ *   <li>Behind an acknowledged or keyed gate, the step that applies a batch can join the batch with
+ *       every retained relation.
  * </ul>
  *
  * <p>The analysis starts from the relations that can have rows at the beginning of such a step, and
@@ -41,7 +41,8 @@ public final class ArrivalFree {
 
   private ArrivalFree(Placement placement, Part part) {
     this.edb = EdbRelations.ofPartitions(placement, part);
-    boolean batches = placement.acknowledgedGateTo(part.name()).isPresent();
+    boolean batches = placement.partitionableGateTo(part.name()).isPresent();
+    placement.keyedGateTo(part.name()).ifPresent(gate -> relations.addAll(gate.channels()));
     List<String> carried =
         part.rules().stream()
             .filter(rule -> rule.rule().kind() == Rule.Kind.NEXT)

@@ -74,14 +74,15 @@ public final class EdbRelations {
    * of the gate, and the relations that {@code :-} and {@code :+} rules derive from these channels
    * and the EDB alone. They do change, but they have the same rows on all partitions whenever a
    * partition takes arrivals, so they need no key
-   * (docs/internals/rewrites.md#partial-partitioning).
+   * (docs/internals/rewrites.md#partial-partitioning). Behind a keyed gate, the same holds for the
+   * broadcast channels.
    *
    * <p>{@link #idbRules} omits the rules that send on {@link SealedChannels}, because the part
    * before the gate assembles and sends those messages.
    */
   public static EdbRelations ofPartitions(Placement placement, Part part) {
     Set<String> replicated =
-        placement.acknowledgedGateTo(part.name()).<Set<String>>map(Gate::channels).orElse(Set.of());
+        placement.partitionableGateTo(part.name()).map(Gate::replicated).orElse(Set.of());
     return new EdbRelations(placement, part, replicated, SealedChannels.of(placement, part));
   }
 

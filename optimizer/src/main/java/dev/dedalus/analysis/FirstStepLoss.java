@@ -38,7 +38,7 @@ public final class FirstStepLoss {
   private final Set<String> durable;
   private final Set<String> volatiles = new HashSet<>();
 
-  /** The built-in relations that the part reads, and that can differ between two first steps. */
+  /** The part's built-in relations and gate channels that can differ between two first steps. */
   private final Set<String> varying = new HashSet<>();
 
   private FirstStepLoss(Placement placement, Part part) {
@@ -57,6 +57,7 @@ public final class FirstStepLoss {
             .ifPresent(_ -> varying.add(literal.relation()));
       }
     }
+    varying.addAll(FirstStepRules.firstBatch(placement, part));
     // A start rebuilds what `new` has seen from the recovered rows.
     durable.forEach(name -> volatiles.remove(name + GeneratedNames.SEEN));
   }

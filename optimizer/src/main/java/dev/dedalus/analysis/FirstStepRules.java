@@ -1,5 +1,7 @@
 package dev.dedalus.analysis;
 
+import dev.dedalus.placement.Gate;
+import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
@@ -31,6 +33,7 @@ final class FirstStepRules {
   FirstStepRules(Placement placement, Part part, Set<String> durable) {
     this.part = part;
     populated.addAll(durable);
+    populated.addAll(firstBatch(placement, part));
     populated.addAll(placement.program().functions().keySet());
     part.rules().stream()
         .flatMap(rule -> rule.literals().stream())
@@ -48,6 +51,22 @@ final class FirstStepRules {
       }
     }
     this.live = part.rules().stream().filter(this::canFire).toList();
+  }
+
+  /** The channels of a gate that can have rows in the first step of the downstream part. */
+  static Set<String> firstBatch(Placement placement, Part part) {
+    Set<String> channels = new HashSet<>();
+    for (Gate gate : placement.gates()) {
+      if (gate.to().equals(part.name())) {
+        Part upstream = placement.part(gate.from());
+        new FirstStepRules(placement, upstream, Set.copyOf(KeptRelations.of(placement, upstream)))
+            .live.stream()
+                .map(FirstStepRules::head)
+                .filter(gate.channels()::contains)
+                .forEach(channels::add);
+      }
+    }
+    return channels;
   }
 
   private static boolean isGiven(Relation relation) {

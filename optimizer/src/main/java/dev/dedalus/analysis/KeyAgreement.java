@@ -137,14 +137,22 @@ public final class KeyAgreement {
           "the group of " + rule.id() + " does not contain the key of `" + anchor.relation() + "`";
       return Optional.of(Violation.ofHead("group", rule, message));
     }
-    if (rule.rule().kind() == Rule.Kind.SEND
-        && arrivalFree.isDerivable(rule)
-        && !areAmong(values, key, values.values(TermTree.of(head)))) {
+    if (mustContainKey(rule) && !areAmong(values, key, values.values(TermTree.of(head)))) {
       String message =
           rule.id() + " can send without an arrival, so two partitions may send the same message";
       return Optional.of(Violation.ofHead("S1", rule, message));
     }
     return Optional.empty();
+  }
+
+  /** Only the first reply to a request counts, but only keyed gates rely on that. */
+  private boolean mustContainKey(CheckedRule rule) {
+    String message = rule.rule().head().relation();
+    return rule.rule().kind() == Rule.Kind.SEND
+        && arrivalFree.isDerivable(rule)
+        && (placement.keyedGateTo(part.name()).isEmpty()
+            || placement.program().requests().stream()
+                .noneMatch(request -> request.replies().contains(message)));
   }
 
   /**
@@ -153,7 +161,7 @@ public final class KeyAgreement {
   private Optional<Violation> sentTwice() {
     List<CheckedRule> starting =
         edb.idbRules().stream()
-            .filter(rule -> rule.rule().kind() == Rule.Kind.SEND && arrivalFree.isDerivable(rule))
+            .filter(this::mustContainKey)
             .toList();
     for (int i = 0; i < starting.size(); i++) {
       CheckedRule one = starting.get(i);

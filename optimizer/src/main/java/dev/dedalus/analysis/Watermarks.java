@@ -2,6 +2,7 @@ package dev.dedalus.analysis;
 
 import static dev.dedalus.analysis.FirstStepRules.head;
 
+import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -38,9 +40,14 @@ public record Watermarks(
   /** Returns the registers of a part that its {@code forget} rules have as conditions. */
   public static Watermarks readByForget(Placement placement, Part part) {
     SortedMap<String, Relation.Register> found = new TreeMap<>();
+    Set<String> broadcast =
+        placement.keyedGateTo(part.name()).map(Gate::replicated).orElse(Set.of());
+    Predicate<String> isReplicated =
+        broadcast.isEmpty() ? _ -> false : EdbRelations.ofPartitions(placement, part)::isConstant;
     part.rules().stream()
         .filter(rule -> rule.rule().kind() == Rule.Kind.FORGET)
         .flatMap(rule -> rule.literals().stream().skip(1))
+        .filter(literal -> !isReplicated.test(literal.relation()))
         .map(literal -> GeneratedNames.shown(literal.relation()))
         .forEach(name ->
             placement

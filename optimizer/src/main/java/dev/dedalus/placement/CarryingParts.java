@@ -35,14 +35,10 @@ public final class CarryingParts {
         .toList();
   }
 
-  /**
-   * Whether the processes of a part have WALs and share their group with another process. A part at
-   * a gate never runs with a WAL.
-   */
+  /** Whether the processes of a part have WALs and share their group with another process. */
   public static boolean commitsSeparately(Placement placement, Part part) {
     return placement.program().durable()
         && placement.shards() == 1
-        && placement.gateAt(part.name()).isEmpty()
         && (part.partitions() > 1
             || placement.partsOf(part.component()).stream()
                 .anyMatch(other -> !other.name().equals(part.name()) && isMember(placement, other)))

@@ -22,13 +22,17 @@ import java.util.TreeSet;
  *     read them
  * @param sealed channels with rows on which several nodes behind send messages in steps of batches
  *     only: each its own rows, and the part before sends them as one message
+ * @param broadcast the channels of a keyed gate whose rows go to every partition
+ * @param logged the channels of a keyed gate whose rows the upstream node writes to its WAL
  */
 public record Gate(
     String from,
     String to,
     SortedSet<String> channels,
     Delivery delivery,
-    SortedSet<String> sealed) {
+    SortedSet<String> sealed,
+    SortedSet<String> broadcast,
+    SortedSet<String> logged) {
   private static final String END = "::'batch";
   private static final String TAKEN = "::'taken";
   private static final String RELEASED = "::'released";
@@ -44,22 +48,95 @@ public record Gate(
      * and all before it have been acknowledged by every partition behind. If there are several, one
      * that has taken a batch is frozen, and what it sends waits, until all have taken it.
      */
-    ACKNOWLEDGED
+    ACKNOWLEDGED,
+    /**
+     * Each downstream partition gets only the rows of its keys, and takes its own arrivals after a
+     * barrier. The upstream node's messages do not wait (docs/internals/gates.md).
+     */
+    KEYED
   }
 
   public Gate {
     channels = Collections.unmodifiableSortedSet(new TreeSet<>(channels));
     sealed = Collections.unmodifiableSortedSet(new TreeSet<>(sealed));
+    broadcast = Collections.unmodifiableSortedSet(new TreeSet<>(broadcast));
+    logged = Collections.unmodifiableSortedSet(new TreeSet<>(logged));
   }
 
   /** A gate that seals nothing. */
   public Gate(String from, String to, SortedSet<String> channels, Delivery delivery) {
-    this(from, to, channels, delivery, Collections.emptySortedSet());
+    this(from, to, channels, delivery, new TreeSet<>(), new TreeSet<>(), new TreeSet<>());
   }
 
   /** The gate, with sealed channels. */
   public Gate sealing(SortedSet<String> names) {
-    return new Gate(from, to, channels, delivery, names);
+    return new Gate(from, to, channels, delivery, names, broadcast, logged);
+  }
+
+  /** Returns this keyed gate with other broadcast and logged channels. */
+  public Gate with(SortedSet<String> toAll, SortedSet<String> toWal) {
+    return new Gate(from, to, channels, delivery, sealed, toAll, toWal);
+  }
+
+  /** Whether the delivery is {@link Delivery#KEYED}. */
+  public boolean isKeyed() {
+    return delivery == Delivery.KEYED;
+  }
+
+  /** Whether batches can change durable rows, so that the upstream node logs them. */
+  public boolean isLogged() {
+    return !logged.isEmpty();
+  }
+
+  /** The channels whose rows every downstream partition has. */
+  public Set<String> replicated() {
+    return isKeyed() ? broadcast : channels;
+  }
+
+  /**
+   * Carries the messages of a keyed gate to a partition. A large batch has several chunks, and all
+   * but the last have {@code more} set.
+   */
+  public Relation stream() {
+    return signal(
+        "::'stream",
+        List.of(
+            integer("kind"),
+            integer("number"),
+            new Relation.Column("more", Type.Basic.BOOL),
+            new Relation.Column("chunk", Type.Basic.BYTES)));
+  }
+
+  /** Carries a partition's acknowledgements and barrier requests to the upstream node. */
+  public Relation feedback() {
+    return signal("::'feedback", List.of(integer("kind"), integer("number")));
+  }
+
+  /** The logged batches in the upstream node's WAL, in chunks. */
+  public Relation outbox() {
+    return stored(
+        "::'outbox",
+        List.of(
+            integer("partition"),
+            integer("number"),
+            integer("index"),
+            new Relation.Column("chunk", Type.Basic.BYTES)));
+  }
+
+  /**
+   * The number of the last logged batch that a partition has applied, if any. The upstream node
+   * stores the last that it has deleted from its outbox.
+   */
+  public Relation applied() {
+    return stored("::'applied", List.of(integer("partition"), integer("number")));
+  }
+
+  /** The relations that the gate adds to the WAL of one of its parts. */
+  public List<Relation> storedAt(String part) {
+    if (!isLogged()) {
+      return List.of();
+    }
+    return part.equals(from) ? List.of(applied(), outbox()) : List.of(applied());
   }
 
   /**
@@ -107,13 +184,19 @@ public record Gate(
 
   /** What travels for the gate beside its channels. */
   public List<Relation> signals() {
-    return delivery == Delivery.ACKNOWLEDGED ? List.of(end(), taken(), released()) : List.of(end());
+    return switch (delivery) {
+      case ORDERED -> List.of(end());
+      case ACKNOWLEDGED -> List.of(end(), taken(), released());
+      case KEYED -> List.of(stream(), feedback());
+    };
   }
 
   /** The names of what comes to a part through the gate. */
   public Set<String> arrivingAt(String part) {
     Set<String> names = new TreeSet<>();
-    if (part.equals(from)) {
+    if (isKeyed()) {
+      names.add((part.equals(from) ? feedback() : stream()).name());
+    } else if (part.equals(from)) {
       names.add(taken().name());
       sealed.forEach(channel -> names.add(sealed(channel)));
     } else {
@@ -126,6 +209,10 @@ public record Gate(
 
   private Relation signal(String name, List<Relation.Column> columns) {
     return new Relation(to + name, Relation.Kind.CHANNEL, columns, Optional.empty());
+  }
+
+  private Relation stored(String name, List<Relation.Column> columns) {
+    return new Relation(to + name, Relation.Kind.LOCAL, columns, Optional.empty());
   }
 
   private static Relation.Column integer(String name) {

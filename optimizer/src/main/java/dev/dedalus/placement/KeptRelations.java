@@ -17,6 +17,18 @@ public final class KeptRelations {
     return carried(part.rules()).filter(component::keeps).toList();
   }
 
+  /** The same, but none if the program runs without WALs. */
+  public static List<String> durable(Placement placement, Part part) {
+    return placement.program().durable() ? of(placement, part) : List.of();
+  }
+
+  /** Whether the nodes of a part have WALs, for durable relations or for a logged gate. */
+  public static boolean hasWal(Placement placement, Part part) {
+    return !durable(placement, part).isEmpty()
+        || (placement.program().durable()
+            && placement.gateAt(part.name()).filter(Gate::isLogged).isPresent());
+  }
+
   /** The relations that rules carry from step to step, in order of names. */
   public static Stream<String> carried(List<CheckedRule> rules) {
     return rules.stream()

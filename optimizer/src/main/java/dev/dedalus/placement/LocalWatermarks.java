@@ -24,9 +24,9 @@ public final class LocalWatermarks {
   /** Returns those of a part, by name. */
   public static SortedMap<String, Relation.Register> of(Placement placement, Part part) {
     SortedMap<String, Relation.Register> local = new TreeMap<>();
-    // Behind a gate, a register without a key is replicated instead.
+    // Behind an acknowledged gate, a register without a key is replicated instead.
     if (part.distribution() instanceof Distribution.ByKey(var keys)
-        && placement.gateAt(part.name()).isEmpty()) {
+        && placement.acknowledgedGateTo(part.name()).isEmpty()) {
       KeptRelations.carried(part.rules())
           .filter(name -> !keys.containsKey(name))
           .forEach(name ->

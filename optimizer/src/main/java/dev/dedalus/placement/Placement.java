@@ -159,6 +159,16 @@ public record Placement(
         .findFirst();
   }
 
+  /** The keyed gate behind which a part is. */
+  public Optional<Gate> keyedGateTo(String part) {
+    return gates.stream().filter(gate -> gate.to().equals(part) && gate.isKeyed()).findFirst();
+  }
+
+  /** The acknowledged or keyed gate behind which a part is. Such a part can be partitioned. */
+  public Optional<Gate> partitionableGateTo(String part) {
+    return acknowledgedGateTo(part).or(() -> keyedGateTo(part));
+  }
+
   /**
    * The part whose nodes send what rules of a part send on a channel: the part itself, or for a
    * sealed channel the one before its gate.

@@ -100,11 +100,22 @@ public final class PlanText {
     for (Gate gate : placement.gates()) {
       if (gate.to().equals(part.name())) {
         String channels = String.join(", ", gate.channels());
-        String kind = gate.delivery() == Gate.Delivery.ACKNOWLEDGED ? "acknowledged gate" : "gate";
+        String kind =
+            switch (gate.delivery()) {
+              case ORDERED -> "gate";
+              case ACKNOWLEDGED -> "acknowledged gate";
+              case KEYED -> "keyed gate";
+            };
         out.append("  ").append(kind).append(" from ").append(gate.from());
         out.append(": ").append(channels);
         if (!gate.sealed().isEmpty()) {
           out.append(", which seals ").append(String.join(", ", gate.sealed()));
+        }
+        if (!gate.broadcast().isEmpty()) {
+          out.append(", which broadcasts ").append(String.join(", ", gate.broadcast()));
+        }
+        if (gate.isLogged()) {
+          out.append(", which logs ").append(String.join(", ", gate.logged()));
         }
         out.append(";\n");
       }

@@ -90,7 +90,7 @@ final class PlanTree {
     json.put("partitions", part.partitions());
     StepTree.lists(json.putObject("keys"), KeyColumns.of(placement, part));
     StepTree.texts(json.putArray("keeps"), kept);
-    json.put("durable", !kept.isEmpty());
+    json.put("durable", !kept.isEmpty() || KeptRelations.hasWal(placement, part));
     StepTree.texts(json.putArray("rules"), part.rules().stream().map(CheckedRule::id).toList());
     return json;
   }
@@ -126,8 +126,14 @@ final class PlanTree {
       entry.put("from", gate.from());
       entry.put("to", gate.to());
       StepTree.texts(entry.putArray("channels"), List.copyOf(gate.channels()));
-      if (gate.delivery() == Gate.Delivery.ACKNOWLEDGED) {
-        entry.put("delivery", "acknowledged");
+      if (gate.delivery() != Gate.Delivery.ORDERED) {
+        entry.put("delivery", gate.isKeyed() ? "keyed" : "acknowledged");
+      }
+      if (!gate.broadcast().isEmpty()) {
+        StepTree.texts(entry.putArray("broadcast"), List.copyOf(gate.broadcast()));
+      }
+      if (gate.isLogged()) {
+        StepTree.texts(entry.putArray("logged"), List.copyOf(gate.logged()));
       }
       if (!gate.sealed().isEmpty()) {
         StepTree.texts(entry.putArray("sealed"), List.copyOf(gate.sealed()));

@@ -29,7 +29,7 @@ public final class RecentFeatures {
   private static final String REPLICATION = "lib/raft, on which replicated components run";
 
   /** The rewrites that no node image up to release 5 can replay. */
-  public static final List<String> REWRITES = List.of("role-decoupling", "watermark-partitioning");
+  public static final List<String> REWRITES = List.of("role-decoupling", "keyed-decoupling", "watermark-partitioning");
 
   private final SortedSet<String> found = new TreeSet<>();
 

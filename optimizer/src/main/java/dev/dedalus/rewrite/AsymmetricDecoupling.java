@@ -82,7 +82,7 @@ final class AsymmetricDecoupling implements Rewrite {
       Split split = Split.of(placement, step);
       Optional<Violation> violation =
           Independence.dependence(split.moves(), split.stays(), split.edb())
-              .or(() -> timerOfBoth(split))
+              .or(() -> timerOfBoth(split, Set.of()))
               .or(() -> SharedMessage.of(split));
       if (violation.isPresent()) {
         throw RefusedException.of(step, violation.get());
@@ -102,13 +102,18 @@ final class AsymmetricDecoupling implements Rewrite {
     }
   }
 
-  /** Reports a timer whose rows and readers are not all in the same half. */
-  private static Optional<Violation> timerOfBoth(Split split) {
+  /**
+   * Reports a timer whose rows and readers are not all in the same half.
+   *
+   * @param forwarded the timers that the gate may forward
+   */
+  static Optional<Violation> timerOfBoth(Split split, Set<String> forwarded) {
     Set<String> upstream = new TreeSet<>();
     for (CheckedRule rule : split.moves()) {
       split.edb().changing(rule).stream().map(BodyItem.Literal::relation).forEach(upstream::add);
       upstream.add(rule.rule().head().relation());
     }
+    upstream.removeAll(forwarded);
     for (CheckedRule rule : split.stays()) {
       for (BodyItem.Literal literal : split.edb().changing(rule)) {
         boolean timer = rule.rule().kind() == Rule.Kind.AFTER || isTimer(split, literal.relation());

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /**
  * Protects the components that read {@code self::clock} from all rewrites except those for shards
- * and {@link RoleDecoupling}, which has its own condition. The clock accompanies every arrival, so
+ * and {@link RoleDecoupling} and {@link KeyedDecoupling}, which have their own conditions. The clock accompanies every arrival, so
  * it joins all of them, and two processes would read two clocks.
  *
  * <p>The {@link Relation#SIGNALS} are inputs of one process that can come in any tick, or never.
@@ -70,6 +70,9 @@ final class ClockReaders {
     boolean isAllowed =
         isRelay(step)
             || (ALLOWED_BESIDE_SIGNALS.contains(step.rewrite()) && !part.reads(Relation.BUDGET));
+    if (step.rewrite().equals(KeyedDecoupling.NAME)) {
+      return Relation.SIGNALS.stream().anyMatch(name -> placement.readsSignal(part, name));
+    }
     return (placement.readsClock(part) && !step.rewrite().equals(RoleDecoupling.NAME))
         || !isAllowed;
   }

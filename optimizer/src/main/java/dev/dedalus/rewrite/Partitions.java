@@ -54,6 +54,25 @@ final class Partitions {
                 id + " reads only constant relations, so it must stay on one node"));
       }
     }
+    if (placement.keyedGateTo(part.name()).isPresent()) {
+      requireOwners(EdbRelations.ofPartitions(placement, part), part, step);
+    }
+  }
+
+  /** Refuses a rule with which every partition behind a keyed gate would retain or send a row. */
+  private static void requireOwners(EdbRelations edb, Part part, Step step)
+      throws RefusedException {
+    for (CheckedRule rule : part.rules()) {
+      if (edb.isEdbRule(rule)
+          ? rule.rule().kind() == Rule.Kind.NEXT
+          : edb.changing(rule).isEmpty()) {
+        String message =
+            rule.id()
+                + " reads only rows that the gate broadcasts, so every partition would run it:"
+                + " move this rule too";
+        throw RefusedException.of(step, Violation.ofHead("pinned", rule, message));
+      }
+    }
   }
 
   /** The placement with the part spread over the step's number of partitions. */

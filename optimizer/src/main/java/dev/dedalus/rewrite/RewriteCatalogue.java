@@ -1,6 +1,8 @@
 package dev.dedalus.rewrite;
 
 import dev.dedalus.analysis.FirstStepLoss;
+import dev.dedalus.analysis.GateRecovery;
+import dev.dedalus.analysis.Violation;
 import dev.dedalus.placement.Placement;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +25,7 @@ public final class RewriteCatalogue {
           new BothMonotoneDecoupling(),
           new StateMachineDecoupling(),
           new AsymmetricDecoupling(),
+          new KeyedDecoupling(),
           new CoHashPartitioning(),
           new WatermarkPartitioning(),
           new PartialPartitioning(),
@@ -95,6 +98,13 @@ public final class RewriteCatalogue {
     return new RewriteResult.Refused(RefusedException.wrongStep(step, message).refusal());
   }
 
+  /** No later step changes the rules that these conditions concern. */
+  private static Optional<Violation> checkNewGate(Placement before, Placement after) {
+    return after.gates().size() > before.gates().size()
+        ? GateRecovery.check(after, after.gates().getLast())
+        : Optional.empty();
+  }
+
   private static RewriteResult outcome(Placement before, Placement after, AppliedStep applied) {
     if (after.shards() > 1) {
       // Each shard derives its own readiness from all of its rows.
@@ -102,6 +112,7 @@ public final class RewriteCatalogue {
     }
     return Readiness.check(after)
         .or(() -> StopDelay.check(after))
+        .or(() -> checkNewGate(before, after))
         .map(violation -> RefusedException.of(applied.step(), violation).refusal())
         .or(() -> ClockReaders.afterStep(before, applied.step(), after))
         .<RewriteResult>map(RewriteResult.Refused::new)

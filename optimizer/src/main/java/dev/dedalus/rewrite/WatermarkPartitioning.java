@@ -100,7 +100,7 @@ final class WatermarkPartitioning implements Rewrite {
 
   private static Watermarks unkeyed(Placement placement, Step step) throws RefusedException {
     Watermarks found =
-        Watermarks.readByForget(placement, WholePart.of(placement, step))
+        Watermarks.readByForget(placement, WholePart.keyed(placement, step))
             .filter(name -> !step.keys().containsKey(name));
     if (found.isEmpty()) {
       throw RefusedException.wrongStep(

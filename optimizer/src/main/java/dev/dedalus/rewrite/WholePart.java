@@ -26,15 +26,19 @@ final class WholePart {
 
   /**
    * Returns the part, which may be at a gate only if it is before an acknowledged gate with a
-   * single node behind it.
+   * single node behind it, or behind a keyed gate.
    */
   static Part before(Placement placement, Step step) throws RefusedException {
     Part part = whole(placement, step);
-    Optional<Gate> gate = placement.gateAt(part.name());
-    if (gate.isPresent() && !isBeforeOne(placement, gate.get(), part)) {
-      throw atGate(step, part);
-    }
-    return part;
+    return placement.gateAt(part.name()).filter(at -> isBeforeOne(placement, at, part)).isPresent()
+        ? part
+        : keyed(placement, step);
+  }
+
+  /** Returns the part, which may be at a gate only if it is behind a keyed gate. */
+  static Part keyed(Placement placement, Step step) throws RefusedException {
+    Part part = whole(placement, step);
+    return placement.keyedGateTo(part.name()).isPresent() ? part : of(placement, step);
   }
 
   private static boolean isBeforeOne(Placement placement, Gate gate, Part part) {

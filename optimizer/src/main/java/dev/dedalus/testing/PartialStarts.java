@@ -25,6 +25,8 @@ final class PartialStarts {
                     .filter(index ->
                         CarryingParts.commitsSeparately(
                             placement, placement.part(processes.get(index).part())))
+                    // A crash can precede the first batch of a gate without this fault.
+                    .filter(index -> placement.gateAt(processes.get(index).part()).isEmpty())
                     .boxed()
                     .toList())
             .toList();

@@ -3,7 +3,6 @@ package dev.dedalus.plan.search;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.placement.Part;
-import dev.dedalus.plan.GateDurabilityCheck;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.rewrite.AppliedStep;
@@ -166,7 +165,6 @@ final class CandidateGenerator {
   /** The states in which a gate makes an otherwise unpartitionable part partitionable. */
   List<SearchState> gated(SearchState from, Part part) {
     return from.isSplittable(part.name())
-            || !GateDurabilityCheck.mayHave(from.placement(), part.name())
         ? List.of()
         : measured(
             from,

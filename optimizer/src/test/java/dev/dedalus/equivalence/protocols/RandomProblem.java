@@ -4,7 +4,6 @@ import dev.dedalus.certificate.CertificateChecker;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.equivalence.ConstructProgramText;
 import dev.dedalus.plan.Aims;
-import dev.dedalus.plan.GateDurabilityCheck;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
@@ -79,8 +78,7 @@ record RandomProblem(String text, CheckedProgram program, Goals goals, MachinePr
     Replay replay = Replay.start(program);
     RandomSteps steps = new RandomSteps(replay.placement(), random);
     for (int i = 0; i < TRIES && replay.steps().size() < STEPS_MAX; i++) {
-      if (replay.then(varied(steps.next(), random)) instanceof Replay.Followed(Replay next)
-          && GateDurabilityCheck.first(next.placement()).isEmpty()) {
+      if (replay.then(varied(steps.next(), random)) instanceof Replay.Followed(Replay next)) {
         replay = next;
         steps = new RandomSteps(replay.placement(), random);
       }

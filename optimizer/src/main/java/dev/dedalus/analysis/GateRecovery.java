@@ -1,0 +1,112 @@
+package dev.dedalus.analysis;
+
+import dev.dedalus.placement.Gate;
+import dev.dedalus.placement.KeptRelations;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.GeneratedNames;
+import dev.dedalus.semantics.Relation;
+import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Span;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks that the parts at a gate recover to a state of the unsplit node, although the upstream
+ * node commits a step before the downstream part applies its batch.
+ *
+ * <pre>
+ * era(e)     :- begin(e).                 // upstream
+ * vote(s, b) :+ vote(s, b), !old(b).      // downstream, durable
+ * old(b)     :- vote(_, b), era(e), b &lt; e.
+ * </pre>
+ *
+ * A crash could keep this era and lose the deletion of the old votes. The conditions and their
+ * proofs are in docs/internals/gates.md#gates-with-a-wal.
+ */
+public final class GateRecovery {
+  private static final String CONDITION = "keeps";
+
+  private final Placement placement;
+  private final Gate gate;
+  private final GateDataflow flow;
+
+  private GateRecovery(Placement placement, Gate gate) {
+    this.placement = placement;
+    this.gate = gate;
+    this.flow = GateDataflow.of(placement, gate);
+  }
+
+  /** Returns the first violation of the conditions {@code keeps} and {@code batch}. */
+  public static Optional<Violation> check(Placement placement, Gate gate) {
+    if (!gate.isKeyed() && !isDurable(placement, gate)) {
+      return Optional.empty();
+    }
+    GateRecovery recovery = new GateRecovery(placement, gate);
+    return recovery
+        .coneInput()
+        .or(recovery::repair)
+        .or(() -> BatchTermination.check(placement, recovery.flow))
+        .or(() -> gate.isLogged() ? BatchGrowth.check(placement, gate, recovery.flow) : Optional.empty());
+  }
+
+  /** Whether a part at a gate has durable relations. */
+  public static boolean isDurable(Placement placement, Gate gate) {
+    return Stream.of(gate.from(), gate.to())
+        .anyMatch(part -> !KeptRelations.durable(placement, placement.part(part)).isEmpty());
+  }
+
+  private Optional<Violation> coneInput() {
+    for (CheckedRule rule : flow.cone()) {
+      for (BodyItem.Literal literal : rule.literals()) {
+        Optional<String> fault = fault(literal.relation());
+        if (fault.isPresent()) {
+          String name = GeneratedNames.shown(literal.relation()).replace(gate.from() + "::", "");
+          return Optional.of(
+              Violation.of(
+                  CONDITION,
+                  rule,
+                  literal,
+                  "durable rows of \"%s\" depend on `%s`, which %s"
+                      .formatted(gate.to(), name, fault.get())));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> fault(String relation) {
+    if (flow.isEvent(relation)) {
+      return Optional.of("this gate does not log; use keyed-decoupling")
+          .filter(_ -> !gate.isKeyed());
+    }
+    if (gate.channels().contains(relation)) {
+      return Optional.of("can have changed upstream when a crash loses a batch");
+    }
+    return flow.isVolatile(relation)
+            || flow.hasKind(relation, Relation.Kind.INCARNATION)
+            || flow.hasKind(relation, Relation.Kind.SIGNAL)
+        ? Optional.of("a crash changes, so a lost batch could not be repeated")
+        : Optional.empty();
+  }
+
+  /** A repair changes the WAL of each process separately, which the gate would take for a loss. */
+  private Optional<Violation> repair() {
+    String name = placement.part(gate.to()).component();
+    boolean isRepaired =
+        placement.program().component(name).merge().isPresent()
+            || placement.program().components().stream()
+                .flatMap(component -> component.merge().stream())
+                .anyMatch(merge -> merge.cleared().equals(Optional.of(name)));
+    return gate.isLogged() && isRepaired
+        ? Optional.of(
+            new Violation(
+                CONDITION,
+                "",
+                "",
+                Span.NONE,
+                "`recovers from peers by merging` changes the rows of `%s`, which a logged gate does not allow"
+                    .formatted(name)))
+        : Optional.empty();
+  }
+}

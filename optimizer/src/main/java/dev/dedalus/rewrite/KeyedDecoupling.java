@@ -1,0 +1,154 @@
+package dev.dedalus.rewrite;
+
+import dev.dedalus.analysis.EdbRelations;
+import dev.dedalus.analysis.GateDataflow;
+import dev.dedalus.analysis.GateRecovery;
+import dev.dedalus.analysis.Independence;
+import dev.dedalus.analysis.SharedInputs;
+import dev.dedalus.analysis.Violation;
+import dev.dedalus.placement.Gate;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.Relation;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Moves rules that do not depend on the other rules before a keyed {@link Gate}, so that the other
+ * rules can be partitioned. The moved rules become a sequencer, and the partitions its proxy
+ * leaders.
+ *
+ * <pre>
+ * before: leader                             after: sequencer
+ *           begin(n + 1, c) :- go(c), last(n).        begin(n + 1, c) :- go(c), last(n).
+ *           last(s) :+ begin(s, _).                   last(s) :+ begin(s, _).
+ *           open(s, c) :- begin(s, c).                sequencer::begin@me(x1, x2) :~ begin(x1, x2),
+ *           done@c(s) :~ vote(s), open(s, c).                                        self(me).
+ *
+ *                                                   leader, behind the gate
+ *                                                     begin(x1, x2) :- sequencer::begin(x1, x2).
+ *                                                     open(s, c) :- begin(s, c).
+ *                                                     done@c(s) :~ vote(s), open(s, c).
+ * </pre>
+ *
+ * Unlike in {@link AsymmetricDecoupling}, the upstream half U does not wait for the downstream half
+ * D. Instead, D takes its own arrivals only after a barrier, at which it has applied every step
+ * that U had taken when they arrived.
+ *
+ * <p>The precondition and the proof are in docs/internals/gates.md#keyed-decoupling. The catalogue
+ * checks the conditions that all gates share ({@link GateRecovery}).
+ */
+final class KeyedDecoupling implements Rewrite {
+  static final String NAME = "keyed-decoupling";
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Verdict precondition(Placement placement, Step step) {
+    try {
+      Split split = Split.of(placement, step);
+      require(
+          step,
+          Independence.dependence(split.moves(), split.stays(), split.edb())
+              .or(() -> AsymmetricDecoupling.timerOfBoth(split, periodicTimers(split)))
+              .or(() -> SharedMessage.of(split))
+              .or(() -> downstreamClock(split)));
+      requireCrossing(split, step);
+      // The number only names the generated rules.
+      Placement after = rewrite(placement, step, Integer.MAX_VALUE);
+      Gate gate = after.gates().getLast();
+      require(step, SharedInputs.checkClock(EdbRelations.of(after, after.part(gate.from()))));
+      SequencedMap<String, List<String>> claims = split.claims();
+      claims.put("shared", List.copyOf(arrivals(split)));
+      claims.put("forwarded", List.copyOf(split.returned()));
+      claims.put("broadcast", List.copyOf(gate.broadcast()));
+      claims.put("logged", List.copyOf(gate.logged()));
+      return new Evidence(claims);
+    } catch (RefusedException refused) {
+      return refused.refusal();
+    }
+  }
+
+  private static void require(Step step, Optional<Violation> violation) throws RefusedException {
+    if (violation.isPresent()) {
+      throw RefusedException.of(step, violation.get());
+    }
+  }
+
+  private static void requireCrossing(Split split, Step step) throws RefusedException {
+    Set<String> crossing = arrivals(split);
+    crossing.addAll(split.returned());
+    if (crossing.isEmpty()) {
+      throw RefusedException.wrongStep(
+          step,
+          "the remaining rules read nothing from the moved rules: use a decoupling without a gate");
+    }
+    for (Map.Entry<String, List<String>> key : step.keys().entrySet()) {
+      if (!crossing.contains(key.getKey()) || !key.getValue().isEmpty()) {
+        throw RefusedException.wrongStep(
+            step,
+            "\"keys\" may only give an empty list to a relation that the gate should broadcast;"
+                + " it forwards "
+                + String.join(", ", crossing));
+      }
+    }
+  }
+
+  private static Optional<Violation> downstreamClock(Split split) {
+    return split.stays().stream()
+        .filter(rule -> split.placement().readsClock(split.part()) && rule.reads(Relation.CLOCK))
+        .findFirst()
+        .map(rule ->
+            Violation.ofHead(
+                "clock",
+                rule,
+                rule.id() + " reads the clock, which only the moved rules may: move it too"));
+  }
+
+  /** The periodic timers that the remaining rules read. They fire at the upstream node. */
+  private static Set<String> periodicTimers(Split split) {
+    Set<String> timers = new TreeSet<>(split.placement().unkeyedTimers(split.part()));
+    timers.removeIf(timer -> split.stays().stream().noneMatch(rule -> rule.reads(timer)));
+    return timers;
+  }
+
+  /** The arrivals that reach the remaining rules through the gate. */
+  private static Set<String> arrivals(Split split) {
+    Set<String> arrivals = periodicTimers(split);
+    arrivals.addAll(split.shared());
+    return arrivals;
+  }
+
+  @Override
+  public Placement rewrite(Placement placement, Step step, int number) {
+    Split split = Admissible.split(placement, step);
+    Placement gated =
+        GatedParts.of(
+            placement,
+            split,
+            step,
+            number,
+            split.part().name(),
+            arrivals(split),
+            split.returned(),
+            Gate.Delivery.KEYED);
+    List<Gate> gates = new ArrayList<>(gated.gates());
+    Gate gate = gates.removeLast();
+    GateDataflow flow = GateDataflow.of(gated, gate);
+    SortedSet<String> broadcast = new TreeSet<>(gate.channels());
+    broadcast.removeIf(channel ->
+        flow.isEvent(channel)
+            && gated.relation(split.part().component(), channel).orElseThrow().arity() > 0);
+    step.keys().keySet().forEach(relation -> broadcast.add(gate.from() + "::" + relation));
+    gates.add(gate.with(broadcast, flow.loggedChannels()));
+    return gated.withGates(gates);
+  }
+}
