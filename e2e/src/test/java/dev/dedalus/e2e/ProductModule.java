@@ -19,7 +19,7 @@ enum ProductModule {
       "semantics.lint semantics.notation semantics.replicated semantics.work",
       "semantics.compat",
       "certificate.sharding semantics.check placement convert evaluate.ir",
-      "evaluate analysis certificate.roles certificate.watermark courier",
+      "evaluate analysis certificate.gates certificate.roles certificate.watermark courier",
       "certificate",
       "evaluate.sim rewrite",
       "trace",

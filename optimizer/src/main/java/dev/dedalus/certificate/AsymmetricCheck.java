@@ -1,13 +1,19 @@
 package dev.dedalus.certificate;
 
+import dev.dedalus.certificate.gates.GateCheck;
+import dev.dedalus.certificate.roles.ForeignStep;
 import dev.dedalus.placement.Gate;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
@@ -25,7 +31,7 @@ final class AsymmetricCheck implements StepCheck {
   public VerifiedStep check(PartView view, StatedStep step) throws UnprovenException {
     Halves halves = Halves.of(view, step);
     halves.requireReadsNothing(halves.moves(), halves.stays());
-    requireOwnTimers(halves);
+    requireOwnTimers(halves, Set.of());
     halves.requireOwnMessages();
     Set<String> shared = halves.shared();
     Set<String> derived = halves.returned();
@@ -46,17 +52,81 @@ final class AsymmetricCheck implements StepCheck {
         evidence);
   }
 
+  /** Checks the variant with a keyed gate (docs/internals/gates.md#keyed-decoupling). */
+  static VerifiedStep checkKeyed(PartView view, StatedStep step) throws UnprovenException {
+    Halves halves = Halves.of(view, step);
+    halves.requireReadsNothing(halves.moves(), halves.stays());
+    Set<String> periodic = halves.read(halves.stays(), view::isUnkeyedTimer);
+    periodic.remove(Relation.STOPPING);
+    requireOwnTimers(halves, periodic);
+    halves.requireOwnMessages();
+    if (!halves.read(halves.stays(), name -> view.is(name, Relation.Kind.CLOCK)).isEmpty()) {
+      throw UnprovenException.of("clock", "the remaining rules read the clock");
+    }
+    Set<String> shared = halves.shared();
+    shared.addAll(periodic);
+    Set<String> derived = halves.returned();
+    if (shared.isEmpty() && derived.isEmpty()) {
+      throw UnprovenException.of("step", "the remaining rules read nothing from the moved rules");
+    }
+    GateSpan span = GateSpan.of(view, step, halves.into(), shared, derived);
+    Placement gated =
+        span.placement(
+            view,
+            halves.parts(span.receiving(), span.sending()),
+            halves.into(),
+            view.part().name(),
+            Gate.Delivery.KEYED);
+    List<Gate> gates = new ArrayList<>(gated.gates());
+    Gate gate = classified(gated, gates.removeLast(), span, step);
+    gates.add(gate);
+    List<CheckedRule> timed =
+        ForeignStep.effects(gated, gated.part(halves.into()), Set.of(Relation.CLOCK));
+    if (!timed.isEmpty()) {
+      throw UnprovenException.head(
+          "clock", timed.getFirst(), "the clock shows the steps of the remaining rules");
+    }
+    SortedMap<String, List<String>> evidence = halves.evidence();
+    evidence.put("shared", List.copyOf(shared));
+    evidence.put("forwarded", List.copyOf(derived));
+    evidence.put("broadcast", List.copyOf(gate.broadcast()));
+    evidence.put("logged", List.copyOf(gate.logged()));
+    return new VerifiedStep(gated.withGates(gates), evidence);
+  }
+
+  /** Returns a keyed gate with its broadcast and logged channels. */
+  private static Gate classified(Placement gated, Gate gate, GateSpan span, StatedStep step)
+      throws UnprovenException {
+    GateCheck check = new GateCheck(gated, gate);
+    SortedSet<String> broadcast = check.tables();
+    span.channels().values().stream()
+        .filter(channel -> channel.arity() == 0)
+        .forEach(channel -> broadcast.add(channel.name()));
+    for (Map.Entry<String, List<String>> key : step.keys().entrySet()) {
+      String channel = gate.from() + "::" + key.getKey();
+      if (!gate.channels().contains(channel) || !key.getValue().isEmpty()) {
+        throw UnprovenException.of(
+            "step", "the step may only give empty keys, and only to forwarded relations");
+      }
+      broadcast.add(channel);
+    }
+    return gate.with(broadcast, check.logged());
+  }
+
   /**
    * Requires that the remaining rules read no timer of the moved rules, and that none of their
    * timers waits for rows of the moved rules (S10).
+   *
+   * @param forwarded the timers that the gate forwards, which are exempt
    */
-  private static void requireOwnTimers(Halves halves) throws UnprovenException {
+  private static void requireOwnTimers(Halves halves, Set<String> forwarded) throws UnprovenException {
     PartView view = halves.view();
     Set<String> ofMoves = new TreeSet<>();
     for (CheckedRule rule : halves.moves()) {
       ofMoves.add(rule.rule().head().relation());
       view.changing(rule).stream().map(BodyItem.Literal::relation).forEach(ofMoves::add);
     }
+    ofMoves.removeAll(forwarded);
     for (CheckedRule rule : halves.stays()) {
       boolean waits = rule.rule().kind() == Rule.Kind.AFTER;
       for (BodyItem.Literal literal : view.changing(rule)) {

@@ -111,6 +111,7 @@ public final class CertificateChecker {
     KnownConstructs.requireClockReadersUnchanged(placement, proven.placement(), step);
     TimerLocalityCheck.require(proven.placement());
     ReadinessCheck.require(proven.placement());
+    GatePosition.requireNewGateRecovers(placement, proven.placement());
     if (isNew) {
       FirstStepCheck.require(proven.placement());
     }

@@ -60,7 +60,7 @@ final class DerivedPlan {
     }
     List<String> kept = kept(part);
     json.set("keeps", texts(kept));
-    json.put("durable", !kept.isEmpty());
+    json.put("durable", !kept.isEmpty() || placement.gateAt(part.name()).filter(Gate::isLogged).isPresent());
     json.set("rules", texts(part.rules().stream().map(CheckedRule::id).toList()));
     return json;
   }
@@ -108,8 +108,14 @@ final class DerivedPlan {
     for (Gate gate : placement.gates()) {
       ObjectNode json = JSON.objectNode().put("from", gate.from()).put("to", gate.to());
       json.set("channels", texts(gate.channels()));
-      if (gate.delivery() == Gate.Delivery.ACKNOWLEDGED) {
-        json.put("delivery", "acknowledged");
+      if (gate.delivery() != Gate.Delivery.ORDERED) {
+        json.put("delivery", gate.isKeyed() ? "keyed" : "acknowledged");
+      }
+      if (!gate.broadcast().isEmpty()) {
+        json.set("broadcast", texts(gate.broadcast()));
+      }
+      if (gate.isLogged()) {
+        json.set("logged", texts(gate.logged()));
       }
       if (!gate.sealed().isEmpty()) {
         json.set("sealed", texts(gate.sealed()));

@@ -105,8 +105,7 @@ final class DuplicateArgument {
   private void requireUncounted(CheckedRule rule) throws UnprovenException {
     String message = rule.rule().head().relation();
     if (view.is(message, Relation.Kind.REPLY)
-        && view.placement().program().requests().stream()
-            .noneMatch(request -> request.replies().contains(message))) {
+        && !view.answersRequest(message)) {
       throw UnprovenException.head(
           "S1", rule, "clients can observe duplicates of the replies that " + rule.id() + " sends");
     }

@@ -1,5 +1,6 @@
 package dev.dedalus.certificate;
 
+import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedRule;
@@ -51,6 +52,16 @@ final class FirstStepCheck {
         name -> kept.stream().anyMatch(table -> name.equals(table + GeneratedNames.SEEN)));
     empty.removeAll(kept);
     empty.removeAll(placement.program().functions().keySet());
+    for (Gate gate : placement.gates()) {
+      if (gate.to().equals(part.name())) {
+        new FirstStepCheck(placement, component, placement.part(gate.from()))
+            .findLive().stream()
+                .map(rule -> rule.rule().head().relation())
+                .filter(gate.channels()::contains)
+                .forEach(varying::add);
+        empty.removeAll(varying);
+      }
+    }
   }
 
   private void classify(String name, Relation relation) {
@@ -78,8 +89,7 @@ final class FirstStepCheck {
         continue;
       }
       for (FirstStepCheck check : checks) {
-        // No node opens a WAL at a gate.
-        if (!check.kept.isEmpty() && !check.isAtGate) {
+        if (!check.kept.isEmpty()) {
           check.requireRepeatable(parts);
         }
       }
@@ -92,17 +102,25 @@ final class FirstStepCheck {
         : part.partitions();
   }
 
-  private void requireRepeatable(List<Part> parts) throws UnprovenException {
+  /** Returns the live rules, and removes the relations that they derive from the empty ones. */
+  private List<CheckedRule> findLive() {
     List<CheckedRule> live;
-    List<Rule> local;
     do {
       live = part.rules().stream().filter(rule -> !isDead(rule.rule())).toList();
-      local =
-          live.stream()
-              .map(CheckedRule::rule)
-              .filter(rule -> rule.kind() == Rule.Kind.NOW || rule.kind() == Rule.Kind.NEXT)
-              .toList();
-    } while (empty.removeAll(local.stream().map(rule -> rule.head().relation()).toList()));
+    } while (empty.removeAll(local(live).stream().map(rule -> rule.head().relation()).toList()));
+    return live;
+  }
+
+  private static List<Rule> local(List<CheckedRule> rules) {
+    return rules.stream()
+        .map(CheckedRule::rule)
+        .filter(rule -> rule.kind() == Rule.Kind.NOW || rule.kind() == Rule.Kind.NEXT)
+        .toList();
+  }
+
+  private void requireRepeatable(List<Part> parts) throws UnprovenException {
+    List<CheckedRule> live = findLive();
+    List<Rule> local = local(live);
     Set<String> ofLost = dependents(lost, local);
     Set<String> ofVarying = dependents(varying, local);
     Set<String> ofUnsettled = dependents(unsettled(local), local);

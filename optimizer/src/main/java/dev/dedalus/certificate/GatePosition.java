@@ -1,18 +1,21 @@
 package dev.dedalus.certificate;
 
+import dev.dedalus.certificate.gates.GateCheck;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import java.util.Optional;
+import java.util.Set;
 
 /**
- * Checks which steps may change a part at a gate. Only the two ends of an acknowledged gate can
- * change: co-hash partitioning applies before the gate, and partial partitioning behind it. In both
- * cases the other end must be a single node.
+ * Checks where a gate may be, and which steps may change a part at a gate. Co-hash partitioning
+ * applies before an acknowledged gate, and partial partitioning behind it. In both cases the other
+ * end must be a single node. Co-hash and watermark partitioning apply behind a keyed gate.
  */
 final class GatePosition {
   private static final String BEFORE = "co-hash-partitioning";
   private static final String BEHIND = "partial-partitioning";
+  private static final Set<String> BEHIND_KEYED = Set.of(BEFORE, "watermark-partitioning");
 
   private GatePosition() {}
 
@@ -28,6 +31,10 @@ final class GatePosition {
                       "step", "part \"" + part.name() + "\" is not behind an acknowledged gate"));
       requireOneNode(placement, gate.from());
       return new PartView(placement, part, gate.channels());
+    }
+    Optional<Gate> keyed = placement.keyedGateTo(part.name());
+    if (keyed.isPresent() && BEHIND_KEYED.contains(step.rewrite())) {
+      return new PartView(placement, part, keyed.get().broadcast());
     }
     if (at.isPresent()) {
       Gate gate = at.get();
@@ -48,8 +55,13 @@ final class GatePosition {
     }
   }
 
-  /** Whether a part is behind an acknowledged gate, so that it takes both batches and arrivals. */
-  static boolean isBehindAcknowledged(Placement placement, Part part) {
-    return placement.acknowledgedGateTo(part.name()).isPresent();
+  /** Requires the conditions {@code keeps} and {@code batch} of a gate that a step has added. */
+  static void requireNewGateRecovers(Placement before, Placement after) throws UnprovenException {
+    for (Gate gate : after.gates().subList(before.gates().size(), after.gates().size())) {
+      GateCheck.Failure failure = new GateCheck(after, gate).failure().orElse(null);
+      if (failure != null) {
+        throw UnprovenException.head(failure.condition(), failure.rule(), failure.message());
+      }
+    }
   }
 }

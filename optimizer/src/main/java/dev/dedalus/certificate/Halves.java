@@ -6,7 +6,6 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.Relation;
-import dev.dedalus.semantics.Request;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import java.util.ArrayList;
@@ -185,13 +184,12 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
 
   /** Requires that no message is sent by both halves, unless it answers a request (S1). */
   void requireOwnMessages() throws UnprovenException {
-    List<Request> requests = view.placement().program().requests();
     for (CheckedRule moved : moves) {
       String message = moved.rule().head().relation();
       boolean both = stays.stream().anyMatch(one -> one.rule().head().relation().equals(message));
       if (moved.rule().kind() == Rule.Kind.SEND
           && both
-          && requests.stream().noneMatch(request -> request.replies().contains(message))) {
+          && !view.answersRequest(message)) {
         throw UnprovenException.head(
             "S1", moved, moved.id() + " sends the same message as a remaining rule");
       }
@@ -239,7 +237,8 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
     return heads;
   }
 
-  private Set<String> read(List<CheckedRule> rules, Predicate<String> kind) {
+  /** The changing relations of a kind that some rules read. */
+  Set<String> read(List<CheckedRule> rules, Predicate<String> kind) {
     Set<String> names = new TreeSet<>();
     for (CheckedRule rule : rules) {
       view.changing(rule).stream().map(BodyItem.Literal::relation).filter(kind).forEach(names::add);

@@ -59,7 +59,7 @@ final class KeyCheck implements StepCheck {
     try {
       WatermarkCheck watermarks =
           new WatermarkCheck(whole.placement(), whole.part(), step.keys().keySet());
-      PartView view = new PartView(whole.placement(), watermarks.remaining());
+      PartView view = whole.of(watermarks.remaining());
       KeyCheck check = new KeyCheck(Set.of(), watermarks.names());
       VerifiedStep keyed = check.check(view, step);
       SortedMap<String, Key> keys = check.keys(view, step);
@@ -109,7 +109,7 @@ final class KeyCheck implements StepCheck {
       if (!local.contains(rule.rule().head().relation())) {
         key.requireHeadAgreement();
       }
-      if (rule.rule().kind() == Rule.Kind.SEND && facts.mayFire(rule)) {
+      if (rule.rule().kind() == Rule.Kind.SEND && facts.mayFire(rule) && !mayRepeat(view, rule)) {
         key.requireSameColumns(key);
         starting.add(key);
       }
@@ -134,6 +134,12 @@ final class KeyCheck implements StepCheck {
         StepCheck.replace(
             view, PartitionConditions.spread(view, step, new Distribution.ByKey(keys))),
         evidence);
+  }
+
+  /** Behind a keyed gate, several partitions may send the same reply to a request. */
+  private static boolean mayRepeat(PartView view, CheckedRule rule) {
+    return view.placement().keyedGateTo(view.part().name()).isPresent()
+        && view.answersRequest(rule.rule().head().relation());
   }
 
   private SortedMap<String, Key> keys(PartView view, StatedStep step) throws UnprovenException {

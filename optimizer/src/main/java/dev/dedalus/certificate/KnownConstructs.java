@@ -53,6 +53,10 @@ final class KnownConstructs {
     if (step.rewrite().equals("role-decoupling") && !changed.reads(Relation.BUDGET)) {
       return; // Its own check covers the clock.
     }
+    if (step.rewrite().equals("keyed-decoupling")
+        && !reads(placement, changed, Relation.Kind.SIGNAL)) {
+      return; // Likewise.
+    }
     // The proofs of these rewrites hold whichever inputs the remaining rules get in a tick.
     boolean toleratesSignals =
         switch (step.rewrite()) {

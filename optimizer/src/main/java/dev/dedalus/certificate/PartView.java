@@ -22,6 +22,7 @@ import java.util.TreeSet;
 final class PartView {
   private final Placement placement;
   private final Part part;
+  private final Set<String> replicated;
   private final Set<String> changing = new TreeSet<>();
 
   PartView(Placement placement, Part part) {
@@ -29,7 +30,7 @@ final class PartView {
   }
 
   /**
-   * Creates the view of one partition behind an acknowledged gate. The replicated relations count
+   * Creates the view of one partition behind an acknowledged or keyed gate. The replicated relations count
    * as constant, and so do the relations that {@code :-} and {@code :+} rules derive from constant
    * relations alone. They are the same on all partitions, and do not change in a partition's own
    * steps.
@@ -37,6 +38,7 @@ final class PartView {
   PartView(Placement placement, Part part, Set<String> replicated) {
     this.placement = placement;
     this.part = part;
+    this.replicated = replicated;
     Set<String> names = new TreeSet<>();
     Set<String> derived = new TreeSet<>();
     for (CheckedRule rule : part.rules()) {
@@ -72,6 +74,11 @@ final class PartView {
     } while (changing.size() > before);
   }
 
+  /** Returns the view of other rules at the same gate. */
+  PartView of(Part other) {
+    return new PartView(placement, other, replicated);
+  }
+
   Part part() {
     return part;
   }
@@ -103,6 +110,12 @@ final class PartView {
 
   boolean isArrival(String relation) {
     return relation(relation).filter(Relation::isArrival).isPresent();
+  }
+
+  /** Whether a relation is the reply to a request, of which only the first counts. */
+  boolean answersRequest(String relation) {
+    return placement.program().requests().stream()
+        .anyMatch(request -> request.replies().contains(relation));
   }
 
   boolean is(String relation, Relation.Kind kind) {

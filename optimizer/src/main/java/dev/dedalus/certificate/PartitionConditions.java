@@ -5,6 +5,7 @@ import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Part;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Rule;
 import java.util.List;
 
 /** The conditions and the mechanism that the partitioning rewrites share. */
@@ -30,6 +31,14 @@ final class PartitionConditions {
       }
       if (!view.isConstant(rule)) {
         view.requireUnpinned(List.of(rule));
+      }
+    }
+    if (view.placement().keyedGateTo(view.part().name()).isPresent()) {
+      for (CheckedRule rule : view.part().rules()) {
+        boolean isView = view.isConstant(rule) && rule.rule().kind() == Rule.Kind.NOW;
+        if (!isView && view.changing(rule).isEmpty()) {
+          throw UnprovenException.head("pinned", rule, rule.id() + " reads only broadcast rows");
+        }
       }
     }
   }

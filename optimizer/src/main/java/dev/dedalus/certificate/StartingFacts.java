@@ -1,10 +1,12 @@
 package dev.dedalus.certificate;
 
+import dev.dedalus.placement.Gate;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.Rule;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -16,7 +18,7 @@ import java.util.TreeSet;
  * <p>A node's first step is such a step. It starts from the EDB, the rows of {@code init} and,
  * after a crash, the durable relations. The durable relations count only if some retained relation
  * is not durable, because the node otherwise recovers the quiet state that it had before. Behind an
- * acknowledged gate, the step of every batch has no arrivals either, and can read all retained
+ * acknowledged or keyed gate, the step of every batch has no arrivals either, and can read all retained
  * relations.
  */
 final class StartingFacts {
@@ -27,7 +29,9 @@ final class StartingFacts {
 
   StartingFacts(PartView view) {
     this.view = view;
-    boolean batches = GatePosition.isBehindAcknowledged(view.placement(), view.part());
+    Optional<Gate> gate = view.placement().partitionableGateTo(view.part().name());
+    boolean batches = gate.isPresent();
+    gate.ifPresent(one -> relations.addAll(one.channels()));
     List<String> carried =
         view.part().rules().stream()
             .filter(rule -> rule.rule().kind() == Rule.Kind.NEXT)

@@ -36,6 +36,7 @@ interface StepCheck {
       case "both-monotone-decoupling" -> new BothMonotoneCheck();
       case "state-machine-decoupling" -> new StateMachineCheck();
       case "asymmetric-decoupling" -> new AsymmetricCheck();
+      case "keyed-decoupling" -> AsymmetricCheck::checkKeyed;
       case "co-hash-partitioning" -> new KeyCheck();
       case "watermark-partitioning" -> KeyCheck::withWatermarks;
       case "partial-partitioning" -> new PartialCheck();
