@@ -39,9 +39,8 @@ final class ConstantRanges {
   }
 
   private void add(Term term, int sign) {
-    switch (term) {
+    switch (folded(term)) {
       case Term.Constant(Value.IntValue(long value), _) -> constant += sign * value;
-      case Term.Named(_, Value.IntValue(long value), _) -> constant += sign * value;
       case Term.Arithmetic(Term.Operator operator, Term left, Term right, _)
           when operator == Term.Operator.ADD || operator == Term.Operator.SUBTRACT -> {
         add(left, sign);
@@ -49,5 +48,16 @@ final class ConstantRanges {
       }
       default -> terms.merge(Printer.print(term), sign, Integer::sum);
     }
+  }
+
+  /** Replaces a parameter, or arithmetic on constants, with its value. */
+  private static Term folded(Term term) {
+    if (term instanceof Term.Arithmetic(Term.Operator operator, Term left, Term right, _)
+        && folded(left) instanceof Term.Constant(Value.IntValue(long a), _)
+        && folded(right) instanceof Term.Constant(Value.IntValue(long b), _)
+        && operator.takes(b)) {
+      return new Term.Constant(Value.of(operator.of(a, b)), term.span());
+    }
+    return term instanceof Term.Named named ? new Term.Constant(named.value(), term.span()) : term;
   }
 }

@@ -8,6 +8,7 @@ import dev.dedalus.placement.Distribution;
 import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Part;
 import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
@@ -58,7 +59,7 @@ final class KeyCheck implements StepCheck {
   static VerifiedStep withWatermarks(PartView whole, StatedStep step) throws UnprovenException {
     try {
       WatermarkCheck watermarks =
-          new WatermarkCheck(whole.placement(), whole.part(), step.keys().keySet());
+          new WatermarkCheck(whole.placement(), whole.part(), name -> step.keys().containsKey(name) || whole.isConstant(GeneratedNames.top(name)));
       PartView view = whole.of(watermarks.remaining());
       KeyCheck check = new KeyCheck(Set.of(), watermarks.names());
       VerifiedStep keyed = check.check(view, step);

@@ -14,7 +14,6 @@ import dev.dedalus.rewrite.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
@@ -145,13 +144,9 @@ class CertificateAgreementTest {
         SplittableRandom random = new SplittableRandom(seed);
         Chain chain = seed % 2 == 0 ? Chain.on(base) : Chain.random(base, random, new Coverage());
         compare(chain, StepChoices.of(chain.placement(), random));
-        behindAGate(base, random)
-            .ifPresent(gated ->
-                compare(
-                    gated,
-                    StepChoices.of(gated.placement(), random).stream()
-                        .filter(step -> step.rewrite().endsWith("-partitioning"))
-                        .toList()));
+        compareAtGate("asymmetric-decoupling", base, random);
+        compareAtGate("keyed-decoupling", base, random);
+        compareAtGate("asymmetric-decoupling", Placement.asWritten(base.program().ephemeral()), random);
       }
     }
     reporter.publishEntry(counts.toString());
@@ -162,11 +157,17 @@ class CertificateAgreementTest {
     }
   }
 
-  private static Optional<Chain> behindAGate(Placement base, SplittableRandom random) {
-    return StepChoices.of(base, random).stream()
-        .filter(step -> step.rewrite().equals("asymmetric-decoupling"))
+  private void compareAtGate(String rewrite, Placement base, SplittableRandom random) {
+    StepChoices.of(base, random).stream()
+        .filter(step -> step.rewrite().equals(rewrite))
         .flatMap(step -> Chain.on(base).then(step, new Coverage()).stream())
-        .findFirst();
+        .findFirst()
+        .ifPresent(gated ->
+            compare(
+                gated,
+                StepChoices.of(gated.placement(), random).stream()
+                    .filter(step -> step.rewrite().endsWith("-partitioning"))
+                    .toList()));
   }
 
   private void compare(Chain chain, List<Step> steps) {

@@ -183,6 +183,7 @@ final class StepChoices {
       steps.add(Step.moving("both-monotone-decoupling", part.name(), moved, into));
       steps.add(Step.moving("state-machine-decoupling", part.name(), moved, into));
       steps.add(Step.moving("asymmetric-decoupling", part.name(), moved, into));
+      steps.add(Step.moving("keyed-decoupling", part.name(), moved, into));
     }
   }
 

@@ -4,6 +4,7 @@ import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * Checks that the cycles which a batch reaches come to an end: clauses 3 and 4 of
@@ -74,16 +76,12 @@ record BatchCycles(PartRules part, List<CheckedRule> unguarded, List<CheckedRule
   }
 
   private static boolean selectsOwnRows(CheckedRule rule) {
-    return PartRules.retains(rule)
-        && rule.rule().body().stream().anyMatch(item -> isHeadRow(item, rule));
-  }
-
-  private static boolean isHeadRow(BodyItem item, CheckedRule rule) {
+    List<Term> row = rule.rule().head().arguments();
     String table = PartRules.head(rule);
-    return item instanceof BodyItem.Literal literal
-        && !literal.negated()
-        && List.of(table, GeneratedNames.top(table)).contains(literal.relation())
-        && literal.arguments().equals(rule.rule().head().arguments());
+    return PartRules.retains(rule)
+        && Stream.of(table, GeneratedNames.top(table))
+            .map(name -> BodyItem.Literal.of(name, row, Span.NONE))
+            .anyMatch(rule.literals()::contains);
   }
 
   /** Whether a rule retains every row that the other rules of its relation can insert. */
@@ -92,7 +90,7 @@ record BatchCycles(PartRules part, List<CheckedRule> unguarded, List<CheckedRule
     List<Term> row = retaining.rule().head().arguments();
     List<BodyItem> conditions = new ArrayList<>(retaining.rule().body());
     if (!PartRules.retains(retaining)
-        || !conditions.removeIf(item -> isHeadRow(item, retaining))
+        || !conditions.remove(retaining.rule().head().literal())
         || !row.stream().allMatch(Term.Variable.class::isInstance)
         || Set.copyOf(row).size() < row.size()) {
       return false;

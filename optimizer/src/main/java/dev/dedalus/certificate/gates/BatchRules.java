@@ -2,6 +2,7 @@ package dev.dedalus.certificate.gates;
 
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.Function;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import dev.dedalus.semantics.Function;
 
 /** The clauses of the condition {@code batch} that concern a single rule. */
 final class BatchRules {
@@ -48,16 +48,8 @@ final class BatchRules {
         .anyMatch(item -> item instanceof BodyItem.Range range && !isSmall(range));
   }
 
-  /**
-   * A variable range whose upper bound is below its lower bound is not small, because a bound can
-   * wrap.
-   */
+  /** A range such as {@code n + 1..n} is not small, because its lower bound can wrap. */
   private static boolean isSmall(BodyItem.Range range) {
-    Optional<Long> low = value(range.low());
-    Optional<Long> high = value(range.high());
-    if (low.isPresent() && high.isPresent() && high.get() < low.get()) {
-      return true;
-    }
     Map<Term, Long> summands = new HashMap<>();
     long difference = add(range.high(), 1, summands) + add(range.low(), -1, summands);
     return summands.values().stream().allMatch(count -> count == 0)

@@ -33,12 +33,16 @@ public final class WatermarkCheck {
   private final List<CheckedRule> guarded = new ArrayList<>();
   private final List<String> guards = new ArrayList<>();
 
-  /** Requires the conditions {@code watermark} and {@code bound}. */
-  public WatermarkCheck(Placement placement, Part part, Set<String> keyed)
+  /**
+   * Requires the conditions {@code watermark} and {@code bound}.
+   *
+   * @param isExact whether a register has a key, or is replicated behind a gate
+   */
+  public WatermarkCheck(Placement placement, Part part, Predicate<String> isExact)
       throws WatermarkException {
     this.part = part;
     for (Relation relation : placement.program().component(part.component()).relations().values()) {
-      if (!keyed.contains(relation.name())
+      if (!isExact.test(relation.name())
           && part.rules().stream().anyMatch(rule -> isConditionOf(rule, relation.name()))) {
         relation
             .table()
