@@ -20,7 +20,7 @@ enum ProductModule {
       "semantics.compat",
       "certificate.sharding semantics.check placement convert evaluate.ir",
       "evaluate analysis certificate.roles certificate.watermark courier",
-      "certificate",
+      "certificate gate",
       "evaluate.sim rewrite",
       "trace",
       "testing.service",

@@ -32,6 +32,12 @@ public final class CanonicalValues {
     return Optional.ofNullable(new CanonicalValues(bytes, exists).read(type, 0, bytes.length));
   }
 
+  /** Returns the values of these types whose {@link CanonicalBytes#ofKey} is some bytes, if any. */
+  public static Optional<List<Value>> decodeKey(byte[] bytes, List<Type> types) {
+    return Optional.ofNullable(
+        new CanonicalValues(bytes, _ -> true).elements(types, 0, bytes.length));
+  }
+
   private @Nullable Value read(Type type, int from, int end) {
     int size = end - from;
     return switch (type) {
@@ -74,6 +80,11 @@ public final class CanonicalValues {
   }
 
   private @Nullable Value tuple(List<Type> types, int from, int end) {
+    List<Value> elements = elements(types, from, end);
+    return elements == null ? null : new Value.TupleValue(elements);
+  }
+
+  private @Nullable List<Value> elements(List<Type> types, int from, int end) {
     List<Value> elements = new ArrayList<>();
     int at = from;
     for (Type type : types) {
@@ -85,7 +96,7 @@ public final class CanonicalValues {
       elements.add(element);
       at = next;
     }
-    return at == end ? new Value.TupleValue(elements) : null;
+    return at == end ? elements : null;
   }
 
   private @Nullable Value set(Type type, int from, int end) {

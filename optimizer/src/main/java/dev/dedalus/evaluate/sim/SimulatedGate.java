@@ -48,12 +48,12 @@ final class SimulatedGate {
     end();
   }
 
-  /** The gates at which nodes of a placement are. */
+  /** The ordered and acknowledged gates at which nodes of a placement are. */
   static Map<PhysicalNode, SimulatedGate> of(Placement placement) {
     Map<PhysicalNode, SimulatedGate> gates = new HashMap<>();
     for (Gate gate : placement.gates()) {
       for (PhysicalNode node : placement.nodes()) {
-        if (node.part().equals(gate.from()) && node.partition() == 0) {
+        if (!gate.isKeyed() && node.part().equals(gate.from()) && node.partition() == 0) {
           List<PhysicalNode> behind = placement.across(gate, node);
           List<PhysicalNode> before = placement.across(gate, behind.getFirst());
           SimulatedGate simulated = new SimulatedGate(gate, before, behind);

@@ -112,12 +112,13 @@ public final class SimulatedNetwork {
     this.settings = settings;
     this.listener = listener;
     Map<PhysicalNode, SimulatedGate> gates = SimulatedGate.of(placement);
+    Map<PhysicalNode, SimulatedKeyedGate> keyed = SimulatedKeyedGate.of(placement);
     for (PhysicalNode node : placement.nodes()) {
       StepFunction function = functions.get(node, firstStart.apply(node));
-      List<String> timers = placement.unkeyedTimers(placement.part(node.part()));
       nodes.put(
           node,
-          new SimulatedNode(node, function, timers, settings, random, listener, gates.get(node)));
+          new SimulatedNode(
+              node, functions, function, settings, random, listener, gates.get(node), keyed.get(node)));
     }
     this.order = List.copyOf(nodes.values());
   }
@@ -161,15 +162,10 @@ public final class SimulatedNetwork {
 
   /**
    * A logical node ends. What waits for it is lost, of what it sent some is, and it has only what
-   * its component keeps, or nothing where the program is not durable. What is between its parts at
-   * a gate it has: the part behind catches up first, as it would from a log.
-   *
-   * @throws dev.dedalus.evaluate.StepException if a step of that meets a limit
+   * its component keeps, or nothing where the program is not durable. Batches that have not passed
+   * its gates are lost too, unless they are logged.
    */
   public void crash(NodeValue node) {
-    order.stream()
-        .filter(each -> each.logical().equals(node))
-        .forEach(each -> route(each.catchUp(), node));
     outages.crash(node);
     CheckedProgram program = placement.program();
     Component component = program.component(node.component());

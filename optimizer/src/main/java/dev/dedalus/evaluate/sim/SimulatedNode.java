@@ -7,9 +7,13 @@ import dev.dedalus.evaluate.RequestBudget;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepResult;
+import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.evaluate.TickListener;
 import dev.dedalus.evaluate.TimerRowChange;
+import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.NodeValue;
@@ -23,13 +27,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A physical node of a simulated network: its state, what waits for it, what it did. */
-final class SimulatedNode {
+final class SimulatedNode implements SimulatedKeyedGate.Host {
   private final PhysicalNode node;
   private final NetworkListener listener;
   private final @Nullable SimulatedGate gate;
+  private final @Nullable SimulatedKeyedGate keyed;
+  private final StepFunctionCache functions;
+  private final StepSettings stepSettings;
   private final int timerFirings;
   private final int rowFirings;
   private final boolean tracksRows;
@@ -59,17 +67,21 @@ final class SimulatedNode {
   /**
    * A node before its first step.
    *
-   * @param timers without key that its rules read
-   * @param gate at which it is, if any
+   * @param gate the ordered or acknowledged gate at which it is, if any
+   * @param keyed its end of a keyed gate, if any
    */
   SimulatedNode(
       PhysicalNode node,
+      StepFunctionCache functions,
       StepFunction function,
-      List<String> timers,
       SimulationSettings settings,
       Choices random,
       NetworkListener listener,
-      @Nullable SimulatedGate gate) {
+      @Nullable SimulatedGate gate,
+      @Nullable SimulatedKeyedGate keyed) {
+    this.keyed = keyed;
+    this.functions = functions;
+    this.stepSettings = settings.steps();
     this.node = node;
     this.gate = gate;
     this.function = function;
@@ -80,7 +92,7 @@ final class SimulatedNode {
     this.timerFirings = settings.timerFirings();
     this.rowFirings = settings.rowFirings();
     this.tracksRows = settings.tracksRows();
-    this.unkeyed = List.copyOf(timers);
+    this.unkeyed = functions.placement().unkeyedTimers(functions.placement().part(node.part()));
     this.state = function.start();
     arm(timerFirings);
   }
@@ -107,19 +119,16 @@ final class SimulatedNode {
     }
   }
 
-  /** Takes all that was handed over to it. */
-  List<Message> catchUp() {
-    List<Message> sends = new ArrayList<>();
-    while (gate != null && gate.offers(node)) {
-      sends.addAll(step(List.of(), gate.take(node, random, listener)));
-    }
-    return sends;
-  }
-
   /** Ends: what waits is lost, and all of its state that it does not keep. */
   void crash(Predicate<String> keeps) {
     if (gate != null) {
       gate.end().forEach(listener::lost);
+    }
+    for (Fact lost : keyed == null ? List.<Fact>of() : keyed.crash()) {
+      if (functions.placement().part(node.part()).rules().stream()
+          .noneMatch(rule -> rule.arms(lost.relation()))) {
+        listener.lost(new Message(lost.relation(), logical(), lost.row()));
+      }
     }
     waiting.all().forEach(listener::lost);
     timers.clear();
@@ -148,6 +157,9 @@ final class SimulatedNode {
   void wipe(Optional<String> ready) {
     state = function.start();
     awaited = ready;
+    if (keyed != null) {
+      keyed.wipe();
+    }
     failed = false;
   }
 
@@ -229,6 +241,7 @@ final class SimulatedNode {
   /** Whether anything waits that it may take, or a timer is left. */
   boolean isBusy() {
     return (gate != null && (gate.offers(node) || gate.hasSignal(node)))
+        || (keyed != null && keyed.events() > 0)
         || (isOpen() && hasArrivals());
   }
 
@@ -236,6 +249,9 @@ final class SimulatedNode {
    * Whether the node may take messages and timers, which a gate or a blocked commit can prevent.
    */
   boolean isOpen() {
+    if (keyed != null) {
+      return keyed.isOpen();
+    }
     return gate == null ? committed.isEmpty() || !state.isStarted() : gate.isOpen(node);
   }
 
@@ -249,7 +265,25 @@ final class SimulatedNode {
 
   /** The first step; behind a gate it waits for a batch. */
   List<Message> start() {
-    return idle();
+    return keyed == null ? idle() : keyed.start(this);
+  }
+
+  @Override
+  public void replay(Stream<StepBatch> batches) {
+    Placement placement = functions.placement();
+    List<String> durable = KeptRelations.durable(placement, placement.part(node.part()));
+    StepFunction cone = functions.forReplay(node, stepSettings);
+    List<Fact> rows = new ArrayList<>(state.facts());
+    NodeState replayed =
+        cone.start(rows.stream().filter(row -> durable.contains(row.relation())).toList(), _ -> true);
+    replayed = cone.step(replayed, List.of()).state();
+    for (StepBatch batch : batches.toList()) {
+      replayed = cone.step(replayed, List.of(), batch, _ -> false).state();
+    }
+    rows.removeIf(
+        row -> durable.contains(row.relation()) || !GeneratedNames.isWritten(row.relation()));
+    replayed.facts().stream().filter(row -> durable.contains(row.relation())).forEach(rows::add);
+    state = function.start(rows, _ -> true);
   }
 
   /**
@@ -276,7 +310,15 @@ final class SimulatedNode {
         return step(List.of(), gate.take(node, random, listener));
       }
     }
-    return arrivals ? step(taken.get(), StepBatch.EMPTY) : List.of();
+    int events = keyed == null ? 0 : keyed.events();
+    if (keyed != null && events > 0 && (!arrivals || random.nextBoolean())) {
+      return keyed.take(random.nextInt(events), this);
+    }
+    return arrivals ? receive(taken.get()) : List.of();
+  }
+
+  private List<Message> receive(List<Fact> arrivals) {
+    return keyed == null ? step(arrivals, StepBatch.EMPTY) : keyed.deliver(arrivals, this);
   }
 
   /** Takes a step with exactly these messages, which must be waiting, and these timers. */
@@ -286,7 +328,7 @@ final class SimulatedNode {
       waiting.remove(each);
       arrivals.add(new Fact(each.message().relation(), each.message().row()));
     }
-    return step(arrivals, StepBatch.EMPTY);
+    return receive(arrivals);
   }
 
   /** Loses a waiting message. */
@@ -301,11 +343,17 @@ final class SimulatedNode {
 
   /** Returns the number of batches, acknowledgements and releases that the node can take next. */
   int gateEvents() {
+    if (keyed != null) {
+      return keyed.events();
+    }
     return gate == null ? 0 : gate.offered(node) + gate.signals(node);
   }
 
   /** Takes one of the {@link #gateEvents}. */
   List<Message> takeGateEvent(int index) {
+    if (keyed != null) {
+      return keyed.take(index, this);
+    }
     SimulatedGate own = Objects.requireNonNull(gate);
     int offered = own.offered(node);
     random.fix(index < offered ? index : index - offered, ManualScheduling.FORGET_ALL);
@@ -322,7 +370,7 @@ final class SimulatedNode {
 
   /** Describes what is in transit at the node's gate; equal texts mean equal contents. */
   String gateState() {
-    return gate == null ? "" : gate.state(node);
+    return gate == null ? Objects.toString(keyed, "") : gate.state(node);
   }
 
   private static List<Fact> facts(List<Message> messages) {
@@ -343,10 +391,11 @@ final class SimulatedNode {
 
   /** A step without arrivals; behind a gate none before the first batch, nor while frozen. */
   List<Message> idle() {
-    return isOpen() ? step(List.of(), StepBatch.EMPTY) : List.of();
+    return isOpen() ? receive(List.of()) : List.of();
   }
 
-  private List<Message> step(List<Fact> arrivals, StepBatch batch) {
+  @Override
+  public List<Message> step(List<Fact> arrivals, StepBatch batch) {
     arrivals.forEach(fact -> received.merge(fact.relation(), 1L, Long::sum));
     batch.entries().forEach(entry -> received.merge(entry.relation(), 1L, Long::sum));
     boolean first = !state.isStarted();
@@ -358,8 +407,10 @@ final class SimulatedNode {
     state = result.state();
     awaited = awaited.filter(ready -> state.rows(ready).isEmpty());
     for (StepBatch handed : result.batches()) {
-      long readers = gate == null ? 0 : gate.readers(node);
-      handed.entries().forEach(entry -> sent.merge(entry.relation(), readers, Long::sum));
+      handed.entries().forEach(entry -> sent.merge(entry.relation(), readers(entry), Long::sum));
+    }
+    if (keyed != null) {
+      keyed.stepped(result);
     }
     List<Message> sends = gate == null ? result.sends() : gate.stepped(node, result, listener);
     if (committed.isPresent()) {
@@ -374,6 +425,12 @@ final class SimulatedNode {
     result.counts().derived().forEach((rule, facts) -> derived.merge(rule, facts, Long::sum));
     listener.stepped(node, arrivals, sends);
     return sends;
+  }
+
+  private long readers(StepBatch.Entry entry) {
+    return keyed == null
+        ? Objects.requireNonNull(gate).readers(node)
+        : keyed.readers(entry.relation());
   }
 
   Cardinalities.NodeCounts counts() {

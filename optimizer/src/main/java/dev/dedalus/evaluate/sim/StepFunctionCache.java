@@ -1,8 +1,10 @@
 package dev.dedalus.evaluate.sim;
 
+import dev.dedalus.analysis.GateDataflow;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.function.FunctionRegistry;
+import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import java.util.HashMap;
@@ -22,6 +24,8 @@ public final class StepFunctionCache {
   private final SequencedMap<Key, StepFunction> functions = new LinkedHashMap<>();
 
   private final Map<Rules, StepFunction> compiled = new HashMap<>();
+
+  private final Map<String, StepFunctionCache> replays = new HashMap<>();
 
   private record Key(PhysicalNode node, StepSettings settings) {}
 
@@ -49,6 +53,15 @@ public final class StepFunctionCache {
   }
 
   /** All nodes and incarnations of a part share its compiled rules. */
+  /** Returns the function with which a partition behind a logged gate replays batches. */
+  StepFunction forReplay(PhysicalNode node, StepSettings settings) {
+    Gate gate = placement.gateAt(node.part()).orElseThrow();
+    return replays
+        .computeIfAbsent(
+            node.part(), _ -> new StepFunctionCache(GateDataflow.of(placement, gate).forReplay()))
+        .get(node, settings);
+  }
+
   private StepFunction create(PhysicalNode node, StepSettings settings) {
     return compiled
         .computeIfAbsent(
