@@ -47,11 +47,20 @@ final class BatchGrowth {
   }
 
   private boolean multiplies(CheckedRule rule) {
-    Set<String> head = variables(TermTree.of(rule.rule().head()));
+    List<Term> columns = TermTree.of(rule.rule().head());
+    // `count(*)` stores every match, to tell it from the others.
+    Set<String> head =
+        variables(columns.stream().anyMatch(BatchGrowth::countsMatches) ? TermTree.of(rule.rule()) : columns);
     return !determined(rule, List.of()).containsAll(head)
         && edb.changing(rule).stream()
             .filter(literal -> !literal.negated())
             .noneMatch(literal -> determined(rule, literal.arguments()).containsAll(head));
+  }
+
+  private static boolean countsMatches(Term column) {
+    return column instanceof Term.Aggregate aggregate
+        && aggregate.kind() == Term.AggregateKind.COUNT
+        && aggregate.arguments().isEmpty();
   }
 
   private Set<String> determined(CheckedRule rule, List<Term> patterns) {

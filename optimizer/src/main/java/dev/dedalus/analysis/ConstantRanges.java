@@ -23,19 +23,25 @@ final class ConstantRanges {
 
   private ConstantRanges() {}
 
-  /** Whether a rule has a range of another kind, or a larger one. */
+  /** Whether a rule has a range of another kind, or ranges that exceed the limit together. */
   static boolean hasOther(CheckedRule rule) {
-    return rule.rule().body().stream()
-        .anyMatch(item -> item instanceof BodyItem.Range range && !isConstant(range));
+    long values = 1;
+    for (BodyItem item : rule.rule().body()) {
+      if (item instanceof BodyItem.Range range && values <= SIZE_MAX) {
+        values *= size(range);
+      }
+    }
+    return values > SIZE_MAX;
   }
 
-  private static boolean isConstant(BodyItem.Range range) {
+  /** Returns one more than the limit if the size is larger, or not constant. */
+  private static long size(BodyItem.Range range) {
     ConstantRanges distance = new ConstantRanges();
     distance.add(range.high(), 1);
     distance.add(range.low(), -1);
     return distance.terms.values().stream().allMatch(count -> count == 0)
         && distance.constant >= 0
-        && distance.constant < SIZE_MAX;
+        && distance.constant < SIZE_MAX ? distance.constant + 1 : SIZE_MAX + 1;
   }
 
   private void add(Term term, int sign) {

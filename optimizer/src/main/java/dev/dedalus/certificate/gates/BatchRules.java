@@ -7,6 +7,7 @@ import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.TermTree;
 import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Span;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
@@ -20,6 +21,8 @@ import java.util.Set;
 /** The clauses of the condition {@code batch} that concern a single rule. */
 final class BatchRules {
   private static final long RANGE_MAX = 1_000_000;
+  private static final Term COUNT_ALL =
+      new Term.Aggregate(Term.AggregateKind.COUNT, List.of(), List.of(), Span.NONE);
 
   private final PartRules part;
   private final Set<String> constant;
@@ -44,17 +47,19 @@ final class BatchRules {
   }
 
   static boolean hasLargeRange(CheckedRule rule) {
-    return rule.rule().body().stream()
-        .anyMatch(item -> item instanceof BodyItem.Range range && !isSmall(range));
+    double values = 1;
+    for (BodyItem item : rule.rule().body()) {
+      values *= item instanceof BodyItem.Range range ? size(range) : 1;
+    }
+    return values > RANGE_MAX;
   }
 
-  /** A range such as {@code n + 1..n} is not small, because its lower bound can wrap. */
-  private static boolean isSmall(BodyItem.Range range) {
+  /** A range such as {@code n + 1..n} is unbounded, because its lower bound can wrap. */
+  private static double size(BodyItem.Range range) {
     Map<Term, Long> summands = new HashMap<>();
     long difference = add(range.high(), 1, summands) + add(range.low(), -1, summands);
     return summands.values().stream().allMatch(count -> count == 0)
-        && difference >= 0
-        && difference < RANGE_MAX;
+        && difference >= 0 ? difference + 1.0 : Double.POSITIVE_INFINITY;
   }
 
   /** Counts the variable summands of a term, and returns the sum of its constants. */
@@ -83,9 +88,13 @@ final class BatchRules {
     };
   }
 
-  /** Whether no single positive changing literal determines all variables of the head. */
+  /** Whether no single positive changing literal determines the head, and each counted match. */
   boolean multiplies(CheckedRule rule) {
-    Set<String> head = TermTree.variables(TermTree.of(rule.rule().head())).keySet();
+    List<Term> stored = new ArrayList<>(TermTree.of(rule.rule().head()));
+    if (stored.contains(COUNT_ALL)) {
+      stored.addAll(TermTree.of(rule.rule().body()));
+    }
+    Set<String> head = TermTree.variables(stored).keySet();
     return !determined(rule, List.of()).containsAll(head)
         && rule.literals().stream()
             .filter(literal -> !literal.negated() && !part.isFunction(literal.relation()))

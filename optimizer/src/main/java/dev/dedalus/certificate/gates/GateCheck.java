@@ -6,6 +6,8 @@ import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Rule;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -95,8 +97,9 @@ public final class GateCheck {
     if (!gate.isKeyed() && upstream.durable().isEmpty() && downstream.durable().isEmpty()) {
       return Optional.empty();
     }
-    Set<String> changed =
-        PartRules.closure(gate.channels(), PartRules.local(unguarded), PartRules::readsAny);
+    List<CheckedRule> writing = new ArrayList<>(PartRules.local(unguarded));
+    unguarded.stream().filter(rule -> rule.rule().kind() == Rule.Kind.FORGET).forEach(writing::add);
+    Set<String> changed = PartRules.closure(gate.channels(), writing, PartRules::readsAny);
     List<CheckedRule> reached =
         unguarded.stream().filter(rule -> PartRules.readsAny(rule, changed)).toList();
     BatchRules batch = new BatchRules(downstream);
