@@ -54,7 +54,7 @@ enum ProductModule {
       "router.memory",
       "router.pacing",
       "cutover progress timer node.flow transfer router.request router.access",
-      "router.service",
+      "router.service node.gate",
       "router.http router.binary router.succession",
       "node router",
       "replicas survivor training"),

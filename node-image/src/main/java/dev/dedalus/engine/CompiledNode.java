@@ -359,6 +359,11 @@ public final class CompiledNode {
     return bridge == null ? 0 : bridge.unsent();
   }
 
+  /** Returns the size of the messages that are queued at a gate. */
+  public long unsentBytes() {
+    return bridge == null ? 0 : bridge.unsentBytes();
+  }
+
   /** Passes the oldest messages that are queued at a gate to the network. */
   public void send(int most) {
     if (bridge != null) {

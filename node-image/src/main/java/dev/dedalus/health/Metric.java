@@ -165,6 +165,14 @@ public enum Metric implements Registrable {
       "dedalus.gate.batches.outstanding",
       "Gate batches that not every downstream node has acknowledged yet. Sustained high"
           + " values mean that one of them is falling behind"),
+  GATE_WAITING_BYTES(
+      NODE, GAUGE, "dedalus.gate.waiting.bytes", "Batches and messages that wait at the gate"),
+  GATE_BARRIERS(
+      NODE, COUNTER, "dedalus.gate.barriers", "Barriers that this partition has requested"),
+  GATE_BARRIER_SECONDS(
+      NODE, COUNTER, "dedalus.gate.barrier.seconds", "Time from barriers to their markers"),
+  GATE_BATCHES_REPLAYED(
+      NODE, COUNTER, "dedalus.gate.batches.replayed", "Logged batches replayed after a restart"),
   LOG_FORCES(
       NODE,
       COUNTER,

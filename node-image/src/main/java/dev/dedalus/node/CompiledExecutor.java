@@ -89,6 +89,11 @@ final class CompiledExecutor implements RuleExecutor {
   }
 
   @Override
+  public long unsentBytes() {
+    return steps.unsentBytes();
+  }
+
+  @Override
   public Optional<RowSink> rows() {
     return Optional.of(rows);
   }

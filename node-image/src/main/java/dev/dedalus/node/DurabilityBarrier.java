@@ -1,6 +1,7 @@
 package dev.dedalus.node;
 
 import dev.dedalus.engine.io.WalSchema;
+import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.wal.ChangeBuffer;
 import java.util.Optional;
 

@@ -1,5 +1,6 @@
 package dev.dedalus.node;
 
+import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.wal.ChangeBuffer;
 
 /**

@@ -1,6 +1,7 @@
 package dev.dedalus.node;
 
 import dev.dedalus.encoding.CanonicalBytes;
+import dev.dedalus.engine.io.InterpretedDurableState;
 import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.NodeState;
 import dev.dedalus.evaluate.StepBatch;

@@ -2,6 +2,8 @@ package dev.dedalus.node;
 
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.node.flow.MessageSender;
+import dev.dedalus.node.gate.GateWriter;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Routing;
 import dev.dedalus.placement.Shard;
@@ -87,7 +89,8 @@ final class NetworkMessageSender implements MessageSender {
     return relations.tag(relations.number(relation), shard.index());
   }
 
-  private void toPeer(String name, String relation, Row row) {
+  /** Stages a message for a node, by its physical name. */
+  void toPeer(String name, String relation, Row row) {
     network.send(name, tag(relation), null, row);
   }
 

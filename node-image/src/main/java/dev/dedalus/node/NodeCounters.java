@@ -4,6 +4,7 @@ import dev.dedalus.health.AbandonedRequests;
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.ProcessMetrics;
 import dev.dedalus.health.SingleWriterCounter;
+import dev.dedalus.node.gate.GateMetrics;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.wal.WalCounters;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -25,12 +26,12 @@ final class NodeCounters {
   final SingleWriterCounter stepNanos = new SingleWriterCounter();
   final SingleWriterCounter requestsTaken = new SingleWriterCounter();
   final SingleWriterCounter arrivalsWaiting = new SingleWriterCounter();
-  final SingleWriterCounter batchesOutstanding = new SingleWriterCounter();
   final SingleWriterCounter messagesUnread = new SingleWriterCounter();
   final SingleWriterCounter blocked = new SingleWriterCounter();
   final SingleWriterCounter interpreted = new SingleWriterCounter();
 
   final AbandonedRequests abandoned;
+  final GateMetrics gate;
   private final MeterRegistry registry;
   private final Map<String, SingleWriterCounter> rowsCarried = new TreeMap<>();
   private final Map<Shard, ShardCounters> shards = new HashMap<>();
@@ -51,7 +52,7 @@ final class NodeCounters {
         registry, () -> (double) stepNanos.get() / TimeUnit.SECONDS.toNanos(1));
     Metric.REQUESTS_TAKEN.count(registry, requestsTaken);
     Metric.ARRIVALS_WAITING.gauge(registry, arrivalsWaiting::get);
-    Metric.GATE_BATCHES_OUTSTANDING.gauge(registry, batchesOutstanding::get);
+    this.gate = new GateMetrics(registry);
     Metric.MESSAGES_UNREAD.count(registry, messagesUnread);
     Metric.NODE_BLOCKED.gauge(registry, blocked::get);
     Metric.NODE_INTERPRETED.gauge(registry, interpreted::get);

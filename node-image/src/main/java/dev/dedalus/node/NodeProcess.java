@@ -5,6 +5,7 @@ import dev.dedalus.cutover.Fence;
 import dev.dedalus.cutover.NodeCommands;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.function.FunctionException;
+import dev.dedalus.gate.OutboxMismatchException;
 import dev.dedalus.health.Log;
 import dev.dedalus.health.Metric;
 import dev.dedalus.health.ThreadWatchdog;
@@ -31,6 +32,7 @@ import dev.dedalus.transport.WireMessage;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.transport.address.AddressBook;
 import dev.dedalus.value.Fact;
+import dev.dedalus.wal.DurableRowSource;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.netty.channel.EventLoop;
@@ -77,6 +79,10 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
   private final InboundRowSink arriving;
   private final Optional<NodeWal> wal;
 
+
+  /** Present at a gate that copies drain. */
+  private final Optional<DrainingNode> draining;
+
   private final QuotaMonitor quota;
   private final StepFailureBackoff backoff = new StepFailureBackoff();
   private final ShardBackoffs shardBackoffs = new ShardBackoffs();
@@ -109,6 +115,9 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     counters = new NodeCounters(registry, log::warn);
     quota = new QuotaMonitor(kept.map(NodeWal::log), settings, registry, log);
     kept.ifPresent(one -> one.attach(loop, this::planPass, this::fail));
+    draining =
+        kept.filter(_ -> settings.placement().drainedGateAt(settings.node().part()).isPresent())
+            .map(own -> new DrainingNode(own, loop, this::stepLoop, this::planPass));
     WireRelations relations = new WireRelations(settings.placement(), settings.shards());
     Optional<NodeStorage> storage = kept.flatMap(NodeWal::storage);
     StorageRole role = StorageRole.of(settings.placement(), settings.node(), settings.routers());
@@ -137,7 +146,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     if (kept.isPresent()) {
       TrialStart.runIfMigrating(kept.get(), settings.epoch(), executors, quota);
     }
-    stepLoop = begin(settings.epoch(), DurableRowSource.atStart(wal));
+    stepLoop = begin(settings.epoch(), StartingRows.atStart(wal));
     kept.ifPresent(one -> one.reportOffsets(guard::durable));
     Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, loop).join();
     ThreadWatchdog watchdog = ThreadWatchdog.of(thread, loop);
@@ -181,12 +190,12 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     executors.recovering(recovery.startLife());
     executors.failed(failedShard);
     List<RuleExecutor> shards = readiness.startLife(executors.start(life, rows));
-    return StepLoop.of(settings, life, shards, sender, clock, counters, barrier);
+    return StepLoop.of(settings, life, shards, executors.gateRows(), sender, clock, counters, barrier);
   }
 
   /** Returns the node as a source of copies, or empty if it has no WAL. */
   Optional<PausableNode> pausable() {
-    return wal.map(own -> own.withReadiness(this::waitsFor));
+    return wal.map(own -> (draining.isPresent() ? draining.get() : own).withReadiness(this::waitsFor));
   }
 
   private Optional<String> waitsFor() {
@@ -310,7 +319,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     }
     barrier.startLife(network.life().startMillis());
     try {
-      DurableRowSource rows = DurableRowSource.after(this::stepLoop, wal, failedShard.isPresent());
+      DurableRowSource rows = StartingRows.after(this::stepLoop, wal, failedShard.isPresent());
       stepLoop = null;
       arriving.detach();
       stepLoop = begin(network.life(), rows);
@@ -350,7 +359,9 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     }
     if (fence().isRaised()) {
       network.hold(true);
-      return;
+      if (draining.isEmpty()) {
+        return;
+      }
     }
     if (!running || backingOff || repair.isPending()) {
       return;
@@ -365,12 +376,17 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     }
   }
 
-  private void runPass() {
+  private void runPass() throws IOException {
+    replayIfPending();
+    draining.ifPresent(copies -> stepLoop().setMode(copies.mode(fence().isRaised())));
     try {
       // A recovery from a lost disk ends only when no change is waiting for the WAL.
       if (guard.isReady() ? stepLoop().passOrOverlap() : stepLoop().pass()) {
         planPass();
       }
+    } catch (OutboxMismatchException lost) {
+      guard.rolledBack(String.valueOf(lost.getMessage()));
+      return;
     } catch (StepException | FunctionException reason) {
       // Without a WAL the state is lost, and a failed first step would only fail again.
       if (wal.isEmpty() || !stepLoop().hasStarted()) {
@@ -379,12 +395,26 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
       recover(reason);
       return;
     }
+    draining.ifPresent(DrainingNode::afterPass);
     quota.measureIfDue(stepLoop());
     stepLoop().checkLogs(progress);
     recovery.update();
     throttle.update();
     planTimer();
     planPublish();
+  }
+
+  private void replayIfPending() throws IOException {
+    StepLoop.PendingReplay replay = stepLoop().pendingReplay().orElse(null);
+    if (replay != null) {
+      NodeWal own = wal.orElseThrow();
+      stepLoop = null;
+      arriving.detach();
+      own.writeBlocking(
+          changes -> replay.gate().replay(own.schema().orElseThrow(), own::replay, changes));
+      stepLoop = begin(network.life(), own::replay);
+      replay.continueIn(stepLoop());
+    }
   }
 
   /**

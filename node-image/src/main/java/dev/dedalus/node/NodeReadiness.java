@@ -211,6 +211,11 @@ final class NodeReadiness {
     }
 
     @Override
+    public long unsentBytes() {
+      return executor.unsentBytes();
+    }
+
+    @Override
     public Optional<RowSink> rows() {
       return executor.rows();
     }

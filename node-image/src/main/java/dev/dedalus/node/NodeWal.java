@@ -2,6 +2,7 @@ package dev.dedalus.node;
 
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.engine.io.WalSchema;
+import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.storage.NodeStorage;
@@ -12,6 +13,7 @@ import dev.dedalus.transfer.PausableNode;
 import dev.dedalus.wal.ChangeBuffer;
 import dev.dedalus.wal.DirectoryDisk;
 import dev.dedalus.wal.DurableRowSink;
+import dev.dedalus.wal.DurableRowSource;
 import dev.dedalus.wal.SegmentHeader;
 import dev.dedalus.wal.SnapshotFile;
 import dev.dedalus.wal.WalCounters;
@@ -240,17 +242,29 @@ public final class NodeWal implements DurabilityBarrier, PausableNode {
    * @throws IOException if the WAL is unchanged, or if it is broken and the node exits
    */
   void clear(DurableRowSource current) throws IOException {
+    writeBlocking(deletions -> {
+      // The current rows reflect the passes that overlapped the last write.
+      changes.moveTo(deletions);
+      current.handOut((relation, comes, row) -> deletions.add(relation, false, row));
+      kept.begin(deletions::add);
+    });
+  }
+
+  /** Produces changes that do not come from a pass. */
+  interface ChangeSource {
+    void addTo(ChangeBuffer changes) throws IOException;
+  }
+
+  /** Makes changes durable between two passes, like {@link #clear}. */
+  void writeBlocking(ChangeSource source) throws IOException {
     if (standing || !awaitWrites()) {
       throw new IOException("its WAL is being copied, or a write is stalled");
     }
-    ChangeBuffer deletions = new ChangeBuffer();
-    log.allowOverflow(deletions);
-    // The current rows reflect the passes that overlapped the last write.
-    changes.moveTo(deletions);
-    current.handOut((relation, comes, row) -> deletions.add(relation, false, row));
-    kept.begin(deletions::add);
+    ChangeBuffer rows = new ChangeBuffer();
+    log.allowOverflow(rows);
+    source.addTo(rows);
     try {
-      var _ = onWriter(() -> writeOutsidePass(deletions)).join();
+      var _ = onWriter(() -> writeOutsidePass(rows)).join();
     } catch (CompletionException failure) {
       throw new IOException("it cannot write to its disk", failure);
     }

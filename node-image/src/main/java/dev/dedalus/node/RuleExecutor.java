@@ -5,6 +5,7 @@ import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepCounts;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.node.gate.UnsentMessages;
 import dev.dedalus.quota.AnswerUsage;
 import dev.dedalus.transport.RowSink;
 import dev.dedalus.value.Fact;
@@ -17,7 +18,7 @@ import java.util.OptionalLong;
 import java.util.function.LongPredicate;
 
 /** Executes the rules of a node, one step after another. */
-interface RuleExecutor {
+interface RuleExecutor extends UnsentMessages {
   /**
    * The result of a step.
    *
@@ -43,9 +44,6 @@ interface RuleExecutor {
   default Optional<RowSink> rows() {
     return Optional.empty();
   }
-
-  /** Sends up to {@code most} of the oldest messages that the executor holds. */
-  default void send(int most) {}
 
   /** Returns the number of received messages that are queued in the executor. */
   default int waiting() {

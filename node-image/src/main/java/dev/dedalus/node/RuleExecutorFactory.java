@@ -4,8 +4,10 @@ import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.admin.health.BudgetVariables;
 import dev.dedalus.engine.CompiledNode;
 import dev.dedalus.engine.PartCompiler;
+import dev.dedalus.engine.io.InterpretedDurableState;
 import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.engine.io.NetworkContext;
+import dev.dedalus.engine.io.StoredGateRows;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.engine.plan.NotCompiledException;
 import dev.dedalus.evaluate.SendGuard;
@@ -32,6 +34,7 @@ import dev.dedalus.transport.Transport;
 import dev.dedalus.transport.WireRelations;
 import dev.dedalus.wal.ChangeBuffer;
 import dev.dedalus.wal.DurableRowSink;
+import dev.dedalus.wal.DurableRowSource;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -53,6 +56,7 @@ final class RuleExecutorFactory {
   private final PartCompiler compiler;
   private BooleanSupplier diskOverfull = () -> false;
   private SendGuard sendGuard = SendGuard.NONE;
+  private StoredGateRows gateRows = StoredGateRows.unlogged();
   private boolean recovering;
   private Optional<Shard> failed = Optional.empty();
 
@@ -116,6 +120,11 @@ final class RuleExecutorFactory {
    */
   List<CompiledNode> compile(Epoch life) {
     return compiler.compileShards(settings.node(), steps(life));
+  }
+
+  /** Returns the rows of a logged gate that were loaded with those of the latest executors. */
+  StoredGateRows gateRows() {
+    return gateRows;
   }
 
   /** Runs a {@link WarmUp}. It only saves time, so no failure of it stops the node. */
@@ -219,7 +228,7 @@ final class RuleExecutorFactory {
     WalSchema schema = barrier.schema().orElseThrow();
     List<S> sinks =
         perShard(
-            at -> attachment.attach(at, schema.relations(), schema.firstNumber(shards.get(at))));
+            at -> attachment.attach(at, schema.programRelations(), schema.firstNumber(shards.get(at))));
     DurableRowSink all =
         new DurableRowSink() {
           @Override
@@ -232,7 +241,8 @@ final class RuleExecutorFactory {
             sinks.forEach(DurableRowSink::endBatch);
           }
         };
-    kept.handOut(all);
+    gateRows = new StoredGateRows(schema, barrier.changes().orElseThrow());
+    kept.handOut(gateRows.before(all));
     all.endBatch();
     return sinks;
   }

@@ -4,6 +4,8 @@ import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.node.RuleExecutor.Stepped;
 import dev.dedalus.node.flow.ValueBytes;
+import dev.dedalus.node.gate.Barriers;
+import dev.dedalus.node.gate.GateEnd;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.progress.ShardState;
 import dev.dedalus.semantics.Relation;
@@ -32,6 +34,7 @@ final class ShardStepper implements ShardState {
   private final NodeCounters counters;
   private final ShardCounters shardCounters;
   private final GateEnd gate;
+  private final Barriers barriers;
   private final Deque<Fact> waiting = new ArrayDeque<>();
   private final StepSize size;
   private long waitingBytes;
@@ -39,6 +42,7 @@ final class ShardStepper implements ShardState {
   private volatile boolean isStepping;
   private Optional<String> abandonment = Optional.empty();
   private boolean stopAnnounced;
+  private boolean isClosed;
 
   /** The earliest deadline of all timers, cached so that an idle shard costs a pass very little. */
   private long dueNanos;
@@ -70,6 +74,7 @@ final class ShardStepper implements ShardState {
     this.shardCounters = counters.of(shard);
     this.size = new StepSize(shardCounters.stepFailures.get() > 0);
     this.gate = gate;
+    this.barriers = gate.barriers();
     updateDeadline(clock.nanos());
   }
 
@@ -134,6 +139,35 @@ final class ShardStepper implements ShardState {
     return waitingBytes + executor.waitingBytes();
   }
 
+  /** Returns the queued arrivals that are not in the executor. */
+  List<Fact> waitingFacts() {
+    return List.copyOf(waiting);
+  }
+
+  /** Sets whether steps may only apply the batches of a gate. */
+  void setClosed(boolean closed) {
+    isClosed = closed;
+  }
+
+  /** Returns whether no step may take arrivals now. */
+  boolean refusesArrivals() {
+    return isClosed || !gate.takesArrivals();
+  }
+
+  /** Returns whether no step can run until a message comes through the gate. */
+  boolean awaitsGate() {
+    return (refusesArrivals() || (barriers.isAwaited() && !hasCoveredArrivals()))
+        && !gate.hasMore(!isClosed && waiting() > 0);
+  }
+
+  private boolean hasCoveredArrivals() {
+    return barriers.facts(waiting.size()) > 0 || barriers.rows(executor.waiting()) > 0;
+  }
+
+  private boolean isDue(long now) {
+    return hasDeadline && dueNanos - now <= 0;
+  }
+
   /** Returns whether the first step has completed. */
   boolean hasStarted() {
     return started;
@@ -157,12 +191,12 @@ final class ShardStepper implements ShardState {
 
   /** Returns whether an arrival or a due timer waits for a step. */
   boolean hasInput(long now) {
-    return (waiting() > 0 || (hasDeadline && dueNanos - now <= 0)) && !isPaused(now);
+    return (hasCoveredArrivals() || isDue(barriers.dueBy(now))) && !isPaused(now) && !isClosed;
   }
 
   /** Returns whether another pass has work to do for this shard, apart from timers. */
   boolean hasMore(long now) {
-    return (gate.takesArrivals() && waiting() > 0 && !isPaused(now)) || gate.hasMore(hasInput(now));
+    return (!refusesArrivals() && hasCoveredArrivals() && !isPaused(now)) || gate.hasMore(hasInput(now));
   }
 
   /** Returns the nanoseconds until the shard needs a pass, or {@link Long#MAX_VALUE} for never. */
@@ -173,12 +207,13 @@ final class ShardStepper implements ShardState {
     if (paused) {
       return 0;
     }
-    return hasDeadline && gate.takesArrivals() ? Math.max(0, dueNanos - now) : Long.MAX_VALUE;
+    boolean mayFire = !refusesArrivals() && (!barriers.isAwaited() || isDue(barriers.dueBy(now)));
+    return hasDeadline && mayFire ? Math.max(0, dueNanos - now) : Long.MAX_VALUE;
   }
 
   /**
    * Runs a step if there is input, or if no step has run yet. At a gate, the gate messages come
-   * first. Downstream of a gate, that means one batch in a step of its own, and the first batch
+   * first. Downstream of a gate, each batch has a step of its own, and the first batch
    * triggers the first step.
    *
    * @param targetNanos the duration that later steps should not exceed
@@ -188,10 +223,12 @@ final class ShardStepper implements ShardState {
     paused = isPaused(now);
     long end = now;
     Optional<StepBatch> batch = gate.take(hasInput(now));
-    if (batch.isPresent()) {
+    while (batch.isPresent()) {
       end = step(List.of(), batch.get(), 0, targetNanos);
+      batch =
+          gate.takesManyBatches() && end - now < targetNanos ? gate.take(false) : Optional.empty();
     }
-    if (gate.takesArrivals() && (!started || hasInput(end))) {
+    if (!refusesArrivals() && (!started || hasInput(end))) {
       long requestsBefore = counters.requestsTaken.get();
       List<Fact> arrivals = started ? take(end) : List.of();
       end = step(arrivals, StepBatch.EMPTY, limitWith(arrivals), targetNanos);
@@ -200,12 +237,17 @@ final class ShardStepper implements ShardState {
     } else if (paused) {
       shardCounters.arrivalsWaiting.set(waiting());
     }
+    if (!isClosed) {
+      barriers.request(waiting.size(), executor.waiting(), isDue(end), end);
+    }
+    gate.endPass();
     return end;
   }
 
   private List<Fact> take(long now) {
-    boolean isDue = hasDeadline && dueNanos - now <= 0;
-    if (!isDue && waiting.isEmpty()) {
+    boolean isDue = isDue(barriers.dueBy(now));
+    int covered = barriers.facts(waiting.size());
+    if (!isDue && covered == 0) {
       return List.of();
     }
     List<Fact> arrivals = new ArrayList<>(Math.min(waiting.size(), size.most()));
@@ -215,11 +257,12 @@ final class ShardStepper implements ShardState {
       }
       // Timers that keep firing must leave room for the messages that would cancel them.
       int room = limitWith(arrivals) - arrivals.size();
-      arrivals.addAll(keyedTimers.take(room - Math.min(waiting(), room / 2), now));
+      arrivals.addAll(keyedTimers.take(room - Math.min(waiting(), room / 2), barriers.dueBy(now), now));
     }
-    int limit = limitWith(arrivals);
+    int timerEvents = arrivals.size();
+    int limit = Math.min(limitWith(arrivals), timerEvents + covered);
     long leftBytes = waitingBytes - StepSize.BYTES;
-    while (!waiting.isEmpty() && arrivals.size() < limit && waitingBytes > leftBytes) {
+    while (arrivals.size() < limit && waitingBytes > leftBytes) {
       Fact fact = waiting.remove();
       waitingBytes -= ValueBytes.of(fact.row());
       if (requests.contains(fact.relation())) {
@@ -227,6 +270,7 @@ final class ShardStepper implements ShardState {
       }
       arrivals.add(fact);
     }
+    barriers.took(arrivals.size() - timerEvents, 0);
     return arrivals;
   }
 
@@ -237,8 +281,10 @@ final class ShardStepper implements ShardState {
 
   private long step(List<Fact> arrivals, StepBatch batch, int limit, long targetNanos) {
     long before = clock.nanos();
-    int taken = limit == 0 ? 0 : arrivals.size() + executor.waitingWithin(StepSize.BYTES);
+    int taken =
+        limit == 0 ? 0 : arrivals.size() + barriers.rows(executor.waitingWithin(StepSize.BYTES));
     int most = Math.min(limit, taken);
+    barriers.took(0, most - arrivals.size());
     isStepping = true;
     Stepped stepped =
         executor.readsClock() && started && taken > 0

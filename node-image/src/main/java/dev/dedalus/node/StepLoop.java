@@ -1,7 +1,13 @@
 package dev.dedalus.node;
 
+import dev.dedalus.engine.io.StoredGateRows;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.node.flow.ArrivalThrottle;
+import dev.dedalus.node.flow.MessageSender;
+import dev.dedalus.node.gate.GateContext;
+import dev.dedalus.node.gate.GateDrain;
+import dev.dedalus.node.gate.GateEnd;
+import dev.dedalus.node.gate.KeyedDownstreamEnd;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.process.MemoryBudget;
@@ -43,6 +49,8 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
   private final Clock clock;
   private final NodeCounters counters;
   private final DurabilityBarrier barrier;
+  private Optional<GateDrain> drain = Optional.empty();
+  private StoredGateRows gateRows = StoredGateRows.unlogged();
 
   /** The position in {@link #shards} of the shard whose turn it is. */
   private int turn;
@@ -50,6 +58,17 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
   private boolean started;
 
   private boolean stopped;
+  private Mode mode = Mode.OPEN;
+  private boolean isDrained;
+
+  /** What passes do at a gate that copies drain. */
+  enum Mode {
+    OPEN,
+    /** They only complete the steps that the upstream node has committed. */
+    FENCED,
+    /** The same, until the node {@link #isDrained}. */
+    PAUSING
+  }
 
   /**
    * Creates a loop that has not run a step.
@@ -80,17 +99,19 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
    * Creates the loop for a new incarnation.
    *
    * @param executors one for each hosted shard, in order
+   * @param gateRows the rows of a logged gate that were loaded with the executors' rows
    */
   static StepLoop of(
       NodeSettings settings,
       Epoch life,
       List<RuleExecutor> executors,
+      StoredGateRows gateRows,
       NetworkMessageSender sender,
       Clock clock,
       NodeCounters counters,
       DurabilityBarrier barrier) {
     return of(
-        settings, settings.shards().shards(), life, executors, sender, clock, counters, barrier);
+        settings, settings.shards().shards(), life, executors, gateRows, sender, clock, counters, barrier);
   }
 
   /** Creates a loop for some consecutive shards of the node, with one executor for each. */
@@ -99,6 +120,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
       List<Shard> hosted,
       Epoch life,
       List<RuleExecutor> executors,
+      StoredGateRows gateRows,
       NetworkMessageSender sender,
       Clock clock,
       NodeCounters counters,
@@ -110,8 +132,21 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
     SplittableRandom jitter = new SplittableRandom(life.random() + life.startMillis());
     Timers timers = new Timers(TimerSpec.of(placement, settings.node()), jitter, clock.nanos());
     List<ShardStepper> shards = new ArrayList<>();
+    Optional<GateDrain> drain = Optional.empty();
     for (Shard shard : hosted) {
       RuleExecutor executor = executors.get(shards.size());
+      GateContext context =
+          new GateContext(
+              placement,
+              settings.node(),
+              sender.inShard(shard),
+              sender::toPeer,
+              gateRows,
+              clock::nanos,
+              MemoryBudget.PROCESS.gateBytes(),
+              counters.gate);
+      GateEnd gate = GateEnd.of(context, executor);
+      drain = GateDrain.of(context, gate);
       shards.add(
           new ShardStepper(
               shard,
@@ -120,9 +155,13 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
               timers.forAnotherShard(),
               requests,
               counters,
-              GateEnd.of(placement, settings.node(), sender.inShard(shard), executor::send)));
+              gate));
     }
-    return new StepLoop(hosted.getFirst().index(), shards, sender, clock, counters, barrier);
+    StepLoop loop =
+        new StepLoop(hosted.getFirst().index(), shards, sender, clock, counters, barrier);
+    loop.drain = drain;
+    loop.gateRows = gateRows;
+    return loop;
   }
 
   /** Queues an arrival of a hosted shard for the next pass. */
@@ -132,7 +171,47 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
 
   /** Queues a gate message for the next pass. A plan with gates has only one shard. */
   void cameThroughGate(String from, Fact fact) {
-    shards[0].gate().arrived(from, fact);
+    if (drain.isEmpty() || !drain.get().tryReceive(from, fact)) {
+      shards[0].gate().arrived(from, fact);
+    }
+  }
+
+  /** Sets what the next passes do. Only a node at a gate that copies drain has other modes. */
+  void setMode(Mode next) {
+    mode = next;
+    shards[0].setClosed(next != Mode.OPEN);
+  }
+
+  /** Returns whether the node may pause for a copy, once the current write has ended. */
+  boolean isDrained() {
+    return isDrained;
+  }
+
+  /** Ends or cancels a pause for a copy. */
+  void resumeGate() {
+    isDrained = false;
+    drain.ifPresent(GateDrain::resume);
+  }
+
+  /** Returns the replay that must precede the first step, if it can run now. */
+  Optional<PendingReplay> pendingReplay() {
+    return shards[0].gate() instanceof KeyedDownstreamEnd end
+            && end.mustReplay()
+            && !barrier.isWriting()
+        ? Optional.of(new PendingReplay(end, shards[0].waitingFacts()))
+        : Optional.empty();
+  }
+
+  /**
+   * What remains of a loop whose node must replay logged batches. Dropping the loop keeps the heap
+   * from holding the node's rows twice.
+   */
+  record PendingReplay(KeyedDownstreamEnd gate, List<Fact> arrivals) {
+    /** Continues in a loop that has loaded the durable result of the replay. */
+    void continueIn(StepLoop successor) {
+      gate.continueAt(successor.shards[0].gate());
+      arrivals.forEach(successor.shards[0]::arrived);
+    }
   }
 
   /**
@@ -150,7 +229,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
     if (mayStep()) {
       return runSteps();
     }
-    if (barrier.hasOverlapped()) {
+    if (barrier.hasOverlapped() || shards[0].gate().answersWhileBlocked()) {
       // The peer that blocks this node may be waiting for the messages of those passes.
       barrier.endPass(sender);
     }
@@ -162,7 +241,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
    * steps would cost more than the overlap saves.
    */
   boolean passOrOverlap() {
-    boolean wantsOverlap = barrier.isWriting() && started && isBacklogged() && mayStep();
+    boolean wantsOverlap = barrier.isWriting() && started && mode == Mode.OPEN && isBacklogged() && mayStep();
     return (wantsOverlap && barrier.tryOverlap(sender)) ? runSteps() : pass();
   }
 
@@ -184,7 +263,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
 
   @Override
   public boolean isFull() {
-    long bytes = 0;
+    long bytes = shards[0].gate().queuedBytes();
     for (ShardStepper shard : shards) {
       bytes += shard.waitingBytes();
     }
@@ -193,7 +272,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
 
   @Override
   public boolean dependsOnSiblings() {
-    return sender.isBlocked() || !shards[0].gate().takesArrivals();
+    return sender.isBlocked() || shards[0].awaitsGate();
   }
 
   /** Frees the memory that no step has freed, because the node is idle. */
@@ -227,14 +306,16 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
 
   private boolean endPass(long now) {
     GateEnd gate = shards[0].gate();
-    sender.holdArrivals(!gate.takesArrivals() && shards[0].waiting() >= StepSize.MAX);
+    sender.holdArrivals(
+        mode != Mode.OPEN || (shards[0].refusesArrivals() && shards[0].waiting() >= StepSize.MAX));
+    isDrained = mode == Mode.PAUSING && drain.orElseThrow().tryPause();
     barrier.endPass(sender);
     boolean more = false;
     for (ShardStepper shard : shards) {
       more |= shard.hasMore(now);
     }
     counters.arrivalsWaiting.set(waiting());
-    counters.batchesOutstanding.set(gate.outstanding());
+    counters.gate.update(gate);
     return more;
   }
 
@@ -288,9 +369,10 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
     return started;
   }
 
-  /** Returns the sink for encoded messages of all hosted shards, if the executors have sinks. */
+  /** Returns the sink for encoded messages of all hosted shards, if the executors have sinks.
+   * Messages that may have to outlast their executor must arrive as facts. */
   Optional<RowSink> rows() {
-    return rows;
+    return shards[0].gate().isRecovering() ? Optional.empty() : rows;
   }
 
   /** Returns the nanoseconds until a timer requires a pass, or empty if no timer does. */
@@ -309,6 +391,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
       for (ShardStepper shard : shards) {
         shard.executor().handOut(to);
       }
+      gateRows.handOut(to);
     } catch (MalformedFrameException wrong) {
       throw new IOException("a durable row of the node cannot be decoded", wrong);
     }

@@ -9,6 +9,7 @@ import dev.dedalus.process.JitCompilers;
 import dev.dedalus.transfer.DeltaReceiver;
 import dev.dedalus.transport.Epoch;
 import dev.dedalus.wal.DurableRowSink;
+import dev.dedalus.wal.DurableRowSource;
 import java.io.IOException;
 import java.lang.ref.Reference;
 import java.util.List;

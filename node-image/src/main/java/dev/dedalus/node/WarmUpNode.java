@@ -2,6 +2,7 @@ package dev.dedalus.node;
 
 import dev.dedalus.engine.CompiledNode;
 import dev.dedalus.engine.io.NetworkContext;
+import dev.dedalus.engine.io.StoredGateRows;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
@@ -43,6 +44,7 @@ final class WarmUpNode implements MemoryTransport {
   private final ChangeBuffer changes = new ChangeBuffer();
   private final InboundRowSink inbound;
   private final CompiledNode engine;
+  private final RowSink rows;
   private final StepLoop loop;
   private int queuedBytes;
   private long replies;
@@ -71,6 +73,7 @@ final class WarmUpNode implements MemoryTransport {
     NetworkContext wire =
         new NetworkContext(placement, settings.node(), shard, settings.routers(), relations, this);
     RuleExecutor executor = new CompiledExecutor(engine, counters, wire, new int[0]);
+    this.rows = ShardDemultiplexer.of(shard.index(), executor.rows().stream().toList()).orElseThrow();
     if (WalSchema.isLogged(placement, settings.node())) {
       loadInitialRows(WalSchema.of(placement, settings.node(), settings.plan()), shard);
     }
@@ -82,6 +85,7 @@ final class WarmUpNode implements MemoryTransport {
             List.of(shard),
             settings.epoch(),
             List.of(executor),
+            StoredGateRows.unlogged(),
             sender,
             clock,
             counters,
@@ -89,13 +93,13 @@ final class WarmUpNode implements MemoryTransport {
   }
 
   private void loadInitialRows(WalSchema schema, Shard shard) {
-    DurableRowSink rows = engine.keep(schema.relations(), schema.firstNumber(shard), changes);
+    DurableRowSink durable = engine.keep(schema.programRelations(), schema.firstNumber(shard), changes);
     schema.begin((number, comes, row) -> {
       if (schema.shardOf(number).equals(shard)) {
-        rows.row(number, comes, row);
+        durable.row(number, comes, row);
       }
     });
-    rows.endBatch();
+    durable.endBatch();
   }
 
   private void sendToSelf(Fact fact, int shard) {
@@ -124,7 +128,7 @@ final class WarmUpNode implements MemoryTransport {
 
   private void decode(Arrival arrival) throws IOException {
     RowSink sink =
-        inbound.to(loop.rows().orElseThrow(), fact -> loop.cameThroughGate(arrival.from(), fact));
+        inbound.to(rows, fact -> loop.cameThroughGate(arrival.from(), fact));
     int tag = arrival.tag();
     try {
       sink.begin();

@@ -102,6 +102,14 @@ public record MemoryBudget(long memoryBytes, long heapBytes) {
     return heapBytes / 64;
   }
 
+  /**
+   * Returns the size of the unacknowledged batches and held messages at which a node at a gate stops
+   * running steps. Such a node runs no service, so it has the share of {@link #stepValueBytes}.
+   */
+  public long gateBytes() {
+    return Math.min(stepValueBytes(), 4 * MIB);
+  }
+
   /** Returns the heap space of deferred messages at which a node stops running steps. */
   public long deferredBytes() {
     return heapBytes / 64;

@@ -103,9 +103,22 @@ public final class StorageGuard implements LocalStorage {
   @Override
   public void check(String peer, WalPosition remembered) {
     Optional<Cause> conflict = storage.flatMap(own -> own.history().conflict(remembered));
-    if (conflict.isPresent() && !fenced) {
-      String evidence = peer + " has seen writes of this node that its WAL does not contain";
-      fence(own -> own.recordLoss(conflict.get(), evidence, false), evidence);
+    conflict.ifPresent(cause ->
+        lose(cause, peer + " has seen writes of this node that its WAL does not contain"));
+  }
+
+  /** Records that the WAL does not belong to those of the other parts, and stops the node. */
+  public void rolledBack(String evidence) {
+    if (storage.isPresent()) {
+      lose(Cause.ROLLED_BACK, evidence);
+    } else {
+      stop.accept(new IOException(evidence));
+    }
+  }
+
+  private void lose(Cause cause, String evidence) {
+    if (!fenced) {
+      fence(own -> own.recordLoss(cause, evidence, false), evidence);
     }
   }
 

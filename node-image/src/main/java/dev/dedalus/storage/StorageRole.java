@@ -62,8 +62,7 @@ public record StorageRole(
   }
 
   static boolean isDurable(Placement placement, PhysicalNode node) {
-    return placement.program().durable()
-        && !KeptRelations.of(placement, placement.part(node.part())).isEmpty();
+    return KeptRelations.hasWal(placement, placement.part(node.part()));
   }
 
   /**

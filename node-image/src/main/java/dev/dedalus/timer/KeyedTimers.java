@@ -63,10 +63,10 @@ public final class KeyedTimers implements RowTimers {
   }
 
   @Override
-  public List<Fact> take(int most, long now) {
+  public List<Fact> take(int most, long dueBy, long now) {
     SequencedSet<Fact> taken = new LinkedHashSet<>();
     List<Due> fired = new ArrayList<>();
-    while (taken.size() < most && !queue.isEmpty() && queue.first().nanos - now <= 0) {
+    while (taken.size() < most && !queue.isEmpty() && queue.first().nanos - dueBy <= 0) {
       Due due = queue.pollFirst();
       taken.add(due.arrival);
       fired.add(due);

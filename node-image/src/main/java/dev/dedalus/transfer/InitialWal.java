@@ -26,6 +26,7 @@ final class InitialWal implements Closeable {
   private final Set<String> known = new HashSet<>();
   private Optional<InitialSnapshot> first = Optional.empty();
   private boolean hasRows;
+  private boolean isFinished;
 
   InitialWal(Path folder, WalSchema kept) throws IOException {
     this(DirectoryDisk.take(folder), kept);
@@ -107,14 +108,20 @@ final class InitialWal implements Closeable {
       }
     });
     log.write(changes, lifeMillis);
+    isFinished = true;
   }
 
-  /** Returns a snapshot of the rows with which the node would start. */
-  Disk.DiskFile copy() throws IOException {
-    if (log.isNew()) {
+  /** Returns the WAL, with the rows with which the node would start. */
+  WriteAheadLog finished() throws IOException {
+    if (log.isNew() && !isFinished) {
       finish(log.lifeMillis());
     }
-    return log.copy().join();
+    return log;
+  }
+
+  /** Returns a snapshot of those rows. */
+  Disk.DiskFile copy() throws IOException {
+    return finished().copy().join();
   }
 
   @Override

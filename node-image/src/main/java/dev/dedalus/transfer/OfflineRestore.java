@@ -3,6 +3,7 @@ package dev.dedalus.transfer;
 import dev.dedalus.admin.backup.FaultTolerance;
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.TransferRoute;
+import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Conversion;
@@ -107,17 +108,20 @@ public final class OfflineRestore {
   /** Checks the source of a logical node that has no WAL any more. */
   private void requireNoRows(NodeValue node, SnapshotFile source) throws IOException {
     while (source.next()) {
-      if (!conversion
-          .discard()
-          .contains(DurableSchema.name(node.component(), source.relation().name()))) {
+      if (!isDiscarded(node, source.relation())) {
         throw SnapshotImport.notDurable(source.relation());
       }
     }
   }
 
+  private boolean isDiscarded(NodeValue node, SegmentHeader.DurableRelation relation) {
+    return Gate.stores(relation.name())
+        || conversion.discard().contains(DurableSchema.name(node.component(), relation.name()));
+  }
+
   private void requireDiscarded(NodeValue node, SegmentHeader header) throws IOException {
     for (SegmentHeader.DurableRelation relation : header.relations()) {
-      if (!conversion.discard().contains(DurableSchema.name(node.component(), relation.name()))) {
+      if (!isDiscarded(node, relation)) {
         throw new IOException(
             "the source has rows of " + node + ", but this program has no such node");
       }

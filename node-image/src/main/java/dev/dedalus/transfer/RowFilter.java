@@ -1,6 +1,7 @@
 package dev.dedalus.transfer;
 
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.plan.Conversion;
 import dev.dedalus.plan.DurableSchema;
@@ -65,7 +66,8 @@ final class RowFilter {
     for (int i = 0; i < count; i++) {
       SegmentHeader.DurableRelation relation = before.relations().get(i);
       String name = DurableSchema.name(assignment.component(), relation.name());
-      boolean lost = conversion.discard().contains(name);
+      // The numbers of a gate start again with the new plan.
+      boolean lost = conversion.discard().contains(name) || Gate.stores(relation.name());
       conversions.add(RowConversion.of(assignment, relation, conversion));
       SegmentHeader.DurableRelation target = conversions.getLast().target();
       numbers[i] = lost ? NONE : now.relations().indexOf(target);
@@ -136,6 +138,11 @@ final class RowFilter {
   /** Returns the current row's WAL number in one of the node's shards, or {@link #NONE}. */
   int number(SnapshotFile rows, Shard shard) throws IOException {
     int relation = rows.number();
+    if (numbers[relation] == NONE && rows.comes() && rows.relation().name().endsWith(Gate.OUTBOX)) {
+      throw new IOException(
+          "the copy of %s has batches that its partitions may lack; run its plan, and copy it again"
+              .formatted(before.node()));
+    }
     RowConversion conversion = conversions.get(relation);
     boolean imports =
         numbers[relation] != NONE

@@ -2,12 +2,10 @@ package dev.dedalus.transfer;
 
 import dev.dedalus.admin.transfer.ShardHost;
 import dev.dedalus.admin.transfer.SnapshotSource;
-import dev.dedalus.engine.io.WalSchema;
+import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.storage.StorageFile;
 import dev.dedalus.value.Value.NodeValue;
-import dev.dedalus.wal.DirectoryDisk;
 import dev.dedalus.wal.Disk;
 import dev.dedalus.wal.SnapshotFile;
 import java.io.IOException;
@@ -15,7 +13,9 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,11 +23,13 @@ import java.util.TreeMap;
 /**
  * The durable state in the WALs of stopped nodes. A node without a WAL counts as one that has never
  * started, and has its {@code init} rows. The caller must first rule out that it has lost its WAL.
+ * Reading a node at a logged gate first {@linkplain OfflineReplay drains} that gate.
  */
 public final class StoppedNodeState implements SnapshotSource, StoredState {
   private final Plan plan;
   private final Path folder;
   private final SortedMap<String, ShardHost> nodes = new TreeMap<>();
+  private final Set<PhysicalNode> drained = new HashSet<>();
 
   /**
    * Finds the WALs of a plan's nodes.
@@ -73,12 +75,23 @@ public final class StoppedNodeState implements SnapshotSource, StoredState {
             .filter(one -> one.name().equals(node))
             .findFirst()
             .orElseThrow();
-    WalSchema kept = WalSchema.of(plan.placement(), physical, plan.nodesHash());
-    try (Disk disk = DirectoryDisk.take(folder.resolve(node));
-        InitialWal log = new InitialWal(disk, kept, StorageFile.floor(disk));
-        Disk.DiskFile copy = log.copy()) {
+    drainGate(physical);
+    try (StoppedWal wal = StoppedWal.open(plan, folder, physical);
+        Disk.DiskFile copy = wal.initial().copy()) {
       copy.copyTo(to);
       return copy.size();
+    }
+  }
+
+  private synchronized void drainGate(PhysicalNode node) throws IOException {
+    Optional<Gate> gate = plan.placement().gateAt(node.part()).filter(Gate::isLogged);
+    if (gate.isPresent()) {
+      PhysicalNode upstream =
+          new PhysicalNode(gate.get().from(), node.component(), node.instance(), 0);
+      if (!drained.contains(upstream)) {
+        new OfflineReplay(plan, folder, gate.get()).drain(upstream);
+        drained.add(upstream);
+      }
     }
   }
 

@@ -74,6 +74,9 @@ public final class WireRelations {
         all.put(sealed.name(), sealed);
       }
       gate.signals().forEach(signal -> all.put(signal.name(), signal));
+      if (placement.drainedGateAt(gate.to()).isPresent()) {
+        all.put(gate.paused().name(), gate.paused());
+      }
     }
     all.put(RouterRelations.REQUEST.name(), RouterRelations.REQUEST);
     all.put(RouterRelations.ANSWER.name(), RouterRelations.ANSWER);

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepBatch.Entry;
 import dev.dedalus.evaluate.StepBatch.Kind;
+import dev.dedalus.node.gate.DownstreamGateEnd;
+import dev.dedalus.node.gate.GateEnd;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -24,7 +26,7 @@ class DownstreamGateEndTest {
 
   private DownstreamGateEnd behind(int nodes, String... before) {
     return new DownstreamGateEnd(
-        GateFixtures.ACKNOWLEDGED, List.of(before), nodes, sender, sender::left);
+        GateFixtures.ACKNOWLEDGED, List.of(before), nodes, sender, sender, Long.MAX_VALUE);
   }
 
   private static Entry passes(int tick, long id) {
@@ -51,7 +53,7 @@ class DownstreamGateEndTest {
   @Test
   void anOrderedGateNeitherTakesArrivalsNorAnswers() {
     DownstreamGateEnd gate =
-        new DownstreamGateEnd(GateFixtures.ORDERED, List.of("store-0-0"), 1, sender, sender::left);
+        new DownstreamGateEnd(GateFixtures.ORDERED, List.of("store-0-0"), 1, sender, sender, Long.MAX_VALUE);
     steps(gate, 0);
     assertFalse(gate.takesArrivals());
     assertEquals(List.of("ack(0)"), sender.taken());
@@ -74,7 +76,7 @@ class DownstreamGateEndTest {
   @Test
   void whatIsSealedGoesAheadOfTheAcknowledgement() {
     DownstreamGateEnd gate =
-        new DownstreamGateEnd(GateFixtures.SEALED, List.of("store-0-0"), 2, sender, sender::left);
+        new DownstreamGateEnd(GateFixtures.SEALED, List.of("store-0-0"), 2, sender, sender, Long.MAX_VALUE);
     comes(gate, "store-0-0", 0, 7);
     assertEquals(batch(7), gate.take(false));
     gate.stepped(
@@ -192,9 +194,9 @@ class DownstreamGateEndTest {
             List.of(GateFixtures.end(0, 0), GateFixtures.end(0, 0)),
             List.of(GateFixtures.row(0, 0, 1, 7), GateFixtures.end(0, 2)),
             List.of(GateFixtures.row(1, 0, 1, 7)))) {
-      GateBatchAssembler reader = new GateBatchAssembler(gate, "store-0-0");
+      GateEnd reader = new DownstreamGateEnd(gate, List.of("store-0-0"), 1, sender, sender, Long.MAX_VALUE);
       assertThrows(
-          IllegalStateException.class, () -> wrong.forEach(reader::arrived), wrong.toString());
+          IllegalStateException.class, () -> wrong.forEach(fact -> reader.arrived("store-0-0", fact)), wrong.toString());
     }
   }
 }

@@ -19,12 +19,7 @@ final class GateFixtures {
 
   /** One behind which nodes send pieces of `log(slot | row)`. */
   static final Gate SEALED =
-      new Gate(
-          "store",
-          "behind",
-          ACKNOWLEDGED.channels(),
-          Gate.Delivery.ACKNOWLEDGED,
-          new TreeSet<>(Set.of("log")));
+      ACKNOWLEDGED.sealing(new TreeSet<>(Set.of("log")));
 
   /** A batch of one row. */
   static final StepBatch BATCH =

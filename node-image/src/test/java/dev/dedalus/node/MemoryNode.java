@@ -14,6 +14,7 @@ import dev.dedalus.transport.WireRelations;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
+import dev.dedalus.wal.DurableRowSource;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
@@ -93,7 +94,7 @@ final class MemoryNode implements MemoryTransport {
               network.isCompiled()
                   ? executors.start(epoch, kept)
                   : executors.interpreted(epoch, kept));
-      return StepLoop.of(settings, epoch, shards, sender, clock(), counters, barrier);
+      return StepLoop.of(settings, epoch, shards, executors.gateRows(), sender, clock(), counters, barrier);
     } catch (IOException wrong) {
       throw new UncheckedIOException(wrong);
     }

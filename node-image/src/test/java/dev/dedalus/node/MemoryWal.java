@@ -8,6 +8,7 @@ import dev.dedalus.cutover.Fence;
 import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.engine.io.WalSchema;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;

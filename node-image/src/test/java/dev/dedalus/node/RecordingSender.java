@@ -2,11 +2,13 @@ package dev.dedalus.node;
 
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.node.flow.MessageSender;
+import dev.dedalus.node.gate.UnsentMessages;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Records what a node sends and flushes. */
-final class RecordingSender implements MessageSender {
+final class RecordingSender implements MessageSender, UnsentMessages {
   final List<String> posted = new ArrayList<>();
   boolean blocked;
   boolean held;
@@ -23,8 +25,8 @@ final class RecordingSender implements MessageSender {
     posted.add(message.relation() + message.row());
   }
 
-  /** What a machine is told to send. */
-  void left(int messages) {
+  @Override
+  public void send(int messages) {
     if (messages > 0) {
       posted.add(messages + " of the machine");
     }

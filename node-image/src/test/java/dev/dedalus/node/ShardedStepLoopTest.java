@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.engine.io.StoredGateRows;
 import dev.dedalus.engine.operators.RowTimers;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepCounts;
@@ -97,6 +98,7 @@ class ShardedStepLoopTest {
             settings,
             settings.epoch(),
             executors(),
+            StoredGateRows.unlogged(),
             sender,
             () -> now,
             counters,

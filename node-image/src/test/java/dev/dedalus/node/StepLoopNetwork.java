@@ -2,16 +2,25 @@ package dev.dedalus.node;
 
 import dev.dedalus.engine.CompiledNode;
 import dev.dedalus.engine.io.NetworkContext;
+import dev.dedalus.engine.io.StoredGateRows;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepFunction;
 import dev.dedalus.evaluate.StepSettings;
 import dev.dedalus.frame.MalformedFrameException;
+import dev.dedalus.node.flow.MessageSender;
+import dev.dedalus.node.gate.DownstreamGateEnd;
+import dev.dedalus.node.gate.GateContext;
+import dev.dedalus.node.gate.GateEnd;
+import dev.dedalus.node.gate.GateMetrics;
+import dev.dedalus.node.gate.GateWriter;
+import dev.dedalus.node.gate.UpstreamGateEnd;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Routing;
 import dev.dedalus.placement.Shard;
+import dev.dedalus.process.MemoryBudget;
 import dev.dedalus.timer.KeyedTimers;
 import dev.dedalus.timer.Timers;
 import dev.dedalus.transport.RowBytes;
@@ -129,12 +138,12 @@ final class StepLoopNetwork {
     boolean before = gate.from().equals(node.part());
     if (before && fault == Fault.NO_WAITING) {
       Gate ordered = new Gate(gate.from(), gate.to(), gate.channels(), Gate.Delivery.ORDERED);
-      return new UpstreamGateEnd(ordered, others, sender, executor::send);
+      return new UpstreamGateEnd(ordered, others, sender, executor, Long.MAX_VALUE);
     }
     if (!before && fault == Fault.NO_FREEZING) {
-      return new DownstreamGateEnd(gate, others, 1, sender, executor::send);
+      return new DownstreamGateEnd(gate, others, 1, sender, executor, Long.MAX_VALUE);
     }
-    return GateEnd.of(placement, node, sender, executor::send);
+    return GateEnd.of(new GateContext(placement, node, sender, (_, _, _) -> {}, StoredGateRows.unlogged(), () -> 0, MemoryBudget.PROCESS.gateBytes(), new GateMetrics(new SimpleMeterRegistry())), executor);
   }
 
   private void put(Sent sent) {

@@ -11,6 +11,9 @@ import dev.dedalus.evaluate.StepBatch.Entry;
 import dev.dedalus.evaluate.StepBatch.Kind;
 import dev.dedalus.evaluate.StepCounts;
 import dev.dedalus.evaluate.TimerRowChange;
+import dev.dedalus.node.gate.DownstreamGateEnd;
+import dev.dedalus.node.gate.GateEnd;
+import dev.dedalus.node.gate.NoGate;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.timer.KeyedTimers;
@@ -265,7 +268,7 @@ class StepLoopTest {
 
   private StepLoop behind(Gate gate, int nodes, List<TimerSpec> timers) {
     return agent(
-        timers, new DownstreamGateEnd(gate, List.of("store-0-0"), nodes, sender, sender::left));
+        timers, new DownstreamGateEnd(gate, List.of("store-0-0"), nodes, sender, sender, Long.MAX_VALUE));
   }
 
   private static void comes(StepLoop stepLoop, Fact... facts) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.node.gate.UpstreamGateEnd;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ class UpstreamGateEndTest {
   private final UpstreamGateEnd one = before("behind-0-0");
 
   private UpstreamGateEnd before(String... behind) {
-    return new UpstreamGateEnd(GateFixtures.ACKNOWLEDGED, List.of(behind), sender, sender::left);
+    return new UpstreamGateEnd(GateFixtures.ACKNOWLEDGED, List.of(behind), sender, sender, Long.MAX_VALUE);
   }
 
   private static void taken(UpstreamGateEnd gate, String from, long number) {
@@ -27,7 +28,7 @@ class UpstreamGateEndTest {
   @Test
   void anOrderedGateLetsGoAtOnce() {
     UpstreamGateEnd gate =
-        new UpstreamGateEnd(GateFixtures.ORDERED, List.of("behind-0-0"), sender, sender::left);
+        new UpstreamGateEnd(GateFixtures.ORDERED, List.of("behind-0-0"), sender, sender, Long.MAX_VALUE);
     gate.stepped(ONE, GateFixtures.sends(1), 0);
     assertEquals(List.of("batch 0", "ack(1)"), sender.taken());
     assertEquals(0, gate.outstanding());
@@ -75,7 +76,7 @@ class UpstreamGateEndTest {
   void whatAllBehindHaveSealedIsOneMessage() {
     UpstreamGateEnd gate =
         new UpstreamGateEnd(
-            GateFixtures.SEALED, List.of("behind-0-0", "behind-0-1"), sender, sender::left);
+            GateFixtures.SEALED, List.of("behind-0-0", "behind-0-1"), sender, sender, Long.MAX_VALUE);
     gate.stepped(ONE, List.of(), 0);
     gate.stepped(ONE, List.of(), 0);
     gate.arrived("behind-0-0", GateFixtures.sealed(0, GateFixtures.log(3, 1)));

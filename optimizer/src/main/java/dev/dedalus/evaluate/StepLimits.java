@@ -16,6 +16,10 @@ public record StepLimits(
   /** The limits of the language: 1,000,000 ticks and 1,000,000 rows. */
   public static final StepLimits STANDARD = new StepLimits(1_000_000, 1_000_000);
 
+  /** No limits, for steps that can be neither skipped nor undone. */
+  public static final StepLimits NONE =
+      new StepLimits(StepAllowance.UNLIMITED, StepAllowance.UNLIMITED);
+
   /** The ticks and rows that each stored row adds, so that a request can process a whole store. */
   private static final long PER_STORED_ROW = 4;
 
@@ -56,6 +60,9 @@ public record StepLimits(
    * @param storedRows the number of rows that the node retained from the previous step
    */
   public StepAllowance forStep(long arrivals, long storedRows) {
+    if (equals(NONE)) {
+      return StepAllowance.ANY;
+    }
     if (fixed) {
       return new StepAllowance(
           ticks, rows, rows, rows, rows, StepAllowance.UNLIMITED, FIXED_WORK, arrivals, request);

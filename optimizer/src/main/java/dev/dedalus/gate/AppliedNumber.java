@@ -12,13 +12,11 @@ import java.util.Collection;
 final class AppliedNumber {
   private final String relation;
   private final int partition;
-  private final Journal journal;
   private long number;
 
-  AppliedNumber(Gate gate, int partition, Collection<Fact> stored, Journal journal) {
+  AppliedNumber(Gate gate, int partition, Collection<Fact> stored) {
     this.relation = gate.applied().name();
     this.partition = partition;
-    this.journal = journal;
     for (Fact fact : stored) {
       if (fact.relation().equals(relation) && integer(fact.row(), 0) == partition) {
         number = integer(fact.row(), 1);
@@ -31,7 +29,7 @@ final class AppliedNumber {
   }
 
   /** Replaces the number, unless it is at least as high. */
-  void raise(long to) {
+  void raise(long to, Journal journal) {
     if (to > number) {
       if (number > 0) {
         journal.change(fact(), false);

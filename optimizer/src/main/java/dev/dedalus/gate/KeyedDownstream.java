@@ -16,7 +16,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * The end of a keyed gate at one partition. It orders the partition's own arrivals among the
@@ -27,6 +26,7 @@ import java.util.stream.Stream;
 public final class KeyedDownstream<A> {
   private final BatchCodec codec;
   private final AppliedNumber applied;
+  private final Journal journal;
   private final Consumer<Row> feedback;
   private final Deque<Item> stream = new ArrayDeque<>();
   private final List<Item> missing = new ArrayList<>();
@@ -47,6 +47,7 @@ public final class KeyedDownstream<A> {
   private enum Phase {
     RECEIVING_OUTBOX,
     REPLAYING,
+    RECOVERED,
     RUNNING
   }
 
@@ -71,7 +72,8 @@ public final class KeyedDownstream<A> {
       Journal journal,
       Consumer<Row> feedback) {
     this.codec = new BatchCodec(placement, gate);
-    this.applied = new AppliedNumber(gate, partition, stored, journal);
+    this.applied = new AppliedNumber(gate, partition, stored);
+    this.journal = journal;
     this.feedback = feedback;
     this.phase = gate.isLogged() ? Phase.RECEIVING_OUTBOX : Phase.RUNNING;
     this.lastReceived = applied.get();
@@ -138,10 +140,7 @@ public final class KeyedDownstream<A> {
     if (lastReceived != last) {
       throw new OutboxMismatchException(applied.get(), Math.min(firstResent - 1, last), last);
     }
-    phase = Phase.REPLAYING;
-    if (missing.isEmpty()) {
-      replayed();
-    }
+    phase = missing.isEmpty() ? Phase.RECOVERED : Phase.REPLAYING;
   }
 
   /** Whether the partition may still have to replay batches. Until then, it takes no step. */
@@ -149,22 +148,23 @@ public final class KeyedDownstream<A> {
     return phase != Phase.RUNNING;
   }
 
-  /** Whether the host must now replay the {@link #missing} batches. */
+  /** Whether the host must now {@link #replay} batches. */
   public boolean mustReplay() {
     return phase == Phase.REPLAYING;
   }
 
-  /** The logged batches that the partition lacks, in order. Each is decoded when it is read. */
-  public Stream<StepBatch> missing() {
-    return missing.stream().map(batch -> codec.decode(batch.chunks()));
-  }
-
-  /** Ends the recovery. The host must commit the replay's rows together with this change. */
-  public void replayed() {
+  /**
+   * Passes the logged batches that the partition lacks to their steps, and returns their number.
+   *
+   * @param ofReplay records that they are applied, to be committed with the rows of those steps
+   */
+  public int replay(Consumer<StepBatch> steps, Journal ofReplay) {
+    int count = missing.size();
+    missing.forEach(batch -> steps.accept(codec.decode(batch.chunks())));
     missing.clear();
-    phase = Phase.RUNNING;
-    applied.raise(lastReceived);
-    feedback.accept(MessageKind.RECOVERED.feedback(lastReceived));
+    applied.raise(lastReceived, ofReplay);
+    phase = Phase.RECOVERED;
+    return count;
   }
 
   /** Whether {@link #next} has a batch or a marker to process. */
@@ -194,9 +194,13 @@ public final class KeyedDownstream<A> {
 
   /** Records and acknowledges the batches that the host has applied, ahead of its next commit. */
   public void acknowledge() {
+    if (phase == Phase.RECOVERED) {
+      phase = Phase.RUNNING;
+      feedback.accept(MessageKind.RECOVERED.feedback(lastReceived));
+    }
     if (taken > acknowledged) {
       acknowledged = taken;
-      applied.raise(lastTaken);
+      applied.raise(lastTaken, journal);
       feedback.accept(MessageKind.TAKEN.feedback(taken));
     }
   }

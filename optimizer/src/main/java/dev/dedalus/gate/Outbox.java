@@ -30,7 +30,7 @@ final class Outbox {
     this.chunks = gate.outbox().name();
     this.partition = partition;
     this.journal = journal;
-    this.deleted = new AppliedNumber(gate, partition, stored, journal);
+    this.deleted = new AppliedNumber(gate, partition, stored);
     stored.stream()
         .filter(fact -> fact.relation().equals(chunks) && integer(fact.row(), 0) == partition)
         .map(Fact::row)
@@ -64,7 +64,7 @@ final class Outbox {
       Map.Entry<Long, List<BytesValue>> oldest = batches.pollFirstEntry();
       record(oldest.getKey(), oldest.getValue(), false);
     }
-    deleted.raise(number);
+    deleted.raise(number, journal);
   }
 
   private void record(long number, List<BytesValue> batch, boolean isInsertion) {

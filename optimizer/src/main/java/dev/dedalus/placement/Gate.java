@@ -33,6 +33,14 @@ public record Gate(
     SortedSet<String> sealed,
     SortedSet<String> broadcast,
     SortedSet<String> logged) {
+  /** The end of the name of {@link #paused}. */
+  public static final String PAUSED = "::'paused";
+
+  /** The end of the name of {@link #outbox}. */
+  public static final String OUTBOX = "::'outbox";
+
+  private static final String APPLIED = "::'applied";
+
   private static final String END = "::'batch";
   private static final String TAKEN = "::'taken";
   private static final String RELEASED = "::'released";
@@ -112,10 +120,15 @@ public record Gate(
     return signal("::'feedback", List.of(integer("kind"), integer("number")));
   }
 
+  /** Tells the downstream nodes that an upstream node has paused for a copy, or has resumed. */
+  public Relation paused() {
+    return signal(PAUSED, List.of(new Relation.Column("paused", Type.Basic.BOOL)));
+  }
+
   /** The logged batches in the upstream node's WAL, in chunks. */
   public Relation outbox() {
     return stored(
-        "::'outbox",
+        OUTBOX,
         List.of(
             integer("partition"),
             integer("number"),
@@ -128,7 +141,12 @@ public record Gate(
    * stores the last that it has deleted from its outbox.
    */
   public Relation applied() {
-    return stored("::'applied", List.of(integer("partition"), integer("number")));
+    return stored(APPLIED, List.of(integer("partition"), integer("number")));
+  }
+
+  /** Whether a relation of a WAL or of a copy belongs to a gate instead of the program. */
+  public static boolean stores(String relation) {
+    return relation.endsWith(OUTBOX) || relation.endsWith(APPLIED);
   }
 
   /** The relations that the gate adds to the WAL of one of its parts. */
@@ -194,6 +212,7 @@ public record Gate(
   /** The names of what comes to a part through the gate. */
   public Set<String> arrivingAt(String part) {
     Set<String> names = new TreeSet<>();
+    names.add(paused().name());
     if (isKeyed()) {
       names.add((part.equals(from) ? feedback() : stream()).name());
     } else if (part.equals(from)) {

@@ -159,6 +159,18 @@ public record Placement(
         .findFirst();
   }
 
+  /**
+   * The gate at which a part is, if copies must drain it: both parts have WALs, and the downstream
+   * part takes arrivals of its own.
+   */
+  public Optional<Gate> drainedGateAt(String part) {
+    return gateAt(part)
+        .filter(gate ->
+            gate.delivery() != Gate.Delivery.ORDERED
+                && KeptRelations.hasWal(this, part(gate.from()))
+                && KeptRelations.hasWal(this, part(gate.to())));
+  }
+
   /** The keyed gate behind which a part is. */
   public Optional<Gate> keyedGateTo(String part) {
     return gates.stream().filter(gate -> gate.to().equals(part) && gate.isKeyed()).findFirst();

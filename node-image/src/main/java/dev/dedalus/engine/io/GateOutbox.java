@@ -17,6 +17,7 @@ final class GateOutbox {
   private final int[][] handles;
   private final RowQueue queue = new RowQueue();
   private int count;
+  private long blobBytes;
 
   GateOutbox(NodeStores stores, BlobPool blobs) {
     this.stores = stores;
@@ -32,6 +33,11 @@ final class GateOutbox {
     return count;
   }
 
+  /** Returns the size of the queued messages. A value counts once for each. */
+  long bytes() {
+    return (long) (queue.tail - queue.head) * Long.BYTES + blobBytes;
+  }
+
   /** Queues a copy of a row. */
   void add(int store, int row) {
     Table table = stores.table(store);
@@ -39,7 +45,9 @@ final class GateOutbox {
     queue.cells[queue.tail] = store;
     System.arraycopy(table.page(row), table.offset(row), queue.cells, queue.tail + 1, table.width);
     for (int column : handles[store]) {
-      blobs.retain((int) queue.cells[queue.tail + 1 + column]);
+      int handle = (int) queue.cells[queue.tail + 1 + column];
+      blobs.retain(handle);
+      blobBytes += blobs.length(handle);
     }
     queue.tail += table.width + 1;
     count++;
@@ -54,7 +62,9 @@ final class GateOutbox {
       sender.send(store, queue.cells, from, store == before);
       before = store;
       for (int column : handles[store]) {
-        blobs.release((int) queue.cells[from + column]);
+        int handle = (int) queue.cells[from + column];
+        blobBytes -= blobs.length(handle);
+        blobs.release(handle);
       }
       queue.head = from + stores.table(store).width;
       count--;

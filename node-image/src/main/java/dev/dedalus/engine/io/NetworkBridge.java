@@ -41,7 +41,7 @@ public final class NetworkBridge {
     this.stores = stores;
     codec.blobs().pins().reportTo(wire.network()::retained);
     Optional<Gate> gate = wire.placement().gateAt(wire.self().part());
-    this.unsent = gate.map(one -> new GateOutbox(stores, codec.blobs()));
+    this.unsent = gate.filter(one -> !one.isKeyed()).map(one -> new GateOutbox(stores, codec.blobs()));
     Set<String> united =
         gate.filter(one -> one.to().equals(wire.self().part()))
             .<Set<String>>map(Gate::sealed)
@@ -115,6 +115,11 @@ public final class NetworkBridge {
   /** Returns the number of messages that are queued at a gate. */
   public int unsent() {
     return unsent.isPresent() ? unsent.get().size() : 0;
+  }
+
+  /** Returns the size of the messages that are queued at a gate. */
+  public long unsentBytes() {
+    return unsent.isPresent() ? unsent.get().bytes() : 0;
   }
 
   /** Feeds the oldest incoming messages to the next tick. */

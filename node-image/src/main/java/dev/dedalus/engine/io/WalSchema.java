@@ -4,6 +4,7 @@ import dev.dedalus.evaluate.InitialRows;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.RowCodec;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
@@ -17,6 +18,7 @@ import dev.dedalus.wal.DurableRowSink;
 import dev.dedalus.wal.SegmentHeader;
 import java.util.List;
 import java.util.SequencedMap;
+import java.util.stream.Stream;
 
 /**
  * Describes the state that a node recovers after a crash.
@@ -33,12 +35,11 @@ public record WalSchema(List<LoggedRelation> relations, SegmentHeader owner, Lis
   }
 
   /**
-   * Whether a node has a write-ahead log: the program is durable and the node has a durable
-   * relation.
+   * Whether a node has a write-ahead log: the program is durable, and the node has a durable
+   * relation or is at a logged gate.
    */
   public static boolean isLogged(Placement placement, PhysicalNode node) {
-    return placement.program().durable()
-        && !KeptRelations.of(placement, placement.part(node.part())).isEmpty();
+    return KeptRelations.hasWal(placement, placement.part(node.part()));
   }
 
   /**
@@ -49,8 +50,11 @@ public record WalSchema(List<LoggedRelation> relations, SegmentHeader owner, Lis
   public static WalSchema of(Placement placement, PhysicalNode node, String plan) {
     SequencedMap<String, Integer> instances = WireRelations.instances(placement.program());
     List<LoggedRelation> relations =
-        KeptRelations.of(placement, placement.part(node.part())).stream()
-            .map(name -> placement.relation(node.component(), name).orElseThrow())
+        Stream.concat(
+                KeptRelations.of(placement, placement.part(node.part())).stream()
+                    .map(name -> placement.relation(node.component(), name).orElseThrow()),
+                placement.gateAt(node.part()).stream()
+                    .flatMap(gate -> gate.storedAt(node.part()).stream()))
             .map(relation ->
                 new LoggedRelation(
                     relation,
@@ -80,6 +84,16 @@ public record WalSchema(List<LoggedRelation> relations, SegmentHeader owner, Lis
             ShardScheme.of(placement),
             placement.shardsOf(node));
     return new WalSchema(relations, header, init);
+  }
+
+  /** Returns the relations of the rules, which come before those of a logged gate. */
+  public List<LoggedRelation> programRelations() {
+    return relations.stream().filter(one -> !Gate.stores(one.relation().name())).toList();
+  }
+
+  /** Returns the relations of a logged gate. */
+  List<LoggedRelation> gateRelations() {
+    return relations.subList(programRelations().size(), relations.size());
   }
 
   /** Returns the shards that the node hosts. */

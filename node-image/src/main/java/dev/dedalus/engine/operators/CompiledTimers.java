@@ -59,9 +59,9 @@ public final class CompiledTimers implements RowTimers {
   }
 
   @Override
-  public List<Fact> take(int most, long now) {
+  public List<Fact> take(int most, long dueBy, long now) {
     SequencedSet<Fact> taken = new LinkedHashSet<>();
-    for (Timer next = next(now); next != null && taken.size() < most; next = next(now)) {
+    for (Timer next = next(dueBy); next != null && taken.size() < most; next = next(dueBy)) {
       int row = next.rows.first();
       taken.add(new Fact(next.name, next.key.apply(row)));
       next.rows.fired(row);

@@ -21,7 +21,12 @@ public interface RowTimers {
    *
    * @param most the maximum number of facts; further rows remain due
    */
-  List<Fact> take(int most, long now);
+  default List<Fact> take(int most, long now) {
+    return take(most, now, now);
+  }
+
+  /** Like {@link #take(int, long)}, for the rows that were due at an earlier time. */
+  List<Fact> take(int most, long dueBy, long now);
 
   /**
    * Returns the nanoseconds until the next row is due, at least 0, or nothing if there is no row.

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * One end of a keyed gate in a simulated network. It hosts the protocol that nodes run, with queues
@@ -41,7 +40,7 @@ abstract sealed class SimulatedKeyedGate {
     List<Message> step(List<Fact> arrivals, StepBatch batch);
 
     /** Applies logged batches to the durable rows, before the first step. */
-    void replay(Stream<StepBatch> batches);
+    void replay(List<StepBatch> batches);
   }
 
   /** The messages in flight between the upstream node and one partition. */
@@ -266,8 +265,9 @@ abstract sealed class SimulatedKeyedGate {
       }
       protocol.received(connection.stream().remove());
       if (protocol.mustReplay()) {
-        host.replay(protocol.missing());
-        protocol.replayed();
+        List<StepBatch> missing = new ArrayList<>();
+        var _ = protocol.replay(missing::add, this::journal);
+        host.replay(missing);
       }
       List<Message> sends =
           protocol.next().map(batch -> host.step(List.of(), batch)).orElse(List.of());

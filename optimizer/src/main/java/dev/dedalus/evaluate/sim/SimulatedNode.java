@@ -27,7 +27,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A physical node of a simulated network: its state, what waits for it, what it did. */
@@ -269,7 +268,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
   }
 
   @Override
-  public void replay(Stream<StepBatch> batches) {
+  public void replay(List<StepBatch> batches) {
     Placement placement = functions.placement();
     List<String> durable = KeptRelations.durable(placement, placement.part(node.part()));
     StepFunction cone = functions.forReplay(node, stepSettings);
@@ -277,7 +276,7 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     NodeState replayed =
         cone.start(rows.stream().filter(row -> durable.contains(row.relation())).toList(), _ -> true);
     replayed = cone.step(replayed, List.of()).state();
-    for (StepBatch batch : batches.toList()) {
+    for (StepBatch batch : batches) {
       replayed = cone.step(replayed, List.of(), batch, _ -> false).state();
     }
     rows.removeIf(

@@ -15,8 +15,7 @@ public final class DurableNodes {
   public static SortedMap<String, ShardHost> of(Placement placement) {
     SortedMap<String, ShardHost> hosts = new TreeMap<>();
     for (PhysicalNode node : placement.nodes()) {
-      if (placement.program().durable()
-          && !KeptRelations.of(placement, placement.part(node.part())).isEmpty()) {
+      if (KeptRelations.hasWal(placement, placement.part(node.part()))) {
         hosts.put(node.name(), ShardHost.of(placement, node));
       }
     }

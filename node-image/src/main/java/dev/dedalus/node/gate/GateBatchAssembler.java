@@ -1,8 +1,9 @@
-package dev.dedalus.node;
+package dev.dedalus.node.gate;
 
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepBatch.Entry;
 import dev.dedalus.evaluate.StepBatch.Kind;
+import dev.dedalus.node.flow.ValueBytes;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -15,12 +16,16 @@ import java.util.List;
 final class GateBatchAssembler {
   private static final int ADDED_COLUMNS = 3;
 
+  /** The heap space of an entry or of a batch, without the values of a row. */
+  private static final int OVERHEAD_BYTES = 64;
+
   private final String end;
   private final String from;
   private final Deque<StepBatch> batches = new ArrayDeque<>();
   private List<Entry> entries = new ArrayList<>();
   private long coming;
   private long next;
+  private long bytes;
 
   /**
    * Creates an assembler that expects batch 0.
@@ -55,6 +60,7 @@ final class GateBatchAssembler {
             "gate: batch " + coming + " has " + rows + " rows, but " + entries.size() + " arrived");
       }
       batches.add(new StepBatch(entries));
+      bytes += bytes(batches.getLast());
       entries = new ArrayList<>();
       coming++;
     } else {
@@ -88,6 +94,21 @@ final class GateBatchAssembler {
   /** Removes and returns the next complete batch. */
   StepBatch take() {
     next++;
+    bytes -= bytes(batches.getFirst());
     return batches.remove();
+  }
+
+  /** Returns the size of the complete batches. */
+  long bytes() {
+    return bytes;
+  }
+
+  /** Returns the heap space of a batch. */
+  static long bytes(StepBatch batch) {
+    long size = OVERHEAD_BYTES;
+    for (Entry entry : batch.entries()) {
+      size += OVERHEAD_BYTES + ValueBytes.of(entry.row());
+    }
+    return size;
   }
 }

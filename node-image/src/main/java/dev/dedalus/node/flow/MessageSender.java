@@ -1,10 +1,10 @@
-package dev.dedalus.node;
+package dev.dedalus.node.flow;
 
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
 
 /** Sends the outbound messages of a step. */
-interface MessageSender {
+public interface MessageSender {
   /** Stages a message. */
   void send(Message message);
 

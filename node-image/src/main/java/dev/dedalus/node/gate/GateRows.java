@@ -1,4 +1,4 @@
-package dev.dedalus.node;
+package dev.dedalus.node.gate;
 
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Value.IntValue;

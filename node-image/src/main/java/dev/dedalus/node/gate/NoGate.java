@@ -1,23 +1,24 @@
-package dev.dedalus.node;
+package dev.dedalus.node.gate;
 
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.value.Fact;
 import java.util.List;
 import java.util.Optional;
 
 /** The pass-through for a node without a gate, which never delays arrivals or messages. */
-final class NoGate implements GateEnd {
+public final class NoGate implements GateEnd {
   private final MessageSender sender;
 
-  NoGate(MessageSender sender) {
+  /** Creates the pass-through. */
+  public NoGate(MessageSender sender) {
     this.sender = sender;
   }
 
   @Override
   public void arrived(String from, Fact fact) {
-    throw new IllegalStateException(
-        "gate: received " + fact.relation() + " from the unexpected sender " + from);
+    throw GateEnd.unexpectedSender(from, fact);
   }
 
   @Override

@@ -1,11 +1,12 @@
-package dev.dedalus.node;
+package dev.dedalus.node.gate;
 
 import dev.dedalus.evaluate.Message;
+import dev.dedalus.node.flow.MessageSender;
+import dev.dedalus.node.flow.ValueBytes;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.function.IntConsumer;
 
 /**
  * Outgoing messages that wait for gate batches to be acknowledged: each waits for the last batch
@@ -14,34 +15,41 @@ import java.util.function.IntConsumer;
  */
 final class HeldMessages {
   private final MessageSender sender;
-  private final IntConsumer machine;
+  private final UnsentMessages executor;
   private final Deque<Batch> batches = new ArrayDeque<>();
   private int messages;
+  private long bytes;
 
   /** The messages that wait for one batch, and the count of those held in the rule executor. */
   private static final class Batch {
     private final long number;
     private final List<Message> messages = new ArrayList<>();
     private int unsent;
+    private long bytes;
 
     private Batch(long number) {
       this.number = number;
     }
   }
 
-  /**
-   * Creates an empty queue.
-   *
-   * @param machine sends the given number of the oldest messages held in the rule executor
-   */
-  HeldMessages(MessageSender sender, IntConsumer machine) {
+  HeldMessages(MessageSender sender, UnsentMessages executor) {
     this.sender = sender;
-    this.machine = machine;
+    this.executor = executor;
   }
 
-  /** Makes all later messages also wait for this batch. */
-  void waitFor(long number) {
+  /**
+   * Makes all later messages also wait for this batch.
+   *
+   * @param size the bytes of the batch that count until it is settled
+   */
+  void waitFor(long number, long size) {
     batches.add(new Batch(number));
+    count(batches.getLast(), size);
+  }
+
+  private void count(Batch batch, long size) {
+    batch.bytes += size;
+    bytes += size;
   }
 
   /**
@@ -56,6 +64,7 @@ final class HeldMessages {
     } else {
       last.messages.addAll(sends);
       last.unsent += unsent;
+      sends.forEach(message -> count(last, ValueBytes.of(message.row())));
       messages += sends.size() + unsent;
     }
   }
@@ -73,13 +82,14 @@ final class HeldMessages {
           "gate: batch " + number + " was settled, but the oldest outstanding is " + next);
     }
     batches.remove();
+    bytes -= oldest.bytes;
     messages -= oldest.messages.size() + oldest.unsent;
     letGo(oldest.messages, oldest.unsent);
   }
 
   private void letGo(List<Message> sends, int unsent) {
     sends.forEach(sender::send);
-    machine.accept(unsent);
+    executor.send(unsent);
   }
 
   /** Returns whether no batch is outstanding. */
@@ -90,6 +100,11 @@ final class HeldMessages {
   /** Returns the number of outstanding batches. */
   int batches() {
     return batches.size();
+  }
+
+  /** Returns the size of the outstanding batches and the held messages. */
+  long bytes() {
+    return bytes + executor.unsentBytes();
   }
 
   /** Returns the number of held messages. */

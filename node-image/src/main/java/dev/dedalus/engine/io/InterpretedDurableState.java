@@ -1,6 +1,5 @@
-package dev.dedalus.node;
+package dev.dedalus.engine.io;
 
-import dev.dedalus.engine.io.LoggedRelation;
 import dev.dedalus.evaluate.RowChange;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
@@ -15,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** The durable state of a shard whose rules are interpreted. */
-final class InterpretedDurableState implements DurableRowSink {
+public final class InterpretedDurableState implements DurableRowSink {
   private final List<LoggedRelation> relations;
   private final int firstNumber;
   private final ChangeBuffer changes;
@@ -23,7 +22,7 @@ final class InterpretedDurableState implements DurableRowSink {
   private final Set<Fact> before = new LinkedHashSet<>();
 
   /** Creates the state of a shard whose relations have the WAL numbers from {@code firstNumber}. */
-  InterpretedDurableState(List<LoggedRelation> relations, int firstNumber, ChangeBuffer changes) {
+  public InterpretedDurableState(List<LoggedRelation> relations, int firstNumber, ChangeBuffer changes) {
     this.firstNumber = firstNumber;
     this.relations = List.copyOf(relations);
     this.changes = changes;
@@ -47,17 +46,17 @@ final class InterpretedDurableState implements DurableRowSink {
   }
 
   /** Returns the rows with which the node starts. */
-  Set<Fact> before() {
+  public Set<Fact> before() {
     return Set.copyOf(before);
   }
 
   /** Returns whether a relation is durable. */
-  boolean has(String relation) {
+  public boolean has(String relation) {
     return numbers.containsKey(relation);
   }
 
   /** Records a step's changes to durable rows in the WAL's change buffer. */
-  void stepped(List<RowChange> carried) {
+  public void stepped(List<RowChange> carried) {
     for (RowChange change : carried) {
       Fact fact = new Fact(change.relation(), change.row());
       if (has(change.relation()) && !(change.sign() > 0 && before.remove(fact))) {
@@ -75,7 +74,7 @@ final class InterpretedDurableState implements DurableRowSink {
   }
 
   /** Encodes a row and passes it to a sink. */
-  void handOut(Fact fact, DurableRowSink to) throws MalformedFrameException {
+  public void handOut(Fact fact, DurableRowSink to) throws MalformedFrameException {
     int number = numbers.getOrDefault(fact.relation(), 0);
     to.row(firstNumber + number, true, relations.get(number).rows().bytes(fact.row()));
   }

@@ -1,7 +1,8 @@
-package dev.dedalus.node;
+package dev.dedalus.node.gate;
 
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.value.Fact;
 import java.util.ArrayList;
@@ -10,7 +11,6 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.IntConsumer;
 
 /**
  * The downstream end of a gate. Its first step takes the first batch of every upstream node,
@@ -27,7 +27,7 @@ import java.util.function.IntConsumer;
  * waiting. The node that is furthest behind is therefore released and processes its arrivals before
  * another batch, so no node stays frozen forever.
  */
-final class DownstreamGateEnd implements GateEnd {
+public final class DownstreamGateEnd implements GateEnd {
   private final boolean acknowledged;
   private final boolean oneOfMany;
   private final String release;
@@ -37,6 +37,7 @@ final class DownstreamGateEnd implements GateEnd {
   private final List<GateBatchAssembler> order;
   private final List<Long> released = new ArrayList<>();
   private final HeldMessages held;
+  private final long bytesMax;
   private final List<Taken> taken = new ArrayList<>();
   private boolean started;
   private int turn;
@@ -48,16 +49,17 @@ final class DownstreamGateEnd implements GateEnd {
    *
    * @param before the names of the upstream nodes
    * @param nodes the number of downstream nodes
-   * @param machine sends the given number of the oldest messages held in the rule executor
+   * @param bytesMax the limit on {@link #heldBytes}, at which a frozen node takes no further batch
    */
-  DownstreamGateEnd(
-      Gate gate, List<String> before, int nodes, MessageSender sender, IntConsumer machine) {
+  public DownstreamGateEnd(
+      Gate gate, List<String> before, int nodes, MessageSender sender, UnsentMessages executor, long bytesMax) {
+    this.bytesMax = bytesMax;
     this.acknowledged = gate.delivery() == Gate.Delivery.ACKNOWLEDGED;
     this.oneOfMany = nodes > 1;
     this.release = gate.released().name();
     this.sealed = gate.sealed();
     this.sender = sender;
-    this.held = new HeldMessages(sender, machine);
+    this.held = new HeldMessages(sender, executor);
     before.forEach(name -> readers.put(name, new GateBatchAssembler(gate, name)));
     this.order = List.copyOf(readers.values());
   }
@@ -66,8 +68,7 @@ final class DownstreamGateEnd implements GateEnd {
   public void arrived(String from, Fact fact) {
     GateBatchAssembler reader = readers.get(from);
     if (reader == null) {
-      throw new IllegalStateException(
-          "gate: received " + fact.relation() + " from the unexpected sender " + from);
+      throw GateEnd.unexpectedSender(from, fact);
     }
     if (fact.relation().equals(release)) {
       released.add(GateRows.integer(fact, 0));
@@ -84,7 +85,7 @@ final class DownstreamGateEnd implements GateEnd {
     if (!started) {
       return first();
     }
-    return arrivalsWait && frozen ? Optional.empty() : next();
+    return (arrivalsWait && frozen) || held.bytes() >= bytesMax ? Optional.empty() : next();
   }
 
   /** Combines the first batches of all upstream nodes, once all have arrived. */
@@ -135,7 +136,7 @@ final class DownstreamGateEnd implements GateEnd {
       for (Taken batch : taken) {
         sender.acknowledge(batch.from(), batch.number());
         if (oneOfMany) {
-          held.waitFor(batch.number());
+          held.waitFor(batch.number(), 0);
         }
       }
     }
@@ -147,7 +148,22 @@ final class DownstreamGateEnd implements GateEnd {
   public boolean hasMore(boolean arrivalsWait) {
     return started
         && !(arrivalsWait && !held.isEmpty())
+        && held.bytes() < bytesMax
         && order.stream().anyMatch(GateBatchAssembler::hasBatch);
+  }
+
+  @Override
+  public long heldBytes() {
+    return held.bytes();
+  }
+
+  @Override
+  public long queuedBytes() {
+    long bytes = 0;
+    for (GateBatchAssembler reader : order) {
+      bytes += reader.bytes();
+    }
+    return bytes;
   }
 
   @Override

@@ -1,22 +1,17 @@
 package dev.dedalus.node;
 
-import dev.dedalus.wal.DurableRowSink;
+import dev.dedalus.wal.DurableRowSource;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Supplies the rows with which an incarnation of a node starts. */
-@FunctionalInterface
-interface DurableRowSource {
-  /** A source without rows. */
-  DurableRowSource NONE = to -> {};
-
-  /** Passes the rows to a sink. */
-  void handOut(DurableRowSink to) throws IOException;
+/** Chooses the rows with which an incarnation of a node starts. */
+final class StartingRows {
+  private StartingRows() {}
 
   /** Returns the rows of a process's first incarnation. */
   static DurableRowSource atStart(Optional<NodeWal> wal) {
-    return wal.isPresent() ? wal.get()::restore : NONE;
+    return wal.isPresent() ? wal.get()::restore : DurableRowSource.NONE;
   }
 
   /**
@@ -26,7 +21,7 @@ interface DurableRowSource {
   static DurableRowSource after(
       Supplier<StepLoop> current, Optional<NodeWal> wal, boolean stepFailed) throws IOException {
     if (wal.isEmpty()) {
-      return NONE;
+      return DurableRowSource.NONE;
     }
     if (wal.get().awaitWrites()) {
       return wal.get()::replay;

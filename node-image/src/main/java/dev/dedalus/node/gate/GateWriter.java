@@ -1,4 +1,4 @@
-package dev.dedalus.node;
+package dev.dedalus.node.gate;
 
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
@@ -15,9 +15,9 @@ import java.util.List;
  * acknowledgements, and releases. Both ends belong to one restart group, whose channels neither
  * lose nor reorder messages until the group restarts.
  */
-final class GateWriter {
+public final class GateWriter {
   /** Receives the encoded messages. */
-  interface Sink {
+  public interface Sink {
     /** Stages a message for the named node. */
     void send(String to, String relation, Row row);
   }
@@ -26,14 +26,15 @@ final class GateWriter {
   private final List<String> others;
   private final Sink sink;
 
-  GateWriter(Placement placement, Gate gate, PhysicalNode self, Sink sink) {
+  /** Creates the writer of a node. */
+  public GateWriter(Placement placement, Gate gate, PhysicalNode self, Sink sink) {
     this.gate = gate;
     this.others = placement.across(gate, self).stream().map(PhysicalNode::name).toList();
     this.sink = sink;
   }
 
   /** Stages a batch for every downstream node. */
-  void handOver(long number, StepBatch batch) {
+  public void handOver(long number, StepBatch batch) {
     for (StepBatch.Entry entry : batch.entries()) {
       List<Value> columns = new ArrayList<>(entry.row().arity() + 3);
       columns.add(Value.of(number));
@@ -46,12 +47,12 @@ final class GateWriter {
   }
 
   /** Stages the acknowledgement of a batch for its upstream node. */
-  void acknowledge(String before, long number) {
+  public void acknowledge(String before, long number) {
     sink.send(before, gate.taken().name(), Row.of(Value.of(number)));
   }
 
   /** Stages a message on a sealed channel for an upstream node. */
-  void seal(String before, long number, Message message) {
+  public void seal(String before, long number, Message message) {
     List<Value> columns = new ArrayList<>(message.row().arity() + 2);
     columns.add(Value.of(number));
     columns.add(message.location());
@@ -60,7 +61,7 @@ final class GateWriter {
   }
 
   /** Stages, for each downstream node, the notice that all of them have processed a batch. */
-  void release(long number) {
+  public void release(long number) {
     sendToAll(gate.released().name(), Row.of(Value.of(number)));
   }
 

@@ -1,8 +1,9 @@
-package dev.dedalus.node;
+package dev.dedalus.node.gate;
 
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.SealedMessages;
 import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.node.flow.MessageSender;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.IntConsumer;
 
 /**
  * The upstream end of a gate, which numbers the batches that the node's steps produce. If the gate
@@ -23,16 +23,17 @@ import java.util.function.IntConsumer;
  * downstream nodes sent on sealed channels is sent first, each as one message. If there are several
  * downstream nodes, this end then releases them, because they also wait for the batch.
  */
-final class UpstreamGateEnd implements GateEnd {
+public final class UpstreamGateEnd implements GateEnd {
   /** The limit on unacknowledged batches. At the limit, the node processes no arrivals. */
-  static final int BATCHES_MAX = 64;
+  public static final int BATCHES_MAX = 64;
 
   /** The limit on held messages. At the limit, the node processes no arrivals. */
-  static final int MESSAGES_MAX = 65_536;
+  public static final int MESSAGES_MAX = 65_536;
 
   private final boolean acknowledged;
   private final MessageSender sender;
   private final HeldMessages held;
+  private final long bytesMax;
   private final SortedMap<String, Long> takenBy = new TreeMap<>();
   private final Deque<Acknowledgement> came = new ArrayDeque<>();
   private final Map<String, String> sealed = new HashMap<>();
@@ -46,12 +47,13 @@ final class UpstreamGateEnd implements GateEnd {
    * Creates the gate end for a new incarnation.
    *
    * @param behind the names of the downstream nodes
-   * @param machine sends the given number of the oldest messages held in the rule executor
+   * @param bytesMax the limit on {@link #heldBytes}, at which the node processes no arrivals
    */
-  UpstreamGateEnd(Gate gate, List<String> behind, MessageSender sender, IntConsumer machine) {
+  public UpstreamGateEnd(Gate gate, List<String> behind, MessageSender sender, UnsentMessages executor, long bytesMax) {
+    this.bytesMax = bytesMax;
     this.acknowledged = gate.delivery() == Gate.Delivery.ACKNOWLEDGED;
     this.sender = sender;
-    this.held = new HeldMessages(sender, machine);
+    this.held = new HeldMessages(sender, executor);
     gate.sealed().forEach(channel -> sealed.put(gate.sealed(channel), channel));
     behind.forEach(name -> takenBy.put(name, 0L));
   }
@@ -103,7 +105,7 @@ final class UpstreamGateEnd implements GateEnd {
 
   @Override
   public boolean takesArrivals() {
-    return held.batches() < BATCHES_MAX && held.messages() < MESSAGES_MAX;
+    return held.batches() < BATCHES_MAX && held.messages() < MESSAGES_MAX && held.bytes() < bytesMax;
   }
 
   @Override
@@ -111,7 +113,7 @@ final class UpstreamGateEnd implements GateEnd {
     for (StepBatch batch : batches) {
       sender.handOver(number, batch);
       if (acknowledged) {
-        held.waitFor(number);
+        held.waitFor(number, GateBatchAssembler.bytes(batch));
       }
       number++;
     }
@@ -121,6 +123,11 @@ final class UpstreamGateEnd implements GateEnd {
   @Override
   public boolean hasMore(boolean arrivalsWait) {
     return false;
+  }
+
+  @Override
+  public long heldBytes() {
+    return held.bytes();
   }
 
   @Override

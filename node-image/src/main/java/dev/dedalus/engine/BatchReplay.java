@@ -1,0 +1,95 @@
+package dev.dedalus.engine;
+
+import dev.dedalus.analysis.GateDataflow;
+import dev.dedalus.engine.io.InterpretedDurableState;
+import dev.dedalus.engine.io.LoggedRelation;
+import dev.dedalus.engine.io.StoredGateRows;
+import dev.dedalus.engine.io.WalSchema;
+import dev.dedalus.engine.plan.NotCompiledException;
+import dev.dedalus.evaluate.NodeState;
+import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.evaluate.StepFunction;
+import dev.dedalus.evaluate.StepLimits;
+import dev.dedalus.evaluate.StepResult;
+import dev.dedalus.evaluate.StepSettings;
+import dev.dedalus.gate.KeyedDownstream;
+import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
+import dev.dedalus.wal.ChangeBuffer;
+import dev.dedalus.wal.DurableRowSink;
+import dev.dedalus.wal.DurableRowSource;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+
+/**
+ * Applies the logged batches that a partition has lost to its durable rows
+ * (docs/internals/gates.md#the-logged-gate). Only the rules on which those rows depend run, so a
+ * replay sends nothing and forgets nothing. It has no limits, because it could not be skipped.
+ */
+public final class BatchReplay {
+  private static final StepSettings SETTINGS = StepSettings.STANDARD.withLimits(StepLimits.NONE);
+
+  private final Placement cone;
+  private final PhysicalNode node;
+  private final List<LoggedRelation> relations;
+  private final StoredGateRows stored;
+  private final ChangeBuffer changes;
+
+  private BatchReplay(
+      Placement placement, PhysicalNode node, WalSchema schema, ChangeBuffer changes) {
+    this.cone = GateDataflow.of(placement, placement.gateAt(node.part()).orElseThrow()).forReplay();
+    this.node = node;
+    this.relations = schema.programRelations();
+    this.stored = new StoredGateRows(schema, changes);
+    this.changes = changes;
+  }
+
+  /**
+   * Runs a replay, and returns the number of its batches.
+   *
+   * @param rows the partition's durable rows
+   * @param gate the end that has found the batches to be missing
+   * @param changes receives the changes of the rows and of the gate, which must be written together
+   */
+  public static long run(
+      Placement placement,
+      PhysicalNode node,
+      WalSchema schema,
+      DurableRowSource rows,
+      KeyedDownstream<?> gate,
+      ChangeBuffer changes)
+      throws IOException {
+    BatchReplay replay = new BatchReplay(placement, node, schema, changes);
+    Consumer<StepBatch> steps = replay.load(rows);
+    steps.accept(StepBatch.EMPTY);
+    return gate.replay(steps, replay.stored);
+  }
+
+  private Consumer<StepBatch> load(DurableRowSource rows) throws IOException {
+    CompiledNode compiled;
+    try {
+      compiled = CompiledNode.of(cone, node, SETTINGS);
+    } catch (NotCompiledException notCompiled) {
+      return loadInterpreted(rows);
+    }
+    DurableRowSink sink = stored.before(compiled.keep(relations, 0, changes));
+    rows.handOut(sink);
+    sink.endBatch();
+    return batch -> compiled.step(List.of(), batch);
+  }
+
+  private Consumer<StepBatch> loadInterpreted(DurableRowSource rows) throws IOException {
+    InterpretedDurableState durable = new InterpretedDurableState(relations, 0, changes);
+    rows.handOut(stored.before(durable));
+    StepFunction function = StepFunction.of(cone, node, SETTINGS);
+    AtomicReference<NodeState> state =
+        new AtomicReference<>(function.start(durable.before(), durable::has));
+    return batch -> {
+      StepResult result = function.step(state.get(), List.of(), batch, _ -> false);
+      state.set(result.state());
+      durable.stepped(result.carried());
+    };
+  }
+}

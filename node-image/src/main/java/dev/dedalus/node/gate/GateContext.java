@@ -1,0 +1,32 @@
+package dev.dedalus.node.gate;
+
+import dev.dedalus.engine.io.StoredGateRows;
+import dev.dedalus.node.flow.MessageSender;
+import dev.dedalus.placement.Gate;
+import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
+import java.util.List;
+import java.util.function.LongSupplier;
+
+/**
+ * What the end of a gate needs of its node during one incarnation.
+ *
+ * @param peers stages a message for a node at the other end
+ * @param stored the gate's rows in the WAL
+ * @param nanos the clock of the node's timers
+ * @param bytesMax the limit on what an end holds until the other end has acknowledged it
+ */
+public record GateContext(
+    Placement placement,
+    PhysicalNode node,
+    MessageSender sender,
+    GateWriter.Sink peers,
+    StoredGateRows stored,
+    LongSupplier nanos,
+    long bytesMax,
+    GateMetrics metrics) {
+  /** The names of the nodes at the other end, by partition. */
+  List<String> across(Gate gate) {
+    return placement.across(gate, node).stream().map(PhysicalNode::name).toList();
+  }
+}

@@ -1,0 +1,118 @@
+package dev.dedalus.node.gate;
+
+import dev.dedalus.evaluate.Message;
+import dev.dedalus.evaluate.StepBatch;
+import dev.dedalus.placement.Gate;
+import dev.dedalus.value.Fact;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The stage between a node's steps and its messages during one incarnation: one end of a {@link
+ * Gate}, or a pass-through. Used by one thread.
+ */
+public sealed interface GateEnd
+    permits NoGate, UpstreamGateEnd, DownstreamGateEnd, KeyedUpstreamEnd, KeyedDownstreamEnd {
+  /** Creates the gate end that the plan gives a node. */
+  static GateEnd of(GateContext context, UnsentMessages unsent) {
+    String part = context.node().part();
+    Gate gate = context.placement().gateAt(part).orElse(null);
+    if (gate == null) {
+      return new NoGate(context.sender());
+    }
+    boolean isUpstream = gate.from().equals(part);
+    if (gate.isKeyed()) {
+      return isUpstream
+          ? new KeyedUpstreamEnd(context, gate)
+          : new KeyedDownstreamEnd(context, gate);
+    }
+    List<String> others = context.across(gate);
+    int partitions = context.placement().part(part).partitions();
+    return isUpstream
+        ? new UpstreamGateEnd(gate, others, context.sender(), unsent, context.bytesMax())
+        : new DownstreamGateEnd(
+            gate, others, partitions, context.sender(), unsent, context.bytesMax());
+  }
+
+  /** Reports a message from a node that is not at the other end. */
+  static IllegalStateException unexpectedSender(String from, Fact fact) {
+    return new IllegalStateException(
+        "gate: received " + fact.relation() + " from the unexpected sender " + from);
+  }
+
+  /**
+   * Queues a message from the other end of the gate until {@link #take} is called.
+   *
+   * @param from the name of the sending node
+   */
+  void arrived(String from, Fact fact);
+
+  /**
+   * Processes the queued gate messages, and sends the held messages that they release.
+   *
+   * @param arrivalsWait whether arrivals are waiting for a step
+   * @return the batch for the next step, which must have no other input
+   * @throws IllegalStateException if a message is missing or duplicated; the node must stop
+   */
+  Optional<StepBatch> take(boolean arrivalsWait);
+
+  /** Returns whether a step may take arrivals. Only {@link #take} changes false to true. */
+  boolean takesArrivals();
+
+  /**
+   * Accepts the output of a step.
+   *
+   * @param batches the batches to send through the gate
+   * @param sends the outgoing messages
+   * @param unsent the number of further messages held in the rule executor
+   */
+  void stepped(List<StepBatch> batches, List<Message> sends, int unsent);
+
+  /**
+   * Returns whether another batch can be taken immediately.
+   *
+   * @param arrivalsWait whether arrivals are waiting for a step
+   */
+  boolean hasMore(boolean arrivalsWait);
+
+  /** Returns the number of batches that await acknowledgement or release. */
+  int outstanding();
+
+  /** Returns the size of those batches, and of the messages that wait for them. */
+  default long heldBytes() {
+    return 0;
+  }
+
+  /** Returns the size of the received batches that wait for their steps. */
+  default long queuedBytes() {
+    return 0;
+  }
+
+  /** Returns whether a pass may apply several batches, so that they share an fsync. */
+  default boolean takesManyBatches() {
+    return false;
+  }
+
+  /** Returns the further conditions on the arrivals that a step takes. */
+  default Barriers barriers() {
+    return Barriers.NONE;
+  }
+
+  /** Stages what concerns all steps of a pass, before their changes are written. */
+  default void endPass() {}
+
+  /** Returns whether this end stages messages even while flow control forbids steps. */
+  default boolean answersWhileBlocked() {
+    return false;
+  }
+
+  /** Returns whether the node may have to load its rows again before its first step. */
+  default boolean isRecovering() {
+    return false;
+  }
+
+  /** Empties an upstream end's outbox if all its batches are acknowledged, and says whether so. */
+  default boolean tryDrain() {
+    return outstanding() == 0;
+  }
+}
