@@ -154,12 +154,22 @@ public final class Meter {
         atRouters(perRequest, 0, relation);
       }
     }
+    // A row of the outbox is encoded once more, and is stored until its acknowledgement.
+    double outbox = counts.perRequest(outboxRows(node, nodeCounts));
     return NodeWork.of(received, sent, length)
-        .gating(gated)
+        .gating(gated + outbox)
         .deriving(
-            derived(node, nodeCounts),
+            derived(node, nodeCounts).plus(new RowKindVector(0, 0, outbox, 0)),
             counts.perRequest(Math.max(0, nodeCounts.ticks() - TICKS_SHARED * nodeCounts.steps())),
-            counts.perRequest(logged(node, nodeCounts)));
+            counts.perRequest(logged(node, nodeCounts)) + outbox);
+  }
+
+  /** The rows that a node before a logged gate writes to its WAL. */
+  private long outboxRows(PhysicalNode node, Cardinalities.NodeCounts nodeCounts) {
+    return placement.gateAt(node.part()).stream()
+        .flatMap(gate -> gate.logged().stream())
+        .mapToLong(channel -> nodeCounts.sent().getOrDefault(channel, 0L))
+        .sum();
   }
 
   private boolean isGated(PhysicalNode node, Relation relation) {

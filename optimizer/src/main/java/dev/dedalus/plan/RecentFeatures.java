@@ -1,7 +1,9 @@
 package dev.dedalus.plan;
 
+import dev.dedalus.analysis.GateRecovery;
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.function.GenericFunction;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.CheckedRule;
@@ -31,6 +33,12 @@ public final class RecentFeatures {
   /** The rewrites that no node image up to release 5 can replay. */
   public static final List<String> REWRITES = List.of("role-decoupling", "keyed-decoupling", "watermark-partitioning");
 
+  /**
+   * The name under which {@link Goals#disabled} forbids gates at parts with durable relations. A
+   * node image up to release 5 exits if its plan has such a gate.
+   */
+  public static final String DURABLE_GATES = "durable-gates";
+
   private final SortedSet<String> found = new TreeSet<>();
 
   private final DeclaredTypes types;
@@ -53,6 +61,11 @@ public final class RecentFeatures {
         .distinct()
         .forEach(features::add);
     return features;
+  }
+
+  /** Whether a placement has a gate at a part with durable relations. */
+  public static boolean hasDurableGate(Placement placement) {
+    return placement.gates().stream().anyMatch(gate -> GateRecovery.isDurable(placement, gate));
   }
 
   /** Returns the names of the features in the text of a plan, in alphabetical order. */

@@ -1,6 +1,7 @@
 package dev.dedalus.plan;
 
 import dev.dedalus.cost.Measurement;
+import dev.dedalus.placement.Placement;
 import java.util.List;
 import java.util.Locale;
 
@@ -50,5 +51,10 @@ public record Route(String relation, String from, String to, Kind kind, List<Str
     String text() {
       return name().toLowerCase(Locale.ROOT);
     }
+  }
+
+  /** Whether the messages are own arrivals of a part behind a keyed gate. */
+  public boolean waitsForBarrier(Placement placement) {
+    return placement.keyedGateTo(to).filter(gate -> !gate.channels().contains(relation)).isPresent();
   }
 }

@@ -3,6 +3,7 @@ package dev.dedalus.plan.search;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.GeneratedChannels;
+import dev.dedalus.plan.Routes;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
@@ -20,9 +21,12 @@ import java.util.Set;
 /**
  * How many messages a reply may wait for beyond those of the program as written: the most generated
  * channels on a path from a request to a reply, along the rules. Each counts once, also on a cycle;
- * one that takes the place of a channel of the program's adds none.
+ * one that takes the place of a channel of the program's adds none. A request or
+ * message that waits for the barrier of a keyed gate adds a round trip to the upstream node.
  */
 final class AddedHops {
+  private static final int BARRIER_HOPS = 2;
+
   private final Placement placement;
   private final Map<String, Integer> numbers = new HashMap<>();
   private final List<List<Integer>> successors = new ArrayList<>();
@@ -60,10 +64,7 @@ final class AddedHops {
     }
     Set<Integer> onPath = reached(requests, successors);
     onPath.retainAll(reached(replies, predecessors));
-    Set<Integer> added = new HashSet<>();
-    GeneratedChannels.of(placement).stream()
-        .filter(channel -> !replacesOne(channel))
-        .forEach(channel -> added.add(numbers.getOrDefault(channel.name(), -1)));
+    Map<Integer, Integer> added = addedByRelation();
     int[] longest = new int[numbers.size()];
     int most = 0;
     for (List<Integer> cycle : StronglyConnected.of(successors)) {
@@ -71,7 +72,7 @@ final class AddedHops {
       int own = 0;
       for (int member : cycle) {
         boolean counts = onPath.contains(member);
-        own += counts && added.contains(member) ? 1 : 0;
+        own += counts ? added.getOrDefault(member, 0) : 0;
         before = counts ? Math.max(before, longest[member]) : before;
       }
       for (int member : cycle) {
@@ -82,6 +83,19 @@ final class AddedHops {
       }
     }
     return most;
+  }
+
+  private Map<Integer, Integer> addedByRelation() {
+    Map<Integer, Integer> added = new HashMap<>();
+    GeneratedChannels.of(placement).stream()
+        .filter(channel -> !replacesOne(channel))
+        .forEach(channel -> added.put(numbers.getOrDefault(channel.name(), -1), 1));
+    Routes.of(placement).stream()
+        .filter(route -> route.waitsForBarrier(placement))
+        .map(route -> numbers.getOrDefault(route.relation(), -1))
+        .distinct()
+        .forEach(relation -> added.merge(relation, BARRIER_HOPS, Integer::sum));
+    return added;
   }
 
   /** Whether the program has a channel {@code p2a} where this is {@code p2a's1}. */

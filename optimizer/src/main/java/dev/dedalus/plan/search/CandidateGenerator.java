@@ -3,7 +3,9 @@ package dev.dedalus.plan.search;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.placement.Part;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.RecentFeatures;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Refusal;
@@ -77,6 +79,11 @@ final class CandidateGenerator {
         && !task.goals().disabled().contains(rewrite);
   }
 
+  private boolean hasAllowedGates(Replay replay) {
+    return !task.goals().disabled().contains(RecentFeatures.DURABLE_GATES)
+        || !RecentFeatures.hasDurableGate(replay.placement());
+  }
+
   /** The search state of the unoptimized program. */
   SearchState start() {
     return structure(Replay.start(task.program()));
@@ -115,7 +122,7 @@ final class CandidateGenerator {
    * The state after the given steps; empty if a step is refused or the simulation limit is reached.
    */
   Optional<SearchState> follow(List<Step> steps) {
-    return mayMeasure() && Replay.of(task.program(), steps) instanceof Replay.Followed(var replay)
+    return mayMeasure() && Replay.of(task.program(), steps) instanceof Replay.Followed(var replay) && hasAllowedGates(replay)
         ? Optional.of(structure(replay))
         : Optional.empty();
   }
@@ -164,12 +171,42 @@ final class CandidateGenerator {
 
   /** The states in which a gate makes an otherwise unpartitionable part partitionable. */
   List<SearchState> gated(SearchState from, Part part) {
-    return from.isSplittable(part.name())
-        ? List.of()
-        : measured(
-            from,
+    if (from.isSplittable(part.name())) {
+      return List.of();
+    }
+    Stream<Replay> others = sets(from.replay(), part).flatMap(rules -> gated(from.replay(), part, rules));
+    List<SearchState> found = new ArrayList<>(measured(from, part, others));
+    if (isAllowed(GatedSuffix.KEYED) && from.placement().gateAt(part.name()).isEmpty()) {
+      found.addAll(measured(from, part, keyed(from, part).stream()));
+    }
+    return found;
+  }
+
+  private List<Replay> keyed(SearchState from, Part part) {
+    Placement placement = from.placement();
+    return new KeyedGateSearch(
+            placement,
             part,
-            sets(from.replay(), part).flatMap(rules -> gated(from.replay(), part, rules)));
+            this::isRelaying,
+            step -> attempt(from.replay(), step, refusals::add),
+            next -> splits(next).isAnyOf(part.name()))
+        .run(new SplitEstimate(task.profile(), placement, from.loads(), part).shares(placement, part));
+  }
+
+  /** Applies a step, unless it is disabled or the search has reached its limit. */
+  private Optional<Replay> attempt(Replay from, Step step, Consumer<Refusal> refused) {
+    if (!isAllowed(step.rewrite()) || !mayTry()) {
+      return Optional.empty();
+    }
+    task.cancellation().throwIfCancelled();
+    tries++;
+    return switch (task.dropped().then(from, step)) {
+      case Replay.Followed(Replay next) -> Optional.of(next);
+      case Replay.Stopped stopped -> {
+        refused.accept(stopped.refusal());
+        yield Optional.empty();
+      }
+    };
   }
 
   /** The states that normalizing rewrites lead to. */
@@ -210,7 +247,7 @@ final class CandidateGenerator {
   private List<SearchState> measured(SearchState from, Part part, Stream<Replay> candidates) {
     Set<String> seen = new HashSet<>(Set.of(SearchState.key(from.placement())));
     List<Replay> different =
-        candidates.filter(next -> seen.add(SearchState.key(next.placement()))).toList();
+        candidates.filter(this::hasAllowedGates).filter(next -> seen.add(SearchState.key(next.placement()))).toList();
     CandidateSelector promising = new CandidateSelector(task.profile(), from, part, this::splits);
     List<SearchState> found = new ArrayList<>();
     for (Replay next : promising.of(different)) {
@@ -274,23 +311,10 @@ final class CandidateGenerator {
   private Stream<Replay> gated(Replay from, Part part, List<String> rules) {
     String into = PartNames.invent(from.placement(), part, rules);
     return GatedSuffix.GATED.stream()
-        .filter(rewrite -> isAllowed(rewrite) && mayTry())
-        .flatMap(rewrite -> {
-          task.cancellation().throwIfCancelled();
-          tries++;
-          return switch (task.dropped()
-              .then(from, Step.moving(rewrite, part.name(), rules, into))) {
-            case Replay.Followed(Replay next) ->
-                Stream.of(next)
-                    .filter(after ->
-                        !rewrite.equals(GatedSuffix.BEFORE)
-                            || splits(after).isAnyOf(part.name(), into));
-            case Replay.Stopped stopped -> {
-              refusals.add(stopped.refusal());
-              yield Stream.empty();
-            }
-          };
-        });
+        .flatMap(rewrite ->
+            attempt(from, Step.moving(rewrite, part.name(), rules, into), refusals::add)
+                .filter(after -> !rewrite.equals(GatedSuffix.BEFORE) || splits(after).isAnyOf(part.name(), into))
+                .stream());
   }
 
   /** Whether a relay step generated the rule. Such rules are never moved. */
@@ -312,15 +336,9 @@ final class CandidateGenerator {
       Consumer<Refusal> refused) {
     String into = PartNames.invent(from.placement(), part, rules);
     for (String rewrite : rewrites) {
-      if (isAllowed(rewrite) && mayTry()) {
-        task.cancellation().throwIfCancelled();
-        tries++;
-        switch (task.dropped().then(from, Step.moving(rewrite, part.name(), rules, into))) {
-          case Replay.Followed(Replay next) -> {
-            return Optional.of(next);
-          }
-          case Replay.Stopped stopped -> refused.accept(stopped.refusal());
-        }
+      Optional<Replay> next = attempt(from, Step.moving(rewrite, part.name(), rules, into), refused);
+      if (next.isPresent()) {
+        return next;
       }
     }
     return Optional.empty();

@@ -18,7 +18,10 @@ record GatedSuffix(Replay before, List<Step> gates) {
   /** The rewrite that moves rules before a gate, so that their replies wait for the other side. */
   static final String BEFORE = "asymmetric-decoupling";
 
-  /** The rewrites that make gates. */
+  /** The rewrite that moves rules before a keyed gate. */
+  static final String KEYED = "keyed-decoupling";
+
+  /** The rewrites that make the other gates. */
   static final List<String> GATED = List.of(BEFORE, "state-machine-decoupling");
 
   GatedSuffix {
@@ -28,7 +31,7 @@ record GatedSuffix(Replay before, List<Step> gates) {
   static GatedSuffix of(CheckedProgram program, Replay replay) {
     List<Step> steps = replay.plainSteps();
     int first = 0;
-    while (first < steps.size() && !GATED.contains(steps.get(first).rewrite())) {
+    while (first < steps.size() && !addsGate(steps.get(first))) {
       first++;
     }
     if (first == steps.size()) {
@@ -40,6 +43,10 @@ record GatedSuffix(Replay before, List<Step> gates) {
       case Replay.Stopped(int number, var refusal) ->
           throw new IllegalStateException("step " + number + " applied: " + refusal.message());
     };
+  }
+
+  private static boolean addsGate(Step step) {
+    return GATED.contains(step.rewrite()) || step.rewrite().equals(KEYED);
   }
 
   /**

@@ -5,6 +5,7 @@ import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.PartLoad;
 import dev.dedalus.cost.WaterFilling;
 import dev.dedalus.cost.WaterFilling.Group;
+import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Goals;
@@ -47,6 +48,7 @@ final class NodeGroups {
 
   private final MachineProfile profile;
   private final List<Member> members;
+  private final List<GateLink> gates;
 
   /**
    * How many sockets a node of each group reads and writes for each partition of each other group.
@@ -68,6 +70,9 @@ final class NodeGroups {
    */
   private record Member(PartLoad load, RequestKey bursts, int least, int most) {}
 
+  /** A gate whose downstream group can have several partitions. */
+  private record GateLink(int from, int to, GateTraffic traffic) {}
+
   /**
    * All channels from one group to another: they share a connection.
    *
@@ -78,6 +83,7 @@ final class NodeGroups {
   private NodeGroups(
       MachineProfile profile,
       List<Member> members,
+      List<GateLink> gates,
       double[][] sockets,
       double[][] alignedSockets,
       PartitionLocality locality,
@@ -87,6 +93,7 @@ final class NodeGroups {
     this.wholeMicros = wholeMicros;
     this.profile = profile;
     this.members = members;
+    this.gates = gates;
     this.sockets = sockets;
   }
 
@@ -105,15 +112,28 @@ final class NodeGroups {
     }
     List<Route> routes = Routes.of(placement);
     List<Route> unaligned = routes.stream().filter(route -> !locality.isAligned(route)).toList();
-    double[][] sockets = socketsBetween(members, links(placement, unaligned, loads));
-    double[][] aligned = socketsBetween(members, links(placement, routes, loads));
+    List<GateLink> gates = gates(placement, loads, profile);
+    double[][] sockets = socketsBetween(members, links(placement, unaligned, gates, loads));
+    double[][] aligned = socketsBetween(members, links(placement, routes, gates, loads));
     for (int group = 0; group < members.size(); group++) {
       for (int other = 0; other < members.size(); other++) {
         aligned[group][other] -= sockets[group][other];
       }
     }
     return new NodeGroups(
-        profile, members, sockets, aligned, locality, Collections.max(components.values()));
+        profile, members, gates, sockets, aligned, locality, Collections.max(components.values()));
+  }
+
+  private static List<GateLink> gates(Placement placement, Loads loads, MachineProfile profile) {
+    List<String> parts = placement.parts().stream().map(Part::name).toList();
+    return placement.gates().stream()
+        .filter(gate -> gate.delivery() != Gate.Delivery.ORDERED)
+        .map(gate ->
+            new GateLink(
+                1 + parts.indexOf(gate.from()),
+                1 + parts.indexOf(gate.to()),
+                GateTraffic.of(placement, gate, loads, profile)))
+        .toList();
   }
 
   private static double[][] socketsBetween(List<Member> members, SequencedMap<Link, Double> links) {
@@ -129,7 +149,7 @@ final class NodeGroups {
 
   /** How many messages a request causes on each link. */
   private static SequencedMap<Link, Double> links(
-      Placement placement, List<Route> routes, Loads loads) {
+      Placement placement, List<Route> routes, List<GateLink> gates, Loads loads) {
     List<String> names = new ArrayList<>(List.of(Route.CLIENT));
     placement.parts().forEach(part -> names.add(part.name()));
     SequencedMap<Link, Double> links = new LinkedHashMap<>();
@@ -145,6 +165,11 @@ final class NodeGroups {
                   .equals(placement.part(route.to()).component());
       double messages = loads.measured().messages(route.from(), route.relation());
       links.merge(new Link(from, to, isWithin), messages, Double::sum);
+    }
+    // Batches and markers go downstream. Acknowledgements and barrier requests come back.
+    for (GateLink gate : gates) {
+      links.merge(new Link(gate.from(), gate.to(), true), gate.traffic().exchanges(), Math::max);
+      links.merge(new Link(gate.to(), gate.from(), true), gate.traffic().exchanges(), Math::max);
     }
     return links;
   }
@@ -168,7 +193,7 @@ final class NodeGroups {
               : splittable.test(parts.get(limited.size() - 1).name()) ? member.most() : 1;
       limited.add(new Member(member.load(), member.bursts(), least, most));
     }
-    return new NodeGroups(profile, limited, sockets, alignedSockets, locality, wholeMicros);
+    return new NodeGroups(profile, limited, gates, sockets, alignedSockets, locality, wholeMicros);
   }
 
   /** The fewest nodes that each group may have. */
@@ -186,9 +211,17 @@ final class NodeGroups {
       Member member = members.get(group);
       double gain = group == 0 || counts.get(group) > 1 ? burstGain : 1;
       double each = sockets(group, counts) * profile.batchMicros() / batchRequests / gain;
+      double micros = member.load().instanceMicros() + each;
+      for (GateLink gate : gates) {
+        if (gate.from() == group) {
+          micros += gate.traffic().broadcastMicros() * (counts.get(gate.to()) - 1);
+        } else if (gate.to() == group && counts.get(group) > 1) {
+          each = Math.min(micros, each + gate.traffic().replicatedMicros());
+        }
+      }
       groups.add(
           new Group(
-              member.load().instanceMicros() + each,
+              micros,
               each,
               profile.skew(),
               member.load().instances(),

@@ -199,7 +199,7 @@ public final class ObstacleSearch {
         : "rows of " + String.join(" and ", names) + " meet across keys";
   }
 
-  private static boolean hasOneRow(Relation relation) {
+  static boolean hasOneRow(Relation relation) {
     return relation.arity() == 0
         || relation
             .table()

@@ -37,8 +37,9 @@ final class PartSplits {
   private static final String BY_KEY = "co-hash-partitioning";
   private static final String WATERMARKS = "watermark-partitioning";
   private static final String BEHIND_GATE = "partial-partitioning";
+  private static final String ANY = "any-partitioning";
   private static final List<String> PARTITIONINGS =
-      List.of(BY_KEY, WATERMARKS, BEHIND_GATE, "any-partitioning");
+      List.of(BY_KEY, WATERMARKS, BEHIND_GATE, ANY);
   private static final int PROBED_PARTITIONS = 2;
   private static final int OTHER_KEYS_MAX = 16;
   private static final int ALIGNED_ROUTES_MAX = 8;
@@ -280,6 +281,10 @@ final class PartSplits {
   }
 
   private boolean isCandidate(Part part, String rewrite) {
+    Optional<Gate> keyed = replay.placement().gateAt(part.name()).filter(Gate::isKeyed);
+    if (keyed.isPresent() && (keyed.get().from().equals(part.name()) || rewrite.equals(ANY))) {
+      return false;
+    }
     boolean gated = replay.placement().acknowledgedGateTo(part.name()).isPresent();
     return allowed.test(part.name(), rewrite)
         && gated == rewrite.equals(BEHIND_GATE)

@@ -54,6 +54,7 @@ record SearchState(
     return placement.parts().stream()
         .map(part -> part.component() + part.rules().stream().map(CheckedRule::id).toList())
         .sorted()
-        .collect(Collectors.joining(";", "", "/" + placement.generated().size()));
+        .collect(Collectors.joining(";", "", "/" + placement.generated().size()))
+        + placement.gates().stream().map(gate -> gate.broadcast().toString()).toList();
   }
 }
