@@ -188,7 +188,7 @@ final class CandidateGenerator {
             placement,
             part,
             this::isRelaying,
-            step -> attempt(from.replay(), step, refusals::add),
+            step -> attempt(from.replay(), step, step.keys().isEmpty() ? refusals::add : _ -> {}),
             next -> splits(next).isAnyOf(part.name()))
         .run(new SplitEstimate(task.profile(), placement, from.loads(), part).shares(placement, part));
   }

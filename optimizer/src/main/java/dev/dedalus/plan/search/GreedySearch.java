@@ -131,7 +131,11 @@ final class GreedySearch {
       Optional<Score> best =
           best(neighbours, enough)
               .or(() -> best(orNone(() -> generator.normalised(current.of(), part)), enough))
-              .or(() -> best(orNone(() -> generator.gated(current.of(), part)), enough));
+              .or(() -> {
+                List<SearchState> gated = orNone(() -> generator.gated(current.of(), part));
+                moved.addAll(gated);
+                return best(gated, enough);
+              });
       if (best.isPresent()) {
         return best;
       }
