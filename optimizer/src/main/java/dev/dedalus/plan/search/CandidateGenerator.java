@@ -174,23 +174,31 @@ final class CandidateGenerator {
     if (from.isSplittable(part.name())) {
       return List.of();
     }
-    Stream<Replay> others = sets(from.replay(), part).flatMap(rules -> gated(from.replay(), part, rules));
+    Stream<Replay> others =
+        Stream.concat(
+            sets(from.replay(), part).flatMap(rules -> gated(from.replay(), part, rules)),
+            upstream(GatedSuffix.BEFORE, from, part));
+    // Keyed gates are selected separately, so that they cannot displace a cheaper gate.
     List<SearchState> found = new ArrayList<>(measured(from, part, others));
-    if (isAllowed(GatedSuffix.KEYED) && from.placement().gateAt(part.name()).isEmpty()) {
-      found.addAll(measured(from, part, keyed(from, part).stream()));
-    }
+    found.addAll(measured(from, part, upstream(GatedSuffix.KEYED, from, part)));
     return found;
   }
 
-  private List<Replay> keyed(SearchState from, Part part) {
+  /** Moves few rules before a gate, such that the rest of the part can be partitioned. */
+  private Stream<Replay> upstream(String rewrite, SearchState from, Part part) {
     Placement placement = from.placement();
-    return new KeyedGateSearch(
+    if (!isAllowed(rewrite) || placement.gateAt(part.name()).isPresent()) {
+      return Stream.empty();
+    }
+    SplitEstimate estimate = new SplitEstimate(task.profile(), placement, from.loads(), part);
+    return new UpstreamSearch(
             placement,
             part,
             this::isRelaying,
             step -> attempt(from.replay(), step, step.keys().isEmpty() ? refusals::add : _ -> {}),
             next -> splits(next).isAnyOf(part.name()))
-        .run(new SplitEstimate(task.profile(), placement, from.loads(), part).shares(placement, part));
+        .run(rewrite, estimate.shares(placement, part))
+        .stream();
   }
 
   /** Applies a step, unless it is disabled or the search has reached its limit. */

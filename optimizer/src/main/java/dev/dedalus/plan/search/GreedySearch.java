@@ -147,11 +147,16 @@ final class GreedySearch {
   /**
    * The parts whose change may improve the plan, the busiest first. While the bottleneck cannot be
    * partitioned, relieving a less busy part gains no throughput. It can only save pods, and only if
-   * that part has several partitions.
+   * that part has several partitions. A keyed gate has only indispensable rules upstream, so the
+   * search ends when those are the bottleneck.
    */
   private List<Part> worthChanging(SearchState structure, Sizing sizing) {
-    List<Part> busy = busiest(structure, sizing, WORTH_TRYING);
-    if (busy.isEmpty() || structure.isSplittable(busy.getFirst().name())) {
+    List<Part> busy = new ArrayList<>(busiest(structure, sizing, WORTH_TRYING));
+    if (busy.isEmpty() || isBeforeKeyedGate(structure, busy.getFirst())) {
+      return List.of();
+    }
+    busy.removeIf(part -> isBeforeKeyedGate(structure, part));
+    if (structure.isSplittable(busy.getFirst().name())) {
       return busy;
     }
     List<Part> bottlenecks = busiest(structure, sizing, Sizing.AS_BUSY);
@@ -159,6 +164,11 @@ final class GreedySearch {
         .filter(part ->
             bottlenecks.contains(part) || sizing.partitions(structure.parts().indexOf(part)) > 1)
         .toList();
+  }
+
+  private static boolean isBeforeKeyedGate(SearchState structure, Part part) {
+    return structure.placement().gates().stream()
+        .anyMatch(gate -> gate.isKeyed() && gate.from().equals(part.name()));
   }
 
   private List<SearchState> orNone(Supplier<List<SearchState>> candidates) {

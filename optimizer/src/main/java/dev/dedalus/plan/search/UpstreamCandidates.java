@@ -18,8 +18,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Enumerates the sets of a part's rules that could run before a keyed gate. Each set consists of a
- * seed, such as the rules of a counter, and of all rules that the precondition of the keyed
+ * Enumerates the sets of a part's rules that could run before a keyed or acknowledged gate. Each set
+ * consists of a seed, such as the rules of a counter, and of all rules that the precondition of the
  * decoupling then requires upstream.
  */
 final class UpstreamCandidates {
@@ -69,8 +69,9 @@ final class UpstreamCandidates {
     Part rest = gated.part(part.name());
     EdbRelations edb = EdbRelations.ofPartitions(gated, rest);
     Set<String> ids = new HashSet<>(moved);
+    boolean isKeyed = gated.keyedGateTo(part.name()).isPresent();
     rest.rules().stream()
-        .filter(rule -> rule.rule().kind() != Rule.Kind.NOW && edb.changing(rule).isEmpty())
+        .filter(rule -> edb.isEdbRule(rule) ? isKeyed && rule.rule().kind() == Rule.Kind.NEXT : edb.changing(rule).isEmpty())
         .forEach(rule -> ids.add(rule.id()));
     return closed(matching(rule -> ids.contains(rule.id()))).filter(more -> !more.equals(moved));
   }

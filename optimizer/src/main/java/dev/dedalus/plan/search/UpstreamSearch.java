@@ -20,11 +20,11 @@ import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /**
- * Finds the keyed decouplings after which the rest of a part can be partitioned. The upstream node
- * limits the throughput, so the search tries the sets of rules with the least work first, and skips
- * the supersets of a set that succeeds.
+ * Finds rules to move before a keyed or acknowledged gate, so that the rest of a part can be
+ * partitioned. The upstream node limits the throughput, so the search tries the sets of rules with
+ * the least work first, and skips the supersets of a set that succeeds.
  */
-final class KeyedGateSearch {
+final class UpstreamSearch {
   private static final int SETS_MAX = 24;
   private static final int BROADCAST_VARIANTS_MAX = 4;
 
@@ -45,7 +45,7 @@ final class KeyedGateSearch {
    * @param apply applies a step to the placement; empty if the step is refused
    * @param isPartitionable whether the part can be partitioned after a step
    */
-  KeyedGateSearch(
+  UpstreamSearch(
       Placement placement,
       Part part,
       Predicate<CheckedRule> fixed,
@@ -61,9 +61,10 @@ final class KeyedGateSearch {
   /**
    * Returns the results of the successful steps.
    *
+   * @param rewrite the keyed or the asymmetric decoupling
    * @param shares the fraction of the part's work that each rule causes
    */
-  List<Replay> run(Map<String, Double> shares) {
+  List<Replay> run(String rewrite, Map<String, Double> shares) {
     ToDoubleFunction<Set<String>> share =
         ids -> ids.stream().sorted().mapToDouble(id -> shares.getOrDefault(id, 0.0)).sum();
     List<Set<String>> sets =
@@ -76,11 +77,11 @@ final class KeyedGateSearch {
     List<Set<String>> successful = new ArrayList<>();
     for (Set<String> set : sets) {
       if (successful.stream().noneMatch(set::containsAll)) {
-        Optional<Replay> gated = moving(set, Set.of());
+        Optional<Replay> gated = moving(rewrite, set, Set.of());
         if (gated.filter(isPartitionable).isPresent()) {
           found.add(gated.get());
           successful.add(set);
-        } else {
+        } else if (rewrite.equals(GatedSuffix.KEYED)) {
           gated.ifPresent(next -> found.addAll(broadcasting(set, next.placement())));
         }
       }
@@ -95,23 +96,23 @@ final class KeyedGateSearch {
     return gate.channels().stream()
         .filter(channel -> !gate.broadcast().contains(channel))
         .limit(BROADCAST_VARIANTS_MAX)
-        .flatMap(channel -> moving(set, Set.of(channel.substring(prefix.length()))).stream())
+        .flatMap(channel -> moving(GatedSuffix.KEYED, set, Set.of(channel.substring(prefix.length()))).stream())
         .filter(isPartitionable)
         .toList();
   }
 
   /** Moves a set of rules, and then also the rules that only broadcast rows would trigger. */
-  private Optional<Replay> moving(Set<String> set, Set<String> broadcast) {
+  private Optional<Replay> moving(String rewrite, Set<String> set, Set<String> broadcast) {
     List<String> rules = candidates.named(set);
     SortedMap<String, List<String>> keys = new TreeMap<>();
     broadcast.forEach(relation -> keys.put(relation, List.of()));
     Step step =
-        Step.moving(GatedSuffix.KEYED, part.name(), rules, PartNames.invent(placement, part, rules))
+        Step.moving(rewrite, part.name(), rules, PartNames.invent(placement, part, rules))
             .withKeys(keys);
     Optional<Replay> gated = tried.add(step) ? apply.apply(step) : Optional.empty();
     return gated
         .flatMap(next -> candidates.withPinned(set, next.placement()))
-        .map(more -> moving(more, broadcast))
+        .map(more -> moving(rewrite, more, broadcast))
         .orElse(gated);
   }
 }
