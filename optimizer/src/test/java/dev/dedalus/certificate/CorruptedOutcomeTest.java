@@ -76,7 +76,7 @@ class CorruptedOutcomeTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"bank", "eras", "calendars", "audits"})
+  @ValueSource(strings = {"bank", "eras", "calendars", "audits", "slots"})
   void gates(String name) {
     ObjectNode plan = plan(name);
     JsonNode gate = plan.get("gates").get(0);
@@ -87,8 +87,10 @@ class CorruptedOutcomeTest {
     changes.put("from", TextNode.valueOf("mirror"));
     changes.put("to", gate.get("from"));
     changes.put("delivery", TextNode.valueOf("ordered"));
-    others(gate.get("channels"), "told")
-        .forEach((change, list) -> changes.put("channels " + change, list));
+    for (String field : List.of("channels", "broadcast", "logged")) {
+      others(gate.has(field) ? gate.get(field) : MAPPER.createArrayNode(), "told")
+          .forEach((change, list) -> changes.put(field + " " + change, list));
+    }
     changes.forEach((field, value) ->
         assertRejected(
             plan,
@@ -111,6 +113,18 @@ class CorruptedOutcomeTest {
         Set.of("outcome"),
         "ordered",
         copy -> ((ObjectNode) copy.get("gates").get(0)).remove("delivery"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"delivery", "broadcast", "logged"})
+  void aKeyedGateWithoutOneOfItsFields(String field) {
+    ObjectNode plan = plan("slots");
+    assertRejected(
+        plan,
+        steps(plan),
+        Set.of("outcome"),
+        field,
+        copy -> ((ObjectNode) copy.get("gates").get(0)).remove(field));
   }
 
   private static int i(ObjectNode plan, JsonNode part) {

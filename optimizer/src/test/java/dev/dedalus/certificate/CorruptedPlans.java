@@ -48,6 +48,7 @@ final class CorruptedPlans {
               entry("eras", SoundPlans::eras),
               entry("pages", SoundPlans::pages),
               entry("calendars", SoundPlans::calendars),
+              entry("slots", SoundPlans::slots),
               entry("audits", SoundPlans::audits)));
 
   /** Each plan is built once; every test parses its own copy. */

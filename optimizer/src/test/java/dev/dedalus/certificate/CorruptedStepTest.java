@@ -42,6 +42,7 @@ class CorruptedStepTest {
           "both-monotone-decoupling",
           "state-machine-decoupling",
           "asymmetric-decoupling",
+          "keyed-decoupling",
           "partial-partitioning",
           "co-hash-partitioning",
           "any-partitioning",

@@ -141,7 +141,7 @@ final class SoundPlans {
       request close(id: int, k: int) -> done;
       reply done(id: int, k: int);
       channel told(k: int);
-      component bank {
+      component bank keeps nothing {
         table open(k: int) init (1) until close(_, _, k);
         done@c(id, k) :~ put(c, id, k), open(k).
         many(k, count(id)) :- put(_, id, k), open(k).
@@ -162,7 +162,7 @@ final class SoundPlans {
       request store(id: int, v: int) -> done;
       reply done(id: int, e: int);
       channel told(v: int, e: int);
-      component replica {
+      component replica keeps era {
         table era(e: int);
         era(e) :- begin(_, _, e).
         done@c(id, e) :~ begin(c, id, e).
@@ -257,6 +257,27 @@ final class SoundPlans {
         ERAS,
         moving("asymmetric-decoupling", "replica", List.of("r1", "r2"), "calendar"),
         partitioning("partial-partitioning", "replica", keys("store=v", "items=v"), 3));
+  }
+
+  /** A logged gate with a broadcast table, and partitions behind it. */
+  static String slots() {
+    return plan(
+        """
+        program slots;
+        request go(id: int) -> done;
+        request get(id: int, slot: int) -> done;
+        reply done(id: int, n: int);
+        component log {
+          table counter(n: int) init (0) keep max(n);
+          table taken(slot: int, by: int);
+          begin(n + 1, id) :- go(_, id), counter(n).
+          counter(s) :+ begin(s, _).
+          taken(s, id) :- begin(s, id).
+          done@c(id, n - by) :~ get(c, id, s), taken(s, by), counter(n).
+        }
+        """,
+        moving("keyed-decoupling", "log", List.of("r1", "r2"), "sequencer"),
+        partitioning("co-hash-partitioning", "log", keys("get=slot"), 3));
   }
 
   /** An acknowledged gate, and partitions before it. */

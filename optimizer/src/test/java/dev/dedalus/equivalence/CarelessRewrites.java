@@ -11,7 +11,7 @@ public final class CarelessRewrites {
   private CarelessRewrites() {}
 
   /** The refused condition of a step, {@code rewrite: condition}; empty if it is admissible. */
-  static Optional<String> condition(Placement placement, Step step) {
+  public static Optional<String> condition(Placement placement, Step step) {
     return switch (RewriteCatalogue.apply(placement, step, 1)) {
       case RewriteResult.Applied ignored -> Optional.empty();
       case RewriteResult.Refused(var refusal) ->

@@ -59,6 +59,12 @@ class CertificateAgreementTest {
           "asymmetric-decoupling: S1",
           "asymmetric-decoupling: S10",
           "asymmetric-decoupling: pinned",
+          "asymmetric-decoupling: keeps",
+          "keyed-decoupling: applies",
+          "keyed-decoupling: independence",
+          "keyed-decoupling: S1",
+          "keyed-decoupling: S10",
+          "keyed-decoupling: keeps",
           "partial-partitioning: applies",
           "partial-partitioning: key",
           "partial-partitioning: pinned",
@@ -146,7 +152,6 @@ class CertificateAgreementTest {
         compare(chain, StepChoices.of(chain.placement(), random));
         compareAtGate("asymmetric-decoupling", base, random);
         compareAtGate("keyed-decoupling", base, random);
-        compareAtGate("asymmetric-decoupling", Placement.asWritten(base.program().ephemeral()), random);
       }
     }
     reporter.publishEntry(counts.toString());
@@ -160,7 +165,7 @@ class CertificateAgreementTest {
   private void compareAtGate(String rewrite, Placement base, SplittableRandom random) {
     StepChoices.of(base, random).stream()
         .filter(step -> step.rewrite().equals(rewrite))
-        .flatMap(step -> Chain.on(base).then(step, new Coverage()).stream())
+        .flatMap(step -> Chain.first(base, step, new Coverage()).stream())
         .findFirst()
         .ifPresent(gated ->
             compare(

@@ -8,12 +8,15 @@ import dev.dedalus.rewrite.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /** Steps, each admissible after those before, and where they lead. */
 record Chain(List<AppliedStep> applied, Placement placement) {
   private static final int STEPS_MAX = 4;
   private static final int TRIES = 40;
+  private static final Set<String> GATES =
+      Set.of("state-machine-decoupling", "asymmetric-decoupling", "keyed-decoupling");
 
   Chain {
     applied = List.copyOf(applied);
@@ -26,6 +29,14 @@ record Chain(List<AppliedStep> applied, Placement placement) {
   /** No step. */
   static Chain on(Placement placement) {
     return new Chain(List.of(), placement);
+  }
+
+  /** One step, if it is admissible. A gate that WALs do not allow gets a program without WALs. */
+  static Optional<Chain> first(Placement base, Step step, Coverage coverage) {
+    Optional<Chain> chain = on(base).then(step, coverage);
+    return chain.isEmpty() && GATES.contains(step.rewrite())
+        ? on(Placement.asWritten(base.program().ephemeral())).then(step, coverage)
+        : chain;
   }
 
   /** Up to four random steps. */

@@ -40,7 +40,8 @@ class ConstructEquivalenceTest {
           "monotone-decoupling",
           "both-monotone-decoupling",
           "state-machine-decoupling",
-          "asymmetric-decoupling");
+          "asymmetric-decoupling",
+          "keyed-decoupling");
 
   private final Coverage coverage = new Coverage();
   private long programs;
@@ -104,7 +105,7 @@ class ConstructEquivalenceTest {
     SplittableRandom random = new SplittableRandom(seed);
     List<Chain> all = new ArrayList<>();
     for (Step step : steps(written, random)) {
-      Chain.on(written).then(step, coverage).ifPresent(all::add);
+      Chain.first(written, step, coverage).ifPresent(all::add);
     }
     TreeMap<String, Integer> counts = new TreeMap<>();
     Set<Placement> tried = new HashSet<>();

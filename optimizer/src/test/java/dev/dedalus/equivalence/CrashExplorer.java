@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 /**
  * All schedules of one logical node in which, at any moment, some of its physical nodes crash,
  * once: they lose what they carry but for what they keep, what one of them forwards to another, and
- * any part of what else is under way. Behind a gate a node catches up before it crashes.
+ * any part of what else is under way. The batches that wait at a gate are lost.
  */
 final class CrashExplorer {
   private final Placement placement;
@@ -170,15 +170,11 @@ final class CrashExplorer {
     return new Moment(states, waiting, after.moment(), from.before(), now, from.crash());
   }
 
-  private void crash(Moment crashing, Set<String> lost, Deque<Moment> open) {
-    Moment from = crashing;
+  private void crash(Moment from, Set<String> lost, Deque<Moment> open) {
     Set<Integer> ending = new HashSet<>();
     for (int node = 0; node < nodes.size(); node++) {
       if (lost.contains(nodes.get(node).name())) {
         ending.add(node);
-        while (!batches(from, node).isEmpty()) {
-          from = afterBatch(from, batches(from, node).getFirst());
-        }
       }
     }
     for (List<Bag<Fact>> left : losses(from.waiting())) {

@@ -5,8 +5,10 @@ import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.StepBatch;
 import dev.dedalus.evaluate.StepBatch.Entry;
 import dev.dedalus.placement.Gate;
+import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
+import dev.dedalus.placement.Routing;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -16,14 +18,17 @@ import java.util.Set;
 
 /**
  * What is at the gates of a placement. Acknowledgements and releases take no time: one that takes
- * longer is a message that does.
+ * longer is a message that does. Neither do barriers, so a node behind a keyed gate takes its own
+ * arrivals only after all batches.
  */
 final class GateLanes {
   private final List<Lane> lanes = new ArrayList<>();
   private final GateFault fault;
+  private final Placement placement;
 
   GateLanes(Placement placement, GateFault fault) {
     this.fault = fault;
+    this.placement = placement;
     List<PhysicalNode> nodes = placement.nodes();
     for (Gate gate : placement.gates()) {
       for (PhysicalNode before : nodes) {
@@ -35,7 +40,7 @@ final class GateLanes {
                 new Lane(
                     nodes.indexOf(before),
                     nodes.indexOf(behind),
-                    gate.delivery() == Gate.Delivery.ACKNOWLEDGED,
+                    gate.delivery(),
                     placement.part(gate.to()).partitions() > 1));
           }
         }
@@ -44,7 +49,15 @@ final class GateLanes {
   }
 
   /** A node before a gate and one behind it, by number. */
-  private record Lane(int before, int behind, boolean acknowledged, boolean several) {}
+  private record Lane(int before, int behind, Gate.Delivery delivery, boolean several) {
+    boolean acknowledged() {
+      return delivery == Gate.Delivery.ACKNOWLEDGED;
+    }
+
+    boolean keyed() {
+      return delivery == Gate.Delivery.KEYED;
+    }
+  }
 
   /** What a node sends when so many more batches of the one before the gate were taken by all. */
   private record Waiting(int node, int before, int left, List<Message> sends) {}
@@ -77,7 +90,8 @@ final class GateLanes {
   /** Whether a node takes what else arrives. */
   boolean isOpen(Moment moment, int node, boolean started) {
     for (int i = 0; i < lanes.size(); i++) {
-      if (lanes.get(i).behind() == node && (!started || moment.frozen().get(i) > 0)) {
+      boolean awaitsMarker = lanes.get(i).keyed() && !moment.batches().get(i).isEmpty();
+      if (lanes.get(i).behind() == node && (!started || moment.frozen().get(i) > 0 || awaitsMarker)) {
         return false;
       }
     }
@@ -153,7 +167,9 @@ final class GateLanes {
     for (int i = 0; i < lanes.size(); i++) {
       if (lanes.get(i).before() == node) {
         List<StepBatch> longer = new ArrayList<>(moment.batches().get(i));
-        longer.addAll(fault.waiting(taken.batches()));
+        for (StepBatch batch : fault.waiting(taken.batches())) {
+          longer.add(lanes.get(i).keyed() ? share(batch, lanes.get(i)) : batch);
+        }
         moment = with(moment, i, longer);
         left = lanes.get(i).acknowledged() ? Math.max(left, longer.size()) : 0;
       }
@@ -166,6 +182,16 @@ final class GateLanes {
       leaving.addAll(taken.sends());
     }
     return new After(moment, leaving);
+  }
+
+  /** The rows of a batch that a keyed gate sends to one partition. */
+  private StepBatch share(StepBatch batch, Lane lane) {
+    PhysicalNode node = placement.nodes().get(lane.behind());
+    Part part = placement.part(node.part());
+    return new StepBatch(
+        batch.entries().stream()
+            .filter(entry -> Routing.partitions(part, entry.relation(), entry.row()).anyMatch(one -> one == node.partition()))
+            .toList());
   }
 
   private static Moment waiting(Moment moment, Waiting sends) {
@@ -223,11 +249,17 @@ final class GateLanes {
     return new Moment(moment.batches(), frozen, waiting);
   }
 
-  /** Nodes end, which have taken all batches: what waits there is lost. */
+  /** Loses the batches and held messages of crashed nodes. No gate may be logged. */
   Moment ended(Moment moment, Set<Integer> nodes) {
     Set<Integer> ended = new HashSet<>(nodes);
     List<Waiting> waiting =
         moment.waiting().stream().filter(each -> !ended.contains(each.node())).toList();
-    return new Moment(moment.batches(), moment.frozen(), waiting);
+    Moment rest = new Moment(moment.batches(), moment.frozen(), waiting);
+    for (int i = 0; i < lanes.size(); i++) {
+      if (ended.contains(lanes.get(i).behind())) {
+        rest = frozen(with(rest, i, List.of()), i, 0);
+      }
+    }
+    return rest;
   }
 }

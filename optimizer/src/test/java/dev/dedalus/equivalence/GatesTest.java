@@ -81,7 +81,7 @@ class GatesTest {
 
   private static Placement written(String rules) {
     String text = STORE_TEXT.replace("RULES", rules);
-    return Placement.asWritten(RandomTrial.program(text).orElseThrow());
+    return Placement.asWritten(RandomTrial.program(text).orElseThrow().ephemeral());
   }
 
   private static Placement split(Placement written, String... moved) {

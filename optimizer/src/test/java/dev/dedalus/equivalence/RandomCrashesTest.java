@@ -11,6 +11,7 @@ import dev.dedalus.placement.CarryingParts;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.rewrite.Step;
+import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -32,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The decouplings with memory on random programs whose nodes crash once, at any moment of every
- * schedule, and keep nothing, or all that they carry: which replies clients see in a phase, the
+ * schedule, and keep nothing, or, if the step allows, all that they carry: which replies clients see in a phase, the
  * program as written shows under some crash. In the phase of the crash replies may be lost; what
  * was sent in an earlier phase may come again, where it may be a repeat.
  *
@@ -96,7 +97,7 @@ class RandomCrashesTest {
     Optional<Placement> base =
         text.contains("component peer")
             ? Optional.empty()
-            : RandomTrial.program(text).map(Placement::asWritten);
+            : RandomTrial.program(text).map(CheckedProgram::ephemeral).map(Placement::asWritten);
     SplittableRandom random = new SplittableRandom(seed);
     List<Chain> chains =
         base.map(written -> chains(written, rewrites, random)).orElse(new ArrayList<>());
@@ -104,7 +105,11 @@ class RandomCrashesTest {
       Chain chain = chains.remove(random.nextInt(chains.size()));
       Script script = script(random);
       placements++;
-      for (boolean keeps : List.of(false, true)) {
+      boolean mayKeep =
+          Chain.on(Placement.asWritten(chain.placement().program().logged()))
+              .then(chain.steps().getFirst(), new Coverage())
+              .isPresent();
+      for (boolean keeps : mayKeep ? List.of(false, true) : List.of(false)) {
         Optional<Outcome> found =
             unexplained(base.orElseThrow(), chain.placement(), script, together, keeps);
         if (found.isPresent()) {

@@ -86,6 +86,11 @@ class RewriteEquivalenceTest {
           "asymmetric-decoupling: S1",
           "asymmetric-decoupling: S7",
           "asymmetric-decoupling: pinned",
+          "asymmetric-decoupling: keeps",
+          "keyed-decoupling: applies",
+          "keyed-decoupling: independence",
+          "keyed-decoupling: S1",
+          "keyed-decoupling: keeps",
           "partial-partitioning: applies",
           "partial-partitioning: key",
           "partial-partitioning: pinned",
@@ -167,11 +172,11 @@ class RewriteEquivalenceTest {
     }
   }
 
-  /** Parts before and behind acknowledged gates that are partitioned, one of each. */
-  private void addSplitAtGates(SplittableRandom random, List<Chain> all) {
+  /** Parts before and behind the gates of a decoupling that are partitioned, one of each. */
+  private void addSplitAtGates(String decoupling, SplittableRandom random, List<Chain> all) {
     List<Chain> gates =
         all.stream()
-            .filter(chain -> chain.steps().getLast().rewrite().equals("asymmetric-decoupling"))
+            .filter(chain -> chain.steps().getLast().rewrite().equals(decoupling))
             .toList();
     for (String rewrite : List.of("partial-partitioning", "co-hash-partitioning")) {
       gates.stream()
@@ -189,7 +194,7 @@ class RewriteEquivalenceTest {
   private List<Chain> chains(Placement base, SplittableRandom random) {
     List<Chain> all = new ArrayList<>();
     for (Step step : StepChoices.of(base, random)) {
-      Chain.on(base).then(step, coverage).ifPresent(all::add);
+      Chain.first(base, step, coverage).ifPresent(all::add);
     }
     for (int i = all.size() - 1; i > 0; i--) {
       all.add(all.remove(random.nextInt(i + 1)));
@@ -197,7 +202,8 @@ class RewriteEquivalenceTest {
     TreeMap<String, Integer> counts = new TreeMap<>();
     all.removeIf(chain ->
         counts.merge(chain.steps().getFirst().rewrite(), 1, Integer::sum) > PLACEMENTS_PER_REWRITE);
-    addSplitAtGates(random, all);
+    addSplitAtGates("asymmetric-decoupling", random, all);
+    addSplitAtGates("keyed-decoupling", random, all);
     for (int i = 0; i < COMPOSITIONS; i++) {
       all.add(Chain.random(base, random, coverage));
     }

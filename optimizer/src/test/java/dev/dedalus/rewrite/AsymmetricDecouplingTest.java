@@ -39,7 +39,7 @@ class AsymmetricDecouplingTest {
       """;
 
   private static RewriteTrial trial(String rules) {
-    return RewriteTrial.of(STORE.replace("%s", rules));
+    return RewriteTrial.of(STORE.replace("%s", rules)).ephemeral();
   }
 
   private static Step move(String... rules) {

@@ -22,7 +22,7 @@ class PartialPartitioningTest {
       reply begun(id: int, e: int);
       reply taken(id: int, e: int);
       reply found(id: int, e: int);
-      component store {
+      component store keeps nothing {
         table era(e: int) init (0) keep max(e);
         era(e) :- begin(_, _, e).
         begun@c(id, e) :~ begin(c, id, e).

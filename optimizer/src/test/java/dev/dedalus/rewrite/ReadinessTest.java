@@ -96,7 +96,7 @@ class ReadinessTest {
     String table = "table full(); table seen(x: int); seen(x) :- full(), x = 1.";
     String rules = COUNTED + table;
     assertSaid("store", trial(rules).apply(move("monotone-decoupling", "r6")));
-    assertSaid("store", trial(rules).apply(move("state-machine-decoupling", "r6")));
+    assertSaid("store", trial(rules).ephemeral().apply(move("state-machine-decoupling", "r6")));
   }
 
   @Test

@@ -61,6 +61,11 @@ final class RewriteTrial {
     return new RewriteTrial(Placement.asWritten(checked.program().orElseThrow()));
   }
 
+  /** Returns a trial of the same program without WALs, and without any step. */
+  RewriteTrial ephemeral() {
+    return new RewriteTrial(Placement.asWritten(base.program().ephemeral()));
+  }
+
   /** Why a step is refused where nothing is logged; empty if it is not. */
   Optional<String> ephemeralRefusal(Step step) {
     Placement ephemeral = Placement.asWritten(base.program().ephemeral());
@@ -101,6 +106,23 @@ final class RewriteTrial {
   String refusal(Step step) {
     Refusal refusal = refused(step);
     return refusal.condition() + ": " + refusal.literal();
+  }
+
+  /** Tries a step, which must be refused, and returns the condition. */
+  String refusedCondition(Step step) {
+    return refused(step).condition();
+  }
+
+  /**
+   * Tries a partitioning with the keys that it gets in a similar trial, which must be refused.
+   * Returns the condition, on which the checker must agree.
+   */
+  String refusedKeys(Step step, RewriteTrial similar) {
+    Rewrite rewrite = RewriteCatalogue.find(step.rewrite()).orElseThrow();
+    Step complete = rewrite.complete(similar.placement, step);
+    String condition = refusedCondition(complete);
+    assertEquals(condition, Certificates.assertRejected(steps, placement, complete));
+    return condition;
   }
 
   /** Tries a step, which must be refused; returns the sentence that says why. */

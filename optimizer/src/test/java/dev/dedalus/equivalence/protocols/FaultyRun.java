@@ -161,7 +161,7 @@ final class FaultyRun implements NetworkListener {
           case ANY -> List.of(any(nodes));
         };
     for (NodeValue node : targets) {
-      inputs.add(new Round.Input(node, new Fact(request.relation(), Row.of(row)), replies()));
+      inputs.add(new Round.Input(node, new Fact(request.relation(), Row.of(row)), replies(), false));
       network.submit(client, request.relation(), row.subList(1, row.size()), node);
     }
   }
@@ -191,7 +191,7 @@ final class FaultyRun implements NetworkListener {
       // The unsplit node also sends the other roles' messages, which may remain in flight.
       lossy.add(node.logical());
     }
-    inputs.add(new Round.Input(node.logical(), timer, Set.of()));
+    inputs.add(new Round.Input(node.logical(), timer, Set.of(), true));
     process(node).deliver(List.of(), List.of(timer), forgetting());
   }
 
@@ -214,6 +214,8 @@ final class FaultyRun implements NetworkListener {
         !crashes.isEmpty() || random.nextBoolean()
             ? List.of()
             : half(group).stream()
+                // Behind a gate, a crash before the first batch already loses the first step.
+                .filter(node -> placement.gateAt(node.part()).isEmpty())
                 .filter(
                     node -> CarryingParts.commitsSeparately(placement, placement.part(node.part())))
                 .toList();
@@ -235,13 +237,22 @@ final class FaultyRun implements NetworkListener {
         process.waiting().forEach(message -> survivors.add(() -> process.repeat(message)));
       }
     });
+    hints.add(new Round.Crashed(logical, group.stream().anyMatch(this::awaitsReplay)));
     network.crash(logical);
     crashes.add(logical);
-    hints.add(new Round.Crashed(logical));
     group.forEach(timedRows::remove);
     uncommitted.forEach(node -> process(node).blockFirstCommit());
     network.start(logical);
     survivors.forEach(Runnable::run);
+  }
+
+  /** Whether a process has restarted with an outbox, and cannot take its first step yet. */
+  private boolean awaitsReplay(PhysicalNode node) {
+    return !process(node).state().isStarted()
+        && placement
+            .gateAt(node.part())
+            .filter(gate -> process(node).gateState().contains(gate.outbox().name()))
+            .isPresent();
   }
 
   @Override

@@ -91,6 +91,9 @@ record RandomProblem(String text, CheckedProgram program, Goals goals, MachinePr
     if (step.into().isPresent() && random.nextInt(4) == 0) {
       return Step.moving("role-decoupling", step.component(), step.rules(), step.into().get());
     }
+    if (step.rewrite().equals("asymmetric-decoupling") && random.nextBoolean()) {
+      return Step.moving("keyed-decoupling", step.component(), step.rules(), step.into().orElseThrow());
+    }
     return step.rewrite().equals("co-hash-partitioning") && random.nextBoolean()
         ? Step.partitioning(
             "watermark-partitioning", step.component(), step.keys(), step.partitions())

@@ -25,7 +25,7 @@ record Round(
     List<Hint> hints,
     Map<NodeValue, Set<Fact>> rows) {
   /** A request or timer event, with the replies that clients had received before it. */
-  record Input(NodeValue node, Fact fact, Set<Message> after) {}
+  record Input(NodeValue node, Fact fact, Set<Message> after, boolean isTimer) {}
 
   /** An event at one process of a logical node. */
   sealed interface Hint {}
@@ -34,7 +34,8 @@ record Round(
 
   record Removed(NodeValue node, Fact row) implements Hint {}
 
-  record Crashed(NodeValue node) implements Hint {}
+  /** A crash, which may come while a logged gate has not yet recovered from the previous one. */
+  record Crashed(NodeValue node, boolean interruptsReplay) implements Hint {}
 
   @Override
   public String toString() {

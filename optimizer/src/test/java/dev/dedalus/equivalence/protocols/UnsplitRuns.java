@@ -135,7 +135,7 @@ final class UnsplitRuns {
           state(from, node).forgettable().contains(row)
               ? apply(from, node, state(from, node).forget(row))
               : Optional.empty();
-      case Round.Crashed(NodeValue node) -> crash(from, node);
+      case Round.Crashed(NodeValue node, _) -> crash(from, node);
     };
   }
 
