@@ -22,10 +22,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Random programs with each {@link GateKind} are certified, and agree with the unsplit program under
- * crashes. {@code -Dgates.first=N -Dgates.seeds=M} selects other programs.
+ * crashes. {@code -Dgated.first=N -Dgated.seeds=M} selects other programs.
  */
-class RandomGatesTest {
-  private static final TestSeeds SEEDS = TestSeeds.of("gates", 0, 600).withQuickCount(6).withDatedCount(20);
+class GatedProtocolsTest {
+  private static final TestSeeds SEEDS = TestSeeds.of("gated", 0, 600).withQuickCount(6).withDatedCount(20);
   private static final int PROGRAMS_MIN = 200;
 
   @ParameterizedTest
@@ -51,11 +51,11 @@ class RandomGatesTest {
     }
   }
 
-  /** One seed in four takes the less regular rules of {@link ConstructProgramText}. */
+  /** Half of the seeds take the less regular rules of other generators, if they compile. */
   private static String text(long seed) {
     return Optional.of(seed)
-        .filter(_ -> seed % 4 == 3)
-        .map(ConstructProgramText::of)
+        .filter(_ -> seed % 2 == 1)
+        .map(_ -> seed % 8 == 7 ? ConstructProgramText.of(seed) : LayeredText.of(seed))
         .filter(rules -> CertificateChecker.compile(rules, Map.of()).isPresent())
         .orElseGet(() -> ProtocolText.of(seed));
   }
