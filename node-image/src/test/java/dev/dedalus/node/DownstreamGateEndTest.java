@@ -185,6 +185,21 @@ class DownstreamGateEndTest {
   }
 
   @Test
+  void aFrozenNodeThatHoldsTooManyBytesTakesNoFurtherBatch() {
+    GateEnd gate =
+        new DownstreamGateEnd(
+            GateFixtures.ACKNOWLEDGED, List.of("store-0-0"), 2, sender, sender, 10_000);
+    List.of(GateFixtures.end(0, 0), GateFixtures.row(1, 0, 0, 7), GateFixtures.end(1, 1))
+        .forEach(fact -> gate.arrived("store-0-0", fact));
+    assertTrue(gate.take(false).isPresent());
+    gate.stepped(List.of(), List.of(GateFixtures.large(10_000)), 0);
+    assertTrue(gate.take(false).isEmpty() && !gate.hasMore(false) && gate.queuedBytes() > 0);
+    gate.arrived("store-0-0", GateFixtures.released(0));
+    assertTrue(gate.take(false).isPresent());
+    assertEquals(0, gate.queuedBytes() + gate.heldBytes());
+  }
+
+  @Test
   void aGapOrARepeatStopsTheNode() {
     Gate gate = GateFixtures.ORDERED;
     for (var wrong :

@@ -63,6 +63,12 @@ final class GateFixtures {
         Row.of(Value.of(batch), piece.location(), piece.row().get(0), piece.row().get(1)));
   }
 
+  /** A message with a value of this size. */
+  static Message large(int bytes) {
+    return new Message(
+        "blob", new NodeValue("peer", 0), Row.of(Value.BytesValue.wrap(new byte[bytes])));
+  }
+
   /** Messages that a step sends. */
   static List<Message> sends(long... ids) {
     return Arrays.stream(ids)

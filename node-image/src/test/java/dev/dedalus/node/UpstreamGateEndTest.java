@@ -73,6 +73,19 @@ class UpstreamGateEndTest {
   }
 
   @Test
+  void largeHeldMessagesStopArrivalsUntilTheirBatchIsAcknowledged() {
+    UpstreamGateEnd gate =
+        new UpstreamGateEnd(GateFixtures.ACKNOWLEDGED, List.of("behind-0-0"), sender, sender, 10_000);
+    gate.stepped(ONE, List.of(GateFixtures.large(9_000)), 0);
+    assertTrue(gate.takesArrivals());
+    gate.stepped(List.of(), List.of(GateFixtures.large(1_000)), 0);
+    assertFalse(gate.takesArrivals());
+    taken(gate, "behind-0-0", 0);
+    assertTrue(gate.takesArrivals());
+    assertEquals(0, gate.heldBytes());
+  }
+
+  @Test
   void whatAllBehindHaveSealedIsOneMessage() {
     UpstreamGateEnd gate =
         new UpstreamGateEnd(

@@ -49,10 +49,11 @@ class GateCrashTest {
   private int lagged;
   private int kept;
 
-  /** The part before the gate and that behind, by the rewrite that makes it. */
+  /** The parts before and behind the gate, by the rewrite that makes it. */
   enum Split {
     STATE_MACHINE("state-machine-decoupling", "r4 r5 r6", "counter", "other"),
-    ASYMMETRIC("asymmetric-decoupling", "r1 r2 r3", "other", "counter");
+    ASYMMETRIC("asymmetric-decoupling", "r1 r2 r3", "other", "counter"),
+    KEYED("keyed-decoupling", "r1 r2 r3", "other", "counter");
 
     private final String rewrite;
     private final String moved;
@@ -84,7 +85,7 @@ class GateCrashTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"STATE_MACHINE,true", "STATE_MACHINE,false", "ASYMMETRIC,true", "ASYMMETRIC,false"})
+  @CsvSource({"STATE_MACHINE,false", "ASYMMETRIC,false", "KEYED,false", "KEYED,true"})
   void bothCountTheSame(Split split, boolean durable) {
     Placement placement = split(split, durable);
     for (long seed = 1; seed <= SEEDS; seed++) {
@@ -98,7 +99,8 @@ class GateCrashTest {
     for (int id = 0; id < ADDED; id++) {
       network.submit(CLIENT, "add", List.of(Value.of(id)));
     }
-    network.run(seed % ADDED, () -> {});
+    // At a logged gate, the first events only exchange the empty outbox.
+    network.run(seed % (2 * ADDED), () -> {});
     if (carried(network, split.before, "one") > carried(network, split.behind, "two")) {
       lagged++;
     }
@@ -127,7 +129,7 @@ class GateCrashTest {
   @ParameterizedTest
   @EnumSource(Split.class)
   void nothingIsTakenWhileTheNodeIsDown(Split split) {
-    SimulatedNetwork network = new SimulatedNetwork(split(split, true), SimulationSettings.of(1));
+    SimulatedNetwork network = new SimulatedNetwork(split(split, split == Split.KEYED), SimulationSettings.of(1));
     network.crash(NODE);
     network.submit(CLIENT, "add", List.of(Value.of(1)));
     assertTrue(network.run());

@@ -1,0 +1,76 @@
+package dev.dedalus.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.gate.OutboxMismatchException;
+import dev.dedalus.history.Seeds;
+import dev.dedalus.history.TestSeeds;
+import dev.dedalus.node.GateMutation.Mutant;
+import org.junit.jupiter.api.Assertions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Clients cannot tell a node with a gate and WALs from the unsplit node. */
+class GateHistoriesTest {
+  private static final TestSeeds SEEDS =
+      TestSeeds.of("gate-histories", 0, 2_000).withQuickCount(40).withDatedCount(500);
+  private static final int MUTANT_SEEDS = 3_000;
+
+  @ParameterizedTest
+  @EnumSource(GateKind.class)
+  void everyHistoryIsOneOfTheUnsplitNode(GateKind kind) throws Exception {
+    run(kind, SEEDS.quick());
+  }
+
+  @ParameterizedTest
+  @EnumSource(GateKind.class)
+  @Tag("slow-simulation")
+  void allSeeds(GateKind kind) throws Exception {
+    for (Seeds seeds : SEEDS.slow()) {
+      run(kind, seeds);
+    }
+  }
+
+  private static void run(GateKind kind, Seeds seeds) throws Exception {
+    int replays = 0;
+    int migrations = 0;
+    int backups = 0;
+    int overlaps = 0;
+    for (long seed : seeds) {
+      GateSimulation simulation = new GateSimulation(kind, Mutant.NONE, seed);
+      try {
+        simulation.run();
+      } catch (AssertionError | RuntimeException wrong) {
+        throw new AssertionError("seed " + seed, wrong);
+      }
+      replays += simulation.replays;
+      migrations += simulation.migrations;
+      backups += simulation.backups;
+      overlaps += simulation.overlaps;
+    }
+    System.out.printf(
+        "%s: %d replays, %d migrations, %d backups, %d overlaps%n", kind, replays, migrations, backups, overlaps);
+    assertEquals(kind == GateKind.LOGGED, replays > 0);
+    assertTrue(migrations > 0 && backups > 0 && overlaps > 0);
+  }
+
+  /** A mutant counts as caught only by the history, or if it makes a node report a lost disk. */
+  @ParameterizedTest
+  @EnumSource(value = Mutant.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
+  @Tag("slow-simulation")
+  void everyMutantIsCaught(Mutant mutant) throws Exception {
+    GateKind kind =
+        mutant == Mutant.BACKUP_DRAINS_ONLY_LOGGED_BATCHES ? GateKind.KEYED : GateKind.LOGGED;
+    for (long seed = 0; seed < MUTANT_SEEDS; seed++) {
+      try {
+        new GateSimulation(kind, mutant, seed).run();
+      } catch (AssertionError | OutboxMismatchException caught) {
+        System.out.printf("%s, seed %d: %.120s%n", mutant, seed, caught.getMessage());
+        return;
+      }
+    }
+    Assertions.fail("the mutant has survived");
+  }
+}

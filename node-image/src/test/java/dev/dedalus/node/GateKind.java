@@ -1,0 +1,70 @@
+package dev.dedalus.node;
+
+import dev.dedalus.placement.Placement;
+import dev.dedalus.plan.Replay;
+import dev.dedalus.rewrite.Step;
+import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.Request;
+import dev.dedalus.semantics.check.Checker;
+import dev.dedalus.syntax.Parser;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+
+/** The gates between durable parts, each on a program that {@link GateHistory} can judge. */
+@SuppressWarnings("ImmutableEnumChecker") // The programs are immutable, and the map is a cache.
+enum GateKind {
+  ACKNOWLEDGED("eras", "asymmetric-decoupling", 6, "partial-partitioning"),
+  KEYED("eras", "keyed-decoupling", 6, "co-hash-partitioning"),
+  LOGGED("numbering", "keyed-decoupling", 13, "co-hash-partitioning");
+
+  static final String UPSTREAM = "sequencer";
+
+  final CheckedProgram program;
+  private final Step decoupling;
+  private final String partitioning;
+  private final Map<Integer, Placement> placements = new ConcurrentHashMap<>();
+
+  GateKind(String name, String rewrite, int moved, String partitioning) {
+    String text;
+    try (InputStream in = GateKind.class.getResourceAsStream(name + ".ded")) {
+      text = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
+    } catch (IOException unreadable) {
+      throw new UncheckedIOException(unreadable);
+    }
+    var checked = Checker.check(Parser.parse(name, text).program().orElseThrow(), Map.of());
+    this.program = checked.program().orElseThrow(() -> new AssertionError(checked));
+    List<String> rules = IntStream.rangeClosed(1, moved).mapToObj(rule -> "r" + rule).toList();
+    this.decoupling = Step.moving(rewrite, "store", rules, UPSTREAM);
+    this.partitioning = partitioning;
+  }
+
+  List<String> requests() {
+    return program.requests().stream().map(Request::relation).toList();
+  }
+
+  /** Returns the steps for some partitions, and none for 0. */
+  List<Step> steps(int partitions) {
+    return partitions == 0
+        ? List.of()
+        : List.of(
+            decoupling, Step.partitioning(partitioning, "store", new TreeMap<>(), partitions));
+  }
+
+  Placement placement(int partitions) {
+    return placements.computeIfAbsent(
+        partitions,
+        _ ->
+            switch (Replay.of(program, steps(partitions))) {
+              case Replay.Followed(Replay replay) -> replay.placement();
+              case Replay.Stopped stopped -> throw new AssertionError(stopped);
+            });
+  }
+}
