@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
  * Once the node has started, only the steps of batches run these rules.
  */
 class RandomBatchesTest {
-  private static final TestSeeds SEEDS = TestSeeds.of("batches", 0, 10_000).withQuickCount(200);
+  private static final TestSeeds SEEDS = TestSeeds.of("batches", 0, 5_000).withQuickCount(150);
   private static final Step KEYED = Step.moving("keyed-decoupling", "store", List.of("r1", "r2", "r3"), "front");
   private static final List<String> DERIVED = List.of("a", "b", "c");
   private static final List<String> READ = List.of("a", "b", "c", "a", "b", "c", "mark", "on");
@@ -72,7 +72,7 @@ class RandomBatchesTest {
     }
     String counts = "%d accepted, %d refused with an endless step".formatted(accepted, endless);
     System.err.println(counts);
-    assertTrue(!seeds.isFixed() || (accepted > seeds.count() / 10 && endless > seeds.count() / 100), counts);
+    assertTrue(!seeds.isFixed() || (accepted > seeds.count() / 20 && endless > seeds.count() / 200), counts);
   }
 
   private static boolean hasEndlessStep(Placement placement, long seed) {

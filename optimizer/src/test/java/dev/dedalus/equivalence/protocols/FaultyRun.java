@@ -9,6 +9,7 @@ import dev.dedalus.evaluate.sim.NetworkListener;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.evaluate.sim.SimulationSettings;
 import dev.dedalus.placement.CarryingParts;
+import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
 /**
@@ -56,6 +58,7 @@ final class FaultyRun implements NetworkListener {
   private final List<NodeValue> crashes = new ArrayList<>();
   private final Set<NodeValue> lossy = new LinkedHashSet<>();
   private final Deque<Runnable> agenda = new ArrayDeque<>();
+  private final Set<ManualScheduling> stalled = new HashSet<>();
   private int requests;
 
   private FaultyRun(Placement placement, long seed) {
@@ -70,6 +73,45 @@ final class FaultyRun implements NetworkListener {
   static List<Round> of(Placement placement, long seed) {
     FaultyRun run = new FaultyRun(placement, seed);
     return IntStream.range(0, ROUNDS).mapToObj(number -> run.round(number < ROUNDS - 1)).toList();
+  }
+
+  /**
+   * Runs a placement with a gate so that crashes tend to lose batches. In each of three rounds, the
+   * part behind the gate stalls until a crash. Requests for two keys then show the recovered rows.
+   */
+  static List<Round> stalling(Placement placement, long seed) {
+    FaultyRun run = new FaultyRun(placement, seed);
+    List<Round> rounds = new ArrayList<>(List.of(run.round(false)));
+    for (int i = 1; i < ROUNDS; i++) {
+      rounds.add(run.stalledRound());
+      Request probe = placement.program().requests().getLast();
+      run.agenda.add(() -> run.request(probe, () -> VALUES - 2));
+      run.agenda.add(() -> run.request(probe, () -> VALUES - 1));
+      rounds.add(run.finishRound());
+    }
+    return rounds;
+  }
+
+  private Round stalledRound() {
+    Gate gate = placement.gates().getFirst();
+    for (int i = random.nextInt(1, 3); i > 0; i--) {
+      request();
+    }
+    if (random.nextInt(3) == 0) {
+      fireTimer();
+    }
+    processes.forEach((node, process) -> {
+      if (node.part().equals(gate.to()) && random.nextInt(4) > 0) {
+        stalled.add(process);
+      }
+    });
+    runUntilQuiet();
+    stalled.clear();
+    crash(gate.to());
+    if (random.nextBoolean()) {
+      agenda.add(() -> crash(gate.from()));
+    }
+    return finishRound();
   }
 
   private <T> T any(Collection<T> some) {
@@ -87,6 +129,10 @@ final class FaultyRun implements NetworkListener {
     }
     Collections.shuffle(actions, random);
     agenda.addAll(actions);
+    return finishRound();
+  }
+
+  private Round finishRound() {
     runUntilQuiet();
     Map<NodeValue, Set<Fact>> rows = new HashMap<>();
     processes.forEach((node, process) ->
@@ -107,6 +153,7 @@ final class FaultyRun implements NetworkListener {
     for (int event = 0; event < EVENTS_MAX; event++) {
       List<ManualScheduling> busy =
           processes.values().stream()
+              .filter(one -> !stalled.contains(one))
               .filter(one -> one.gateEvents() > 0 || hasMessages(one))
               .toList();
       if (!agenda.isEmpty() && (busy.isEmpty() || random.nextInt(3) == 0)) {
@@ -147,12 +194,15 @@ final class FaultyRun implements NetworkListener {
   }
 
   private void request() {
+    request(any(placement.program().requests()), () -> random.nextInt(VALUES));
+  }
+
+  private void request(Request request, IntSupplier fields) {
     CheckedProgram program = placement.program();
-    Request request = any(program.requests());
     ClientValue client = new ClientValue(0, random.nextInt(1, 3));
     List<Value> row = new ArrayList<>(List.of(client, Value.of(requests++)));
     while (row.size() < program.global(request.relation()).arity()) {
-      row.add(Value.of(random.nextInt(VALUES)));
+      row.add(Value.of(fields.getAsInt()));
     }
     List<NodeValue> nodes = program.component(request.component()).nodes();
     List<NodeValue> targets =
@@ -200,7 +250,10 @@ final class FaultyRun implements NetworkListener {
   }
 
   private void crash() {
-    String part = any(placement.parts()).name();
+    crash(any(placement.parts()).name());
+  }
+
+  private void crash(String part) {
     PhysicalNode victim =
         any(processes.keySet().stream().filter(node -> node.part().equals(part)).toList());
     lossy.add(victim.logical());

@@ -86,13 +86,16 @@ enum GateKind {
   }
 
   /** One cut for each rule. It puts that rule, sometimes another, and their inputs upstream. */
-  private List<Step> cuts(Placement placement, Part part, SplittableRandom random) {
+  List<Step> cuts(Placement placement, Part part, SplittableRandom random) {
     List<CheckedRule> rules =
         EdbRelations.of(placement, part).idbRules().stream().filter(rule -> !rule.implied()).toList();
     Set<Step> steps = new LinkedHashSet<>();
     for (CheckedRule rule : rules) {
       CheckedRule other = random.nextBoolean() ? rule : rules.get(random.nextInt(rules.size()));
       Set<CheckedRule> upstream = withInputs(part, List.of(rule, other));
+      if (random.nextInt(4) > 0) {
+        upstream.addAll(repliesOf(upstream, rules));
+      }
       List<String> moved =
           rules.stream().filter(one -> upstream.contains(one) != (this == ORDERED)).map(CheckedRule::id).toList();
       if (!upstream.containsAll(rules)) {
@@ -100,6 +103,19 @@ enum GateKind {
       }
     }
     return List.copyOf(steps);
+  }
+
+  /** The replies that need only upstream relations, and can therefore overtake a batch. */
+  private static List<CheckedRule> repliesOf(Set<CheckedRule> upstream, List<CheckedRule> rules) {
+    Set<String> known = new HashSet<>();
+    for (CheckedRule rule : upstream) {
+      known.addAll(rule.positiveRelations());
+      known.add(rule.rule().head().relation());
+    }
+    return rules.stream()
+        .filter(rule -> rule.rule().head().relation().equals("done"))
+        .filter(rule -> rule.literals().stream().allMatch(one -> known.contains(one.relation())))
+        .toList();
   }
 
   private static Set<CheckedRule> withInputs(Part part, List<CheckedRule> start) {

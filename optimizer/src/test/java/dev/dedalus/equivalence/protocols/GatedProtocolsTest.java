@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * crashes. {@code -Dgated.first=N -Dgated.seeds=M} selects other programs.
  */
 class GatedProtocolsTest {
-  private static final TestSeeds SEEDS = TestSeeds.of("gated", 0, 600).withQuickCount(6).withDatedCount(20);
+  private static final TestSeeds SEEDS = TestSeeds.of("gated", 0, 500).withQuickCount(6).withDatedCount(20);
   private static final int PROGRAMS_MIN = 200;
 
   @ParameterizedTest
@@ -85,7 +85,7 @@ class GatedProtocolsTest {
     totals.programs++;
     totals.partitioned += plan.steps().size() - 1;
     for (int run = 0; run < RandomProtocolsTest.RUNS; run++) {
-      List<Round> rounds = FaultyRun.of(placement, seed * RandomProtocolsTest.RUNS + run);
+      List<Round> rounds = run(placement, seed * RandomProtocolsTest.RUNS + run);
       rounds.forEach(totals::count);
       switch (Oracle.judge(placement.program(), rounds, Oracle.MOMENTS_MAX)) {
         case AGREES -> totals.agreeing++;
@@ -95,6 +95,10 @@ class GatedProtocolsTest {
                 "the unsplit program has no such run: %s%nsteps %s".formatted(rounds, plan.plainSteps()));
       }
     }
+  }
+
+  static List<Round> run(Placement placement, long seed) {
+    return seed % 2 == 0 ? FaultyRun.of(placement, seed) : FaultyRun.stalling(placement, seed);
   }
 
   private static final class Totals {

@@ -57,7 +57,7 @@ class OracleTest {
                 part.name(), part.component(), part.rules(), 8, new Distribution.ByKey(keys))));
   }
 
-  static Optional<List<Round>> differingRun(Placement plan, int runs) {
+  private static Optional<List<Round>> differingRun(Placement plan, int runs) {
     return IntStream.range(0, runs)
         .mapToObj(seed -> FaultyRun.of(plan, seed))
         .filter(
