@@ -113,6 +113,7 @@ nav:
       - Planner: internals/planner.md
       - Engine: internals/engine.md
       - Write-ahead log: internals/wal.md
+      - Gates: internals/gates.md
       - Crash recovery: internals/recovery.md
       - Correctness of live migration: internals/migration.md
       - Stored formats: internals/formats.md

@@ -3,11 +3,19 @@ package dev.dedalus.e2e;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.dedalus.load.Load;
+import dev.dedalus.load.RetryingClient;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +91,47 @@ class CorpusE2E {
     store.run(name, spec("tuned", 9) + shared + onlyShards);
     assertTrue(Integer.parseInt(store.field("ded/" + name, "{.status.shards}")) > 1);
     store.requireAll(name);
+  }
+
+  @Test
+  void threePhaseCommitGetsAKeyedGateAndLosesItUnderLoad() throws Exception {
+    String name = "threepc";
+    createProgram(name, CORPUS.resolve(name + ".ded"));
+    store.run(name, spec(name, 5));
+    Set<String> committed = ConcurrentHashMap.newKeySet();
+    try (RetryingClient http =
+            new RetryingClient(
+                new CurlTransport(cluster, 1, List.of("--max-time", "35")),
+                List.of("http://" + store.field("service/" + name, "{.spec.clusterIP}") + ":8080"),
+                new RetryingClient.Policy(30, 100, false, false));
+        Load load = new Load(2, 0, (_, random) -> write(http, random, committed))) {
+      for (int pods : List.of(8, 5)) {
+        load.awaitAnswers(20);
+        store.run(name, spec(name, pods));
+        String steps = store.field("dedalusplan/" + store.activePlan(name), "{.spec.plan.steps}");
+        assertEquals(pods == 8, steps.contains("keyed-decoupling"), steps);
+      }
+      load.awaitAnswers(20);
+    }
+    assertTrue(committed.size() >= 30, committed.toString());
+    // A cohort that a cutover has left without the outcome commits when its timer fires.
+    Plugin plugin = new Plugin(cluster, NAMESPACE);
+    while (!plugin.run("query", name, "cohort::lock", "--output", "json").isBlank()) {
+      store.awaitReady(name);
+    }
+    String rows = plugin.run("query", name, "cohort::data", "--output", "json");
+    for (String key : committed) {
+      assertEquals(3, rows.lines().filter(row -> row.contains(key)).count(), key);
+    }
+  }
+
+  private static void write(RetryingClient http, SplittableRandom random, Set<String> committed)
+      throws Exception {
+    String key = "k" + HexFormat.of().toHexDigits(random.nextLong());
+    JsonNode reply = http.ask("write", Map.of("key", key, "value", "x"));
+    if (reply.path("reply").asText().equals("committed")) {
+      committed.add(key);
+    }
   }
 
   private long put(String name) throws Exception {
