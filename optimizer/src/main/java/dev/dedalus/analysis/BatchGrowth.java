@@ -50,7 +50,10 @@ final class BatchGrowth {
     List<Term> columns = TermTree.of(rule.rule().head());
     // `count(*)` stores every match, to tell it from the others.
     Set<String> head =
-        variables(columns.stream().anyMatch(BatchGrowth::countsMatches) ? TermTree.of(rule.rule()) : columns);
+        variables(
+            columns.stream().anyMatch(BatchGrowth::countsMatches)
+                ? TermTree.of(rule.rule())
+                : columns);
     return !determined(rule, List.of()).containsAll(head)
         && edb.changing(rule).stream()
             .filter(literal -> !literal.negated())

@@ -46,7 +46,8 @@ final class BatchTermination {
   static Optional<Violation> check(Placement placement, GateDataflow flow) {
     BatchTermination check = new BatchTermination(placement, flow);
     return first(flow.reached(), check::callsCustomFunction, "calls a custom function")
-        .or(() -> first(flow.reached(), ConstantRanges::hasOther, "has a range that may be too large"))
+        .or(() ->
+            first(flow.reached(), ConstantRanges::hasOther, "has a range that may be too large"))
         .or(check::computingCycle)
         .or(check::oscillation);
   }

@@ -40,8 +40,10 @@ final class ConstantRanges {
     distance.add(range.high(), 1);
     distance.add(range.low(), -1);
     return distance.terms.values().stream().allMatch(count -> count == 0)
-        && distance.constant >= 0
-        && distance.constant < SIZE_MAX ? distance.constant + 1 : SIZE_MAX + 1;
+            && distance.constant >= 0
+            && distance.constant < SIZE_MAX
+        ? distance.constant + 1
+        : SIZE_MAX + 1;
   }
 
   private void add(Term term, int sign) {

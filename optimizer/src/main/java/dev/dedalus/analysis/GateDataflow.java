@@ -89,24 +89,34 @@ public final class GateDataflow {
     populated.addAll(events);
     populated.addAll(durable);
     return closure(
-        downstream.rules(), populated, rule -> populated.containsAll(rule.positiveRelations()), FirstStepRules::derives);
+        downstream.rules(),
+        populated,
+        rule -> populated.containsAll(rule.positiveRelations()),
+        FirstStepRules::derives);
   }
 
   private List<CheckedRule> findReached(Set<String> channels) {
     Set<String> changed = new HashSet<>(channels);
     // The step of a batch also drops the rows that it may forget, and then continues.
-    return closure(unguarded, changed, rule -> changed.stream().anyMatch(rule::reads),
+    return closure(
+        unguarded,
+        changed,
+        rule -> changed.stream().anyMatch(rule::reads),
         rule -> derives(rule) || rule.rule().kind() == Rule.Kind.FORGET);
   }
 
-  /** Adds the heads that the selected rules write to some names, until that selects no more rules. */
+  /**
+   * Adds the heads that the selected rules write to some names, until that selects no more rules.
+   */
   private static List<CheckedRule> closure(
-      List<CheckedRule> rules, Set<String> names, Predicate<CheckedRule> isSelected, Predicate<CheckedRule> writes) {
+      List<CheckedRule> rules,
+      Set<String> names,
+      Predicate<CheckedRule> isSelected,
+      Predicate<CheckedRule> writes) {
     List<CheckedRule> selected;
     do {
       selected = rules.stream().filter(isSelected).toList();
-    } while (names.addAll(
-        selected.stream().filter(writes).map(FirstStepRules::head).toList()));
+    } while (names.addAll(selected.stream().filter(writes).map(FirstStepRules::head).toList()));
     return selected;
   }
 

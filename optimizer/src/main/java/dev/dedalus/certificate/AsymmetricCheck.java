@@ -119,7 +119,8 @@ final class AsymmetricCheck implements StepCheck {
    *
    * @param forwarded the timers that the gate forwards, which are exempt
    */
-  private static void requireOwnTimers(Halves halves, Set<String> forwarded) throws UnprovenException {
+  private static void requireOwnTimers(Halves halves, Set<String> forwarded)
+      throws UnprovenException {
     PartView view = halves.view();
     Set<String> ofMoves = new TreeSet<>();
     for (CheckedRule rule : halves.moves()) {

@@ -60,7 +60,9 @@ final class DerivedPlan {
     }
     List<String> kept = kept(part);
     json.set("keeps", texts(kept));
-    json.put("durable", !kept.isEmpty() || placement.gateAt(part.name()).filter(Gate::isLogged).isPresent());
+    json.put(
+        "durable",
+        !kept.isEmpty() || placement.gateAt(part.name()).filter(Gate::isLogged).isPresent());
     json.set("rules", texts(part.rules().stream().map(CheckedRule::id).toList()));
     return json;
   }

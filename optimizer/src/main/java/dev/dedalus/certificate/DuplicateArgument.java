@@ -104,8 +104,7 @@ final class DuplicateArgument {
    */
   private void requireUncounted(CheckedRule rule) throws UnprovenException {
     String message = rule.rule().head().relation();
-    if (view.is(message, Relation.Kind.REPLY)
-        && !view.answersRequest(message)) {
+    if (view.is(message, Relation.Kind.REPLY) && !view.answersRequest(message)) {
       throw UnprovenException.head(
           "S1", rule, "clients can observe duplicates of the replies that " + rule.id() + " sends");
     }

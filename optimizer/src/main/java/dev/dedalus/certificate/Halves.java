@@ -187,9 +187,7 @@ record Halves(PartView view, String into, List<CheckedRule> stays, List<CheckedR
     for (CheckedRule moved : moves) {
       String message = moved.rule().head().relation();
       boolean both = stays.stream().anyMatch(one -> one.rule().head().relation().equals(message));
-      if (moved.rule().kind() == Rule.Kind.SEND
-          && both
-          && !view.answersRequest(message)) {
+      if (moved.rule().kind() == Rule.Kind.SEND && both && !view.answersRequest(message)) {
         throw UnprovenException.head(
             "S1", moved, moved.id() + " sends the same message as a remaining rule");
       }

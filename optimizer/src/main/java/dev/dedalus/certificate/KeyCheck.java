@@ -59,7 +59,10 @@ final class KeyCheck implements StepCheck {
   static VerifiedStep withWatermarks(PartView whole, StatedStep step) throws UnprovenException {
     try {
       WatermarkCheck watermarks =
-          new WatermarkCheck(whole.placement(), whole.part(), name -> step.keys().containsKey(name) || whole.isConstant(GeneratedNames.top(name)));
+          new WatermarkCheck(
+              whole.placement(),
+              whole.part(),
+              name -> step.keys().containsKey(name) || whole.isConstant(GeneratedNames.top(name)));
       PartView view = whole.of(watermarks.remaining());
       KeyCheck check = new KeyCheck(Set.of(), watermarks.names());
       VerifiedStep keyed = check.check(view, step);

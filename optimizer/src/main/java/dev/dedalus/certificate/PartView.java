@@ -30,10 +30,10 @@ final class PartView {
   }
 
   /**
-   * Creates the view of one partition behind an acknowledged or keyed gate. The replicated relations count
-   * as constant, and so do the relations that {@code :-} and {@code :+} rules derive from constant
-   * relations alone. They are the same on all partitions, and do not change in a partition's own
-   * steps.
+   * Creates the view of one partition behind an acknowledged or keyed gate. The replicated
+   * relations count as constant, and so do the relations that {@code :-} and {@code :+} rules
+   * derive from constant relations alone. They are the same on all partitions, and do not change in
+   * a partition's own steps.
    */
   PartView(Placement placement, Part part, Set<String> replicated) {
     this.placement = placement;

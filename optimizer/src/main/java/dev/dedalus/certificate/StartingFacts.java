@@ -18,8 +18,8 @@ import java.util.TreeSet;
  * <p>A node's first step is such a step. It starts from the EDB, the rows of {@code init} and,
  * after a crash, the durable relations. The durable relations count only if some retained relation
  * is not durable, because the node otherwise recovers the quiet state that it had before. Behind an
- * acknowledged or keyed gate, the step of every batch has no arrivals either, and can read all retained
- * relations.
+ * acknowledged or keyed gate, the step of every batch has no arrivals either, and can read all
+ * retained relations.
  */
 final class StartingFacts {
   private static final Set<Rule.Kind> DERIVING = Set.of(Rule.Kind.NOW, Rule.Kind.NEXT);

@@ -91,7 +91,8 @@ final class GateLanes {
   boolean isOpen(Moment moment, int node, boolean started) {
     for (int i = 0; i < lanes.size(); i++) {
       boolean awaitsMarker = lanes.get(i).keyed() && !moment.batches().get(i).isEmpty();
-      if (lanes.get(i).behind() == node && (!started || moment.frozen().get(i) > 0 || awaitsMarker)) {
+      if (lanes.get(i).behind() == node
+          && (!started || moment.frozen().get(i) > 0 || awaitsMarker)) {
         return false;
       }
     }
@@ -190,7 +191,9 @@ final class GateLanes {
     Part part = placement.part(node.part());
     return new StepBatch(
         batch.entries().stream()
-            .filter(entry -> Routing.partitions(part, entry.relation(), entry.row()).anyMatch(one -> one == node.partition()))
+            .filter(entry ->
+                Routing.partitions(part, entry.relation(), entry.row())
+                    .anyMatch(one -> one == node.partition()))
             .toList());
   }
 

@@ -33,9 +33,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The decouplings with memory on random programs whose nodes crash once, at any moment of every
- * schedule, and keep nothing, or, if the step allows, all that they carry: which replies clients see in a phase, the
- * program as written shows under some crash. In the phase of the crash replies may be lost; what
- * was sent in an earlier phase may come again, where it may be a repeat.
+ * schedule, and keep nothing, or, if the step allows, all that they carry: which replies clients
+ * see in a phase, the program as written shows under some crash. In the phase of the crash replies
+ * may be lost; what was sent in an earlier phase may come again, where it may be a repeat.
  *
  * <p>{@code -Dcrashes.seeds=3000} tries more programs than a build does.
  */

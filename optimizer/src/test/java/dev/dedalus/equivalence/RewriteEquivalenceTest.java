@@ -175,9 +175,7 @@ class RewriteEquivalenceTest {
   /** Parts before and behind the gates of a decoupling that are partitioned, one of each. */
   private void addSplitAtGates(String decoupling, SplittableRandom random, List<Chain> all) {
     List<Chain> gates =
-        all.stream()
-            .filter(chain -> chain.steps().getLast().rewrite().equals(decoupling))
-            .toList();
+        all.stream().filter(chain -> chain.steps().getLast().rewrite().equals(decoupling)).toList();
     for (String rewrite : List.of("partial-partitioning", "co-hash-partitioning")) {
       gates.stream()
           .flatMap(chain ->

@@ -28,8 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The clauses of the condition {@code batch}, which the checker judges too. */
 public class BatchConditionsTest {
-  private static final Step KEYED = Step.moving("keyed-decoupling", "store", List.of("r1"), "front");
-  private static final Step ACKNOWLEDGED = Step.moving("asymmetric-decoupling", "store", List.of("r1"), "front");
+  private static final Step KEYED =
+      Step.moving("keyed-decoupling", "store", List.of("r1"), "front");
+  private static final Step ACKNOWLEDGED =
+      Step.moving("asymmetric-decoupling", "store", List.of("r1"), "front");
 
   /** The event {@code mark} crosses the gate. The rules should derive {@code out}. */
   private static RewriteTrial store(String declarations, String keeps, String rules) {
@@ -140,7 +142,9 @@ public class BatchConditionsTest {
     assertEquals("batch: out(k, v)", trial.refusal(KEYED));
 
     SimulatedNetwork network =
-        new SimulatedNetwork(CarelessRewrites.apply(trial.placement(), KEYED).orElseThrow(), SimulationSettings.of(1));
+        new SimulatedNetwork(
+            CarelessRewrites.apply(trial.placement(), KEYED).orElseThrow(),
+            SimulationSettings.of(1));
     // The simulator forgets the row after a random one of these batches.
     assertThrows(
         StepException.class,
@@ -164,7 +168,8 @@ public class BatchConditionsTest {
         "out(k, k) :- mark(k). pair(a, b) :- mark(k), item(k, a), item(k, b). done@c(id, a) :~ put(c, id, a, b), pair(a, b)."
       })
   void theseReplaysMultiplyNoRows(String rules) {
-    assertEquals(Set.of("front::mark"), logged(rules).apply(KEYED).placement().gates().getFirst().logged());
+    assertEquals(
+        Set.of("front::mark"), logged(rules).apply(KEYED).placement().gates().getFirst().logged());
   }
 
   @ParameterizedTest
@@ -182,9 +187,12 @@ public class BatchConditionsTest {
 
   /** Functions are installed on the class path, so this needs another class loader. */
   @Test
-  void aBatchCallsNoCustomFunction(@TempDir Path folder) throws IOException, ReflectiveOperationException {
+  void aBatchCallsNoCustomFunction(@TempDir Path folder)
+      throws IOException, ReflectiveOperationException {
     Path services = Files.createDirectories(folder.resolve("META-INF/services"));
-    Files.writeString(services.resolve(ProgramFunction.class.getName()), Revision4ExpansionTest.Half.class.getName());
+    Files.writeString(
+        services.resolve(ProgramFunction.class.getName()),
+        Revision4ExpansionTest.Half.class.getName());
     List<URL> path = new ArrayList<>(List.of(folder.toUri().toURL()));
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       path.add(Path.of(entry).toUri().toURL());
@@ -197,7 +205,9 @@ public class BatchConditionsTest {
     }
   }
 
-  /** Applies a gate to a guarded call of {@code half}, and returns the refusals of reached calls. */
+  /**
+   * Applies a gate to a guarded call of {@code half}, and returns the refusals of reached calls.
+   */
   public static List<String> refusalsOfHalf() {
     String half = "function half(x: int) -> (h: int) pure;";
     store(half, "", "out(k, half(v)) :- put(_, _, k, v), !mark(v).").apply(KEYED);

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The conditions {@code keeps} and {@code first-step} at gates, which the checker judges too. {@code
- * GateOracleTest} shows that clients can notice violations.
+ * The conditions {@code keeps} and {@code first-step} at gates, which the checker judges too.
+ * {@code GateOracleTest} shows that clients can notice violations.
  */
 class GateRecoveryTest {
   private static final Step KEYED = upstream("keyed-decoupling");
@@ -56,10 +56,13 @@ class GateRecoveryTest {
   void theAcceptorOfPaxosNeedsNoLog() {
     RewriteTrial trial =
         RewriteTrial.of(ProgramLibrary.text("benchmark/paxos").orElseThrow())
-            .apply(Step.moving("asymmetric-decoupling", "acceptor", List.of("r60", "r61", "r62"), "ballots"))
+            .apply(
+                Step.moving(
+                    "asymmetric-decoupling", "acceptor", List.of("r60", "r61", "r62"), "ballots"))
             .apply(Step.partitioning("partial-partitioning", "acceptor", keys("p2a=slot"), 3));
     assertEquals(
-        List.of("accepted"), KeptRelations.durable(trial.placement(), trial.placement().part("acceptor")));
+        List.of("accepted"),
+        KeptRelations.durable(trial.placement(), trial.placement().part("acceptor")));
   }
 
   @ParameterizedTest
@@ -95,7 +98,8 @@ class GateRecoveryTest {
   @Test
   void anOrderedGateHasDurableRowsOnlyUpstream() {
     Step ordered = Step.moving("state-machine-decoupling", "store", List.of("r3", "r4"), "back");
-    assertEquals("keeps: back::mark(x1)", store("keeps seen", "seen(k) :- mark(k).").refusal(ordered));
+    assertEquals(
+        "keeps: back::mark(x1)", store("keeps seen", "seen(k) :- mark(k).").refusal(ordered));
     store("keeps era", "seen(k) :- mark(k).").apply(ordered);
   }
 
@@ -123,9 +127,13 @@ class GateRecoveryTest {
   void aRepairFromPeersExcludesALoggedGate() {
     String merging = "recovers from peers by merging seen from 1;";
     String logs = "seen(k) :- mark(k).";
-    String replicated = text("keeps seen", merging + logs).replace("store ", "store[2] ").replace(" -> ", " to any store -> ");
+    String replicated =
+        text("keeps seen", merging + logs)
+            .replace("store ", "store[2] ")
+            .replace(" -> ", " to any store -> ");
     assertEquals("keeps", RewriteTrial.of(replicated).refusedCondition(KEYED));
-    assertEquals(Set.of(), logged(RewriteTrial.of(replicated.replace(logs, "seen(k) :- get(_, _, k)."))));
+    assertEquals(
+        Set.of(), logged(RewriteTrial.of(replicated.replace(logs, "seen(k) :- get(_, _, k)."))));
 
     String copies =
         """
@@ -144,7 +152,9 @@ class GateRecoveryTest {
   /** A replay would separate such an event from the first step that it belongs to. */
   @Test
   void anEventOfTheFirstStepChangesNoDurableRow() {
-    String text = text("keeps seen", "seen(k) :- mark(k).").replace("mark(k) :- go(_, _, k).", "mark(k) :- new era(k).");
+    String text =
+        text("keeps seen", "seen(k) :- mark(k).")
+            .replace("mark(k) :- go(_, _, k).", "mark(k) :- new era(k).");
     assertEquals(Set.of("front::mark"), logged(RewriteTrial.of(text)));
     String starting = text.replace("table era(k: int);", "table era(k: int) init (0);");
     assertEquals("first-step", RewriteTrial.of(starting).refusedCondition(KEYED));
@@ -156,7 +166,8 @@ class GateRecoveryTest {
     String text =
         text("keeps era", "seen(k) :- get(_, _, k).")
             .replace("table era(k: int);", "table era(k: int) init (0); table awake(k: int);")
-            .replace("era(k)  :- go(_, _, k).", "era(k + 1) :+ era(k), !awake(_). awake(k) :+ era(k).");
+            .replace(
+                "era(k)  :- go(_, _, k).", "era(k + 1) :+ era(k), !awake(_). awake(k) :+ era(k).");
     for (String rewrite : List.of("keyed-decoupling", "asymmetric-decoupling")) {
       Step step = Step.moving(rewrite, "store", List.of("r1", "r2", "r3"), "front");
       assertEquals("first-step", RewriteTrial.of(text).refusedCondition(step));
@@ -167,9 +178,12 @@ class GateRecoveryTest {
   @Test
   void aMessageOfTheFirstBatchDependsOnNoUnsettledRelation() {
     String rules = "seen(k + 1) :- seen(k), k < 3. tell@p(k) :~ seen(k), era(k), peer(p).";
-    String peer = "channel tell(k: int); component peer { table told(k: int); told(k) :- tell(k). }";
+    String peer =
+        "channel tell(k: int); component peer { table told(k: int); told(k) :- tell(k). }";
     for (Step step : List.of(KEYED, ACKNOWLEDGED)) {
-      assertEquals("first-step: tell@p(k)", RewriteTrial.of(text("keeps era, seen", rules) + peer).refusal(step));
+      assertEquals(
+          "first-step: tell@p(k)",
+          RewriteTrial.of(text("keeps era, seen", rules) + peer).refusal(step));
       // Without durable rows upstream, the first batch is empty.
       RewriteTrial.of(text("keeps seen", rules) + peer).apply(step);
     }

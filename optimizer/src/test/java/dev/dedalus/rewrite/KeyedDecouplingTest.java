@@ -16,7 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The keyed decoupling, and the partitionings behind its gate. The checker judges every step too. */
+/**
+ * The keyed decoupling, and the partitionings behind its gate. The checker judges every step too.
+ */
 class KeyedDecouplingTest {
   private static final String NUMBERED =
       """
@@ -72,7 +74,9 @@ class KeyedDecouplingTest {
 
   @Test
   void aCounterMovesBeforePartitions() {
-    RewriteTrial trial = numbered("timer late(s) 1s after open(s, _, _, _); ask@v(s) :~ late(s), voter(v).").apply(move());
+    RewriteTrial trial =
+        numbered("timer late(s) 1s after open(s, _, _, _); ask@v(s) :~ late(s), voter(v).")
+            .apply(move());
     assertEquals(
         "{broadcast=[], forwarded=[begin], logged=[sequencer::begin],"
             + " moved=[r1, r2, r3, table counter, table counter 2, table counter 3],"
@@ -104,7 +108,9 @@ class KeyedDecouplingTest {
     "caspaxos, proposer, r1 r2 r3 r4, co-hash-partitioning, ''",
     "bracha, peer, r1 r2 r3, watermark-partitioning, sequencer::begin"
   })
-  void publishedProtocols(String name, String part, String rules, String partitioning, String logged) throws IOException {
+  void publishedProtocols(
+      String name, String part, String rules, String partitioning, String logged)
+      throws IOException {
     RewriteTrial trial =
         RewriteTrial.of(Files.readString(Path.of("corpus", name + ".ded")))
             .apply(Step.moving("keyed-decoupling", part, List.of(rules.split(" ")), "sequencer"))
@@ -170,7 +176,8 @@ class KeyedDecouplingTest {
 
   @Test
   void anArrivalOfBothHalvesPassesTheGate() {
-    RewriteTrial trial = numbered("counter(s) :+ hint(s). chosen(s) :- hint(s).").apply(move("r10"));
+    RewriteTrial trial =
+        numbered("counter(s) :+ hint(s). chosen(s) :- hint(s).").apply(move("r10"));
     assertEquals(List.of("hint"), trial.claims().get("shared"));
     assertEquals(
         Set.of("sequencer::begin", "sequencer::hint"), gate(trial.apply(partition())).logged());
@@ -204,17 +211,20 @@ class KeyedDecouplingTest {
   @Test
   void tablesAreBroadcastAndNeedNoKey() {
     RewriteTrial trial =
-        numbered("next(n + 1) :- counter(n). done@c(id, n) :~ get(c, id, s), next(n), !open(s, _, _, _).")
+        numbered(
+                "next(n + 1) :- counter(n). done@c(id, n) :~ get(c, id, s), next(n), !open(s, _, _, _).")
             .apply(move())
             .apply(partition());
     assertEquals(Set.of("sequencer::counter'top"), gate(trial).broadcast());
-    trial.assertSameOutcome(List.of(call(1, "go", 1, 7)), List.of(call(1, "get", 2, 5), call(1, "get", 3, 6)));
+    trial.assertSameOutcome(
+        List.of(call(1, "go", 1, 7)), List.of(call(1, "get", 2, 5), call(1, "get", 3, 6)));
   }
 
   @Test
   void aStepCanBroadcastAnEvent() {
     String reset = "reset(x) :- go(_, _, x), x < 0. chosen(s) :- reset(_), open(s, _, _, _).";
-    assertEquals("key", numbered(reset).apply(move("r10")).refusedCondition(partition("open=slot")));
+    assertEquals(
+        "key", numbered(reset).apply(move("r10")).refusedCondition(partition("open=slot")));
     RewriteTrial trial = numbered(reset).apply(move("r10").withKeys(keys("reset")));
     assertEquals(Set.of("sequencer::reset"), gate(trial.apply(partition("open=slot"))).broadcast());
     assertEquals("step: ", numbered(reset).refusal(move("r10").withKeys(keys("reset=#1"))));
@@ -229,7 +239,12 @@ class KeyedDecouplingTest {
         "chosen(n - 9) :- counter(n)."
       })
   void broadcastRowsAloneMayNotBeRetainedOrSent(String rules) {
-    assertEquals("pinned", numbered(rules).ephemeral().apply(move()).refusedKeys(partition(), numbered("").apply(move())));
+    assertEquals(
+        "pinned",
+        numbered(rules)
+            .ephemeral()
+            .apply(move())
+            .refusedKeys(partition(), numbered("").apply(move())));
   }
 
   @Test
@@ -240,7 +255,8 @@ class KeyedDecouplingTest {
             "hint@v(x) :~ begin(_, _, _, x), voter(v).",
             "note@c(x) :~ begin(_, c, _, x).",
             "hint@v(x) :~ open(_, _, _, x), counter(x), voter(v).")) {
-      assertEquals("S1", numbered(rules).ephemeral().apply(move()).refusedKeys(partition(), sound), rules);
+      assertEquals(
+          "S1", numbered(rules).ephemeral().apply(move()).refusedKeys(partition(), sound), rules);
     }
     numbered("hint@v(0) :~ vote(v, _).").apply(move()).apply(partition());
     numbered("done@c(id, 0) :~ begin(_, c, id, _).").apply(move()).apply(partition());

@@ -31,7 +31,8 @@ import org.junit.jupiter.api.Test;
  */
 class RandomBatchesTest {
   private static final TestSeeds SEEDS = TestSeeds.of("batches", 0, 5_000).withQuickCount(150);
-  private static final Step KEYED = Step.moving("keyed-decoupling", "store", List.of("r1", "r2", "r3"), "front");
+  private static final Step KEYED =
+      Step.moving("keyed-decoupling", "store", List.of("r1", "r2", "r3"), "front");
   private static final List<String> DERIVED = List.of("a", "b", "c");
   private static final List<String> READ = List.of("a", "b", "c", "a", "b", "c", "mark", "on");
   private static final int REQUESTS = 8;
@@ -65,14 +66,17 @@ class RandomBatchesTest {
           }
           case RewriteResult.Refused(Refusal refusal) -> {
             endless += hasEndlessStep ? 1 : 0;
-            assertEquals(refusal.condition(), Certificates.assertRejected(List.of(), base, KEYED), text);
+            assertEquals(
+                refusal.condition(), Certificates.assertRejected(List.of(), base, KEYED), text);
           }
         }
       }
     }
     String counts = "%d accepted, %d refused with an endless step".formatted(accepted, endless);
     System.err.println(counts);
-    assertTrue(!seeds.isFixed() || (accepted > seeds.count() / 20 && endless > seeds.count() / 200), counts);
+    assertTrue(
+        !seeds.isFixed() || (accepted > seeds.count() / 20 && endless > seeds.count() / 200),
+        counts);
   }
 
   private static boolean hasEndlessStep(Placement placement, long seed) {
@@ -102,12 +106,18 @@ class RandomBatchesTest {
       String until = any(READ, random);
       rules.append(
           any(
-              List.of("", "table %1$s(k: int);\n", "table %1$s(k: int) until %2$s(k);\n", "table %1$s(k: int) keep max(k);\n"),
-              random)
+                  List.of(
+                      "",
+                      "table %1$s(k: int);\n",
+                      "table %1$s(k: int) until %2$s(k);\n",
+                      "table %1$s(k: int) keep max(k);\n"),
+                  random)
               .formatted(name, until));
       for (int count = random.nextInt(1, 3); count > 0; count--) {
         String head = random.nextInt(12) == 0 ? "1 - k" : "k";
-        rules.append("%s(%s) %s %s(k)".formatted(name, head, random.nextBoolean() ? ":+" : ":-", any(READ, random)));
+        rules.append(
+            "%s(%s) %s %s(k)"
+                .formatted(name, head, random.nextBoolean() ? ":+" : ":-", any(READ, random)));
         for (int more = random.nextInt(3); more > 0; more--) {
           rules.append(
               any(List.of(", %s(k)", ", !%s(k)", ", !%s(k)", ", !%s(_)"), random)

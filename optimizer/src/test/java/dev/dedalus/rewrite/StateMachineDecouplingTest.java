@@ -41,7 +41,8 @@ class StateMachineDecouplingTest {
 
   private static RewriteTrial trial(String rules) {
     String total = rules.contains("total@") ? "reply total(k: int, n: int);\n" : "";
-    return RewriteTrial.of(BANK.replace("component", total + "component").replace("%s", rules)).ephemeral();
+    return RewriteTrial.of(BANK.replace("component", total + "component").replace("%s", rules))
+        .ephemeral();
   }
 
   private static Step move(String... rules) {

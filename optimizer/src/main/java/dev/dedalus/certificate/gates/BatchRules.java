@@ -58,8 +58,9 @@ final class BatchRules {
   private static double size(BodyItem.Range range) {
     Map<Term, Long> summands = new HashMap<>();
     long difference = add(range.high(), 1, summands) + add(range.low(), -1, summands);
-    return summands.values().stream().allMatch(count -> count == 0)
-        && difference >= 0 ? difference + 1.0 : Double.POSITIVE_INFINITY;
+    return summands.values().stream().allMatch(count -> count == 0) && difference >= 0
+        ? difference + 1.0
+        : Double.POSITIVE_INFINITY;
   }
 
   /** Counts the variable summands of a term, and returns the sum of its constants. */

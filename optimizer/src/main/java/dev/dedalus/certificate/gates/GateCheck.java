@@ -128,7 +128,11 @@ public final class GateCheck {
             downstream.is(name, Relation.Kind.INCARNATION)
                 || downstream.is(name, Relation.Kind.SIGNAL)));
     Set<String> unlogged = gate.isKeyed() && !isRepairedByPeers() ? Set.of() : logged();
-    return first("keeps", cone, rule -> PartRules.readsAny(rule, lost), "reads rows that a crash changes")
+    return first(
+            "keeps",
+            cone,
+            rule -> PartRules.readsAny(rule, lost),
+            "reads rows that a crash changes")
         .or(() ->
             first(
                 "keeps",
@@ -142,8 +146,8 @@ public final class GateCheck {
     return downstream.placement().program().components().stream()
         .anyMatch(one ->
             one.merge()
-                .filter(merge ->
-                    one.name().equals(name) || merge.cleared().equals(Optional.of(name)))
+                .filter(
+                    merge -> one.name().equals(name) || merge.cleared().equals(Optional.of(name)))
                 .isPresent());
   }
 

@@ -105,9 +105,10 @@ record PartRules(Placement placement, Part part) {
     while (true) {
       Set<String> heads = new HashSet<>();
       rules.forEach(rule -> heads.add(head(rule)));
-      if (!rules.removeIf(rule ->
-          rule.positiveRelations().stream()
-              .anyMatch(name -> !heads.contains(name) && !inputs.contains(name)))) {
+      if (!rules.removeIf(
+          rule ->
+              rule.positiveRelations().stream()
+                  .anyMatch(name -> !heads.contains(name) && !inputs.contains(name)))) {
         return heads;
       }
     }

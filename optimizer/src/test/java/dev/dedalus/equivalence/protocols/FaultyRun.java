@@ -211,7 +211,8 @@ final class FaultyRun implements NetworkListener {
           case ANY -> List.of(any(nodes));
         };
     for (NodeValue node : targets) {
-      inputs.add(new Round.Input(node, new Fact(request.relation(), Row.of(row)), replies(), false));
+      inputs.add(
+          new Round.Input(node, new Fact(request.relation(), Row.of(row)), replies(), false));
       network.submit(client, request.relation(), row.subList(1, row.size()), node);
     }
   }

@@ -62,7 +62,9 @@ enum GateKind {
 
   private boolean isKindOf(Placement placement) {
     Gate gate = placement.gates().getFirst();
-    return gate.isKeyed() ? gate.isLogged() == (this == LOGGED) : GateRecovery.isDurable(placement, gate);
+    return gate.isKeyed()
+        ? gate.isLogged() == (this == LOGGED)
+        : GateRecovery.isDurable(placement, gate);
   }
 
   private static Optional<Replay> then(Replay replay, Step step) {
@@ -79,16 +81,22 @@ enum GateKind {
     return switch (this) {
       case ORDERED -> Optional.empty();
       case ACKNOWLEDGED ->
-          spread.apply("partial-partitioning", gate.to()).or(() -> spread.apply("co-hash-partitioning", gate.from()));
+          spread
+              .apply("partial-partitioning", gate.to())
+              .or(() -> spread.apply("co-hash-partitioning", gate.from()));
       case KEYED, LOGGED ->
-          spread.apply("co-hash-partitioning", gate.to()).or(() -> spread.apply("watermark-partitioning", gate.to()));
+          spread
+              .apply("co-hash-partitioning", gate.to())
+              .or(() -> spread.apply("watermark-partitioning", gate.to()));
     };
   }
 
   /** One cut for each rule. It puts that rule, sometimes another, and their inputs upstream. */
   List<Step> cuts(Placement placement, Part part, SplittableRandom random) {
     List<CheckedRule> rules =
-        EdbRelations.of(placement, part).idbRules().stream().filter(rule -> !rule.implied()).toList();
+        EdbRelations.of(placement, part).idbRules().stream()
+            .filter(rule -> !rule.implied())
+            .toList();
     Set<Step> steps = new LinkedHashSet<>();
     for (CheckedRule rule : rules) {
       CheckedRule other = random.nextBoolean() ? rule : rules.get(random.nextInt(rules.size()));
@@ -97,7 +105,10 @@ enum GateKind {
         upstream.addAll(repliesOf(upstream, rules));
       }
       List<String> moved =
-          rules.stream().filter(one -> upstream.contains(one) != (this == ORDERED)).map(CheckedRule::id).toList();
+          rules.stream()
+              .filter(one -> upstream.contains(one) != (this == ORDERED))
+              .map(CheckedRule::id)
+              .toList();
       if (!upstream.containsAll(rules)) {
         steps.add(Step.moving(rewrite, part.name(), moved, "moved"));
       }
@@ -124,7 +135,8 @@ enum GateKind {
       CheckedRule reader = open.remove();
       for (CheckedRule rule : part.rules()) {
         String head = rule.rule().head().relation();
-        boolean isSameTable = rule.rule().kind() != Rule.Kind.SEND && head.equals(reader.rule().head().relation());
+        boolean isSameTable =
+            rule.rule().kind() != Rule.Kind.SEND && head.equals(reader.rule().head().relation());
         if ((reader.reads(head) || isSameTable) && found.add(rule)) {
           open.add(rule);
         }

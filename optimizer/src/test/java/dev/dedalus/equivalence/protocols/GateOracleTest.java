@@ -21,7 +21,9 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The comparison catches a gate without its barrier or its log, and violations of {@code keeps}. */
+/**
+ * The comparison catches a gate without its barrier or its log, and violations of {@code keeps}.
+ */
 class GateOracleTest {
   private static final int RUNS_MAX = 400;
   private static final int SOUND_RUNS = 30;
@@ -54,7 +56,9 @@ class GateOracleTest {
   }
 
   private static Placement keyed(String keeps) {
-    Replay.Result outcome = Replay.start(unsplit(keeps, "seen(n) :- mark(n).").program()).then(upstream("keyed-decoupling"));
+    Replay.Result outcome =
+        Replay.start(unsplit(keeps, "seen(n) :- mark(n).").program())
+            .then(upstream("keyed-decoupling"));
     return ((Replay.Followed) outcome).replay().placement();
   }
 
@@ -65,7 +69,8 @@ class GateOracleTest {
   private static boolean differs(Placement plan, int runs) {
     return IntStream.range(0, runs)
         .mapToObj(seed -> GatedProtocolsTest.run(plan, seed))
-        .anyMatch(run -> Oracle.judge(plan.program(), run, Oracle.MOMENTS_MAX) == Oracle.Verdict.DIFFERS);
+        .anyMatch(
+            run -> Oracle.judge(plan.program(), run, Oracle.MOMENTS_MAX) == Oracle.Verdict.DIFFERS);
   }
 
   private static void assertRefusedAndCaught(Placement unsplit, Step step) {
@@ -79,7 +84,9 @@ class GateOracleTest {
     Placement sound = keyed("nothing");
     assertFalse(differs(sound, SOUND_RUNS));
     Gate gate = sound.gates().getFirst();
-    assertCaught(sound.withGates(List.of(new Gate(gate.from(), gate.to(), gate.channels(), Gate.Delivery.ORDERED))));
+    assertCaught(
+        sound.withGates(
+            List.of(new Gate(gate.from(), gate.to(), gate.channels(), Gate.Delivery.ORDERED))));
   }
 
   @Test
@@ -92,7 +99,8 @@ class GateOracleTest {
 
   @Test
   void anEventAtAnAcknowledgedGate() {
-    assertRefusedAndCaught(unsplit("counter, seen", "seen(n) :- mark(n)."), upstream("asymmetric-decoupling"));
+    assertRefusedAndCaught(
+        unsplit("counter, seen", "seen(n) :- mark(n)."), upstream("asymmetric-decoupling"));
   }
 
   @Test
@@ -124,9 +132,7 @@ class GateOracleTest {
             .flatMap(Optional::stream)
             .toList();
     long caught =
-        violations.stream()
-            .filter(plan -> differs(plan, RandomProtocolsTest.RUNS))
-            .count();
+        violations.stream().filter(plan -> differs(plan, RandomProtocolsTest.RUNS)).count();
     System.err.printf("%d of %d plans that violate `keeps` differ%n", caught, violations.size());
     assertTrue(20 * caught > violations.size());
   }
@@ -137,7 +143,8 @@ class GateOracleTest {
         .flatMap(base ->
             GateKind.KEYED.cuts(base, base.parts().getFirst(), new SplittableRandom(seed)).stream()
                 .filter(step ->
-                    CarelessRewrites.condition(base, step).equals(Optional.of("keyed-decoupling: keeps")))
+                    CarelessRewrites.condition(base, step)
+                        .equals(Optional.of("keyed-decoupling: keeps")))
                 .findFirst()
                 .flatMap(step -> CarelessRewrites.apply(base, step)));
   }

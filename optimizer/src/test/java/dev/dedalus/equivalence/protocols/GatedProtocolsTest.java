@@ -21,11 +21,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Random programs with each {@link GateKind} are certified, and agree with the unsplit program under
- * crashes. {@code -Dgated.first=N -Dgated.seeds=M} selects other programs.
+ * Random programs with each {@link GateKind} are certified, and agree with the unsplit program
+ * under crashes. {@code -Dgated.first=N -Dgated.seeds=M} selects other programs.
  */
 class GatedProtocolsTest {
-  private static final TestSeeds SEEDS = TestSeeds.of("gated", 0, 500).withQuickCount(6).withDatedCount(20);
+  private static final TestSeeds SEEDS =
+      TestSeeds.of("gated", 0, 500).withQuickCount(6).withDatedCount(20);
   private static final int PROGRAMS_MIN = 200;
 
   @ParameterizedTest
@@ -43,7 +44,8 @@ class GatedProtocolsTest {
       Totals totals = check(kind, seeds);
       if (seeds.isFull()) {
         assertTrue(totals.programs >= PROGRAMS_MIN, totals::toString);
-        assertTrue(kind == GateKind.ORDERED || totals.partitioned >= PROGRAMS_MIN / 2, totals::toString);
+        assertTrue(
+            kind == GateKind.ORDERED || totals.partitioned >= PROGRAMS_MIN / 2, totals::toString);
         assertTrue(kind != GateKind.LOGGED || totals.interrupted >= PROGRAMS_MIN, totals::toString);
         assertTrue(totals.timers >= PROGRAMS_MIN, totals::toString);
         assertTrue(100 * totals.inconclusive.size() <= totals.agreeing, totals::toString);
@@ -92,7 +94,8 @@ class GatedProtocolsTest {
         case INCONCLUSIVE -> totals.inconclusive.add(seed);
         case DIFFERS ->
             throw new AssertionError(
-                "the unsplit program has no such run: %s%nsteps %s".formatted(rounds, plan.plainSteps()));
+                "the unsplit program has no such run: %s%nsteps %s"
+                    .formatted(rounds, plan.plainSteps()));
       }
     }
   }
@@ -126,7 +129,15 @@ class GatedProtocolsTest {
       %d programs, of which %d are partitioned. %d runs agree, and %d are inconclusive (seeds %s).
       They had %d timer events and %d crashes, of which %d came before the end of a replay.\
       """
-          .formatted(programs, partitioned, agreeing, inconclusive.size(), inconclusive, timers, crashes, interrupted);
+          .formatted(
+              programs,
+              partitioned,
+              agreeing,
+              inconclusive.size(),
+              inconclusive,
+              timers,
+              crashes,
+              interrupted);
     }
   }
 }

@@ -6,8 +6,8 @@ import java.util.SplittableRandom;
 
 /**
  * A random program of small relations that are densely connected, so that many gates are close to
- * the limits of their conditions. Each relation has the keys 0 and 1, and its rules read only earlier
- * relations. Deletions may read any. Replies show the rows of the request's key.
+ * the limits of their conditions. Each relation has the keys 0 and 1, and its rules read only
+ * earlier relations. Deletions may read any. Replies show the rows of the request's key.
  */
 final class LayeredText {
   private static final int RELATIONS = 6;
@@ -42,7 +42,8 @@ final class LayeredText {
       }
       add(i, i < half ? half : RELATIONS);
       lines.add(
-          "done@c(id, %d) :~ %s(c, id, j), k = j %% 2, r%d(k).".formatted(i, i < half ? "put" : "get", i));
+          "done@c(id, %d) :~ %s(c, id, j), k = j %% 2, r%d(k)."
+              .formatted(i, i < half ? "put" : "get", i));
     }
     List<String> kept = tables.stream().filter(_ -> !oneIn(3)).toList();
     return """
@@ -75,7 +76,10 @@ final class LayeredText {
       tables.add(name);
       lines.add(
           "table %s(k: int)%s%s;"
-              .formatted(name, oneIn(6) ? " init (0)" : "", isPersistent ? "" : " until " + (oneIn(2) ? other : any(readable))));
+              .formatted(
+                  name,
+                  oneIn(6) ? " init (0)" : "",
+                  isPersistent ? "" : " until " + (oneIn(2) ? other : any(readable))));
       if (oneIn(4)) {
         lines.add("timer late%d(k) 1s after %s(k);".formatted(index, name));
         readable.add("late" + index + "(k)");
@@ -98,7 +102,8 @@ final class LayeredText {
       case 2, 3 -> first + ", !" + second;
       case 4 -> first + ", " + (oneIn(2) ? "!" : "") + second.replace("(k)", "(_)");
       case 5 -> {
-        lines.addAll(lines.contains("timer beat every 1s;") ? List.of() : List.of("timer beat every 1s;"));
+        lines.addAll(
+            lines.contains("timer beat every 1s;") ? List.of() : List.of("timer beat every 1s;"));
         yield first + ", beat()";
       }
       default -> first;

@@ -92,7 +92,8 @@ record RandomProblem(String text, CheckedProgram program, Goals goals, MachinePr
       return Step.moving("role-decoupling", step.component(), step.rules(), step.into().get());
     }
     if (step.rewrite().equals("asymmetric-decoupling") && random.nextBoolean()) {
-      return Step.moving("keyed-decoupling", step.component(), step.rules(), step.into().orElseThrow());
+      return Step.moving(
+          "keyed-decoupling", step.component(), step.rules(), step.into().orElseThrow());
     }
     return step.rewrite().equals("co-hash-partitioning") && random.nextBoolean()
         ? Step.partitioning(
