@@ -101,6 +101,7 @@ class CorruptedStepTest {
             "functional",
             "monotone",
             "persistence",
+            "keeps",
             "factor",
             "common",
             "inline",

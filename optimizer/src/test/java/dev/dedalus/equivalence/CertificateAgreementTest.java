@@ -63,7 +63,6 @@ class CertificateAgreementTest {
           "keyed-decoupling: applies",
           "keyed-decoupling: independence",
           "keyed-decoupling: S1",
-          "keyed-decoupling: S10",
           "keyed-decoupling: keeps",
           "partial-partitioning: applies",
           "partial-partitioning: key",
@@ -89,6 +88,7 @@ class CertificateAgreementTest {
           "monotone-decoupling: S10",
           "state-machine-decoupling: S10",
           "asymmetric-decoupling: S10",
+          "keyed-decoupling: S10",
           "co-hash-partitioning: applies",
           "partial-partitioning: pinned");
 
