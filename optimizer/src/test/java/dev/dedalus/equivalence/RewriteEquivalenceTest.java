@@ -182,7 +182,10 @@ class RewriteEquivalenceTest {
               StepChoices.of(chain.placement(), random).stream()
                   .filter(step -> step.rewrite().equals(rewrite))
                   .filter(step -> chain.placement().gateAt(step.component()).isPresent())
-                  .flatMap(step -> chain.then(step, coverage).stream()))
+                  .flatMap(step -> chain.then(step, coverage).stream())
+                  // The coverage also needs the refusals that follow the first admissible step.
+                  .toList()
+                  .stream())
           .findFirst()
           .ifPresent(all::add);
     }
