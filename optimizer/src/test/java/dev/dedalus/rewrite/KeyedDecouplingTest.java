@@ -113,7 +113,8 @@ class KeyedDecouplingTest {
       throws IOException {
     RewriteTrial trial =
         RewriteTrial.of(Files.readString(Path.of("corpus", name + ".ded")))
-            .apply(Step.moving("keyed-decoupling", part, List.of(rules.split(" ")), "sequencer"))
+            .apply(
+                Step.moving("keyed-decoupling", part, List.of(rules.split(" ", -1)), "sequencer"))
             .apply(Step.partitioning(partitioning, part, keys(), 3));
     assertEquals(logged, String.join(" ", gate(trial).logged()));
   }
