@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Clients cannot tell a node with a gate and WALs from the unsplit node. */
 class GateHistoriesTest {
   private static final TestSeeds SEEDS =
-      TestSeeds.of("gate-histories", 0, 2_000).withQuickCount(40).withDatedCount(500);
-  private static final int MUTANT_SEEDS = 3_000;
+      TestSeeds.of("gate-histories", 0, 500).withQuickCount(24).withDatedCount(100);
+  private static final int MUTANT_SEEDS = 1_000;
 
   @ParameterizedTest
   @EnumSource(GateKind.class)

@@ -20,6 +20,7 @@ final class GateMutation {
   private final Mutant mutant;
   private final boolean isUpstream;
   private final List<Fact> firedEarly = new ArrayList<>();
+  private long requestNanos;
   private Optional<RowTimers> timers = Optional.empty();
 
   /** The mistakes that a gate can make. {@link GateLink} and the simulation make some of them. */
@@ -65,6 +66,7 @@ final class GateMutation {
   boolean sendsEarly(WireMessage message, long nanos) {
     Optional<MessageKind> kind = kind(message);
     if (mutant == Mutant.TIMER_NOT_CHECKED_AGAIN && kind.equals(Optional.of(MessageKind.BARRIER))) {
+      requestNanos = nanos;
       firedEarly.addAll(timers.orElseThrow().take(Integer.MAX_VALUE, nanos));
     }
     return kind.isPresent()
@@ -104,6 +106,9 @@ final class GateMutation {
   private final class MutatedTimers implements RowTimers {
     private static final long LONG_AGO_NANOS = -1L << 50;
 
+    /** How long before a timer is due a mutant asks for its barrier. */
+    private static final long EARLY_NANOS = 20_000_000;
+
     private final RowTimers real;
 
     MutatedTimers(RowTimers real) {
@@ -128,6 +133,12 @@ final class GateMutation {
     @Override
     public OptionalLong nanosLeft(long now) {
       OptionalLong left = real.nanosLeft(now);
+      if (!firedEarly.isEmpty()) {
+        return OptionalLong.of(requestNanos - now);
+      }
+      if (mutant == Mutant.TIMER_DUE_AFTER_THE_REQUEST && left.isPresent()) {
+        return OptionalLong.of(Math.max(0, left.getAsLong() - EARLY_NANOS));
+      }
       return mutant == Mutant.TIMERS_WITHOUT_BARRIER && left.orElse(1) == 0
           ? OptionalLong.of(LONG_AGO_NANOS)
           : left;

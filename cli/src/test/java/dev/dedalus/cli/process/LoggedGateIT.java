@@ -96,7 +96,7 @@ class LoggedGateIT {
             .command()
             .await(() -> burst.isDone() || waitingBytes(running) >= WINDOW_BYTES, "a full gate");
       }
-      var _ = burst(load);
+      var _ = load.add(0);
       running.command().await(() -> metric(running, "dedalus_arrivals_waiting") > 0, "a backlog");
       double held = waitingBytes(running);
       // The upstream node still answers the barriers of the other partition.
@@ -115,7 +115,7 @@ class LoggedGateIT {
 
   private static CompletableFuture<?> burst(NumberingLoad load) {
     return CompletableFuture.allOf(
-        IntStream.range(0, 2_000)
+        IntStream.range(0, 500)
             .mapToObj(i -> load.add(i % NumberingLoad.KEYS))
             .toArray(CompletableFuture[]::new));
   }

@@ -122,7 +122,7 @@ final class NumberingLoad implements AutoCloseable {
             temporary,
             "query",
             source,
-            "all(last, n, key) :- store::counter(last), store::events(key, n, _)",
+            "all(last, n, key) :- counter(last), events(key, n, _)",
             "--output",
             "csv");
     assertEquals(0, query.status(), query.errors());
