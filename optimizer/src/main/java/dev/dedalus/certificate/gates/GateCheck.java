@@ -6,6 +6,8 @@ import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
+import dev.dedalus.syntax.Rule;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -95,8 +97,9 @@ public final class GateCheck {
     if (!gate.isKeyed() && upstream.durable().isEmpty() && downstream.durable().isEmpty()) {
       return Optional.empty();
     }
-    Set<String> changed =
-        PartRules.closure(gate.channels(), PartRules.local(unguarded), PartRules::readsAny);
+    List<CheckedRule> writing = new ArrayList<>(PartRules.local(unguarded));
+    unguarded.stream().filter(rule -> rule.rule().kind() == Rule.Kind.FORGET).forEach(writing::add);
+    Set<String> changed = PartRules.closure(gate.channels(), writing, PartRules::readsAny);
     List<CheckedRule> reached =
         unguarded.stream().filter(rule -> PartRules.readsAny(rule, changed)).toList();
     BatchRules batch = new BatchRules(downstream);
@@ -125,7 +128,11 @@ public final class GateCheck {
             downstream.is(name, Relation.Kind.INCARNATION)
                 || downstream.is(name, Relation.Kind.SIGNAL)));
     Set<String> unlogged = gate.isKeyed() && !isRepairedByPeers() ? Set.of() : logged();
-    return first("keeps", cone, rule -> PartRules.readsAny(rule, lost), "reads rows that a crash changes")
+    return first(
+            "keeps",
+            cone,
+            rule -> PartRules.readsAny(rule, lost),
+            "reads rows that a crash changes")
         .or(() ->
             first(
                 "keeps",
@@ -139,8 +146,8 @@ public final class GateCheck {
     return downstream.placement().program().components().stream()
         .anyMatch(one ->
             one.merge()
-                .filter(merge ->
-                    one.name().equals(name) || merge.cleared().equals(Optional.of(name)))
+                .filter(
+                    merge -> one.name().equals(name) || merge.cleared().equals(Optional.of(name)))
                 .isPresent());
   }
 
