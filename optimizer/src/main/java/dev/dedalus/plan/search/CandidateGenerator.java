@@ -13,6 +13,7 @@ import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.rewrite.RoleDecoupling;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.Request;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -187,7 +188,8 @@ final class CandidateGenerator {
   /** Moves few rules before a gate, such that the rest of the part can be partitioned. */
   private Stream<Replay> upstream(String rewrite, SearchState from, Part part) {
     Placement placement = from.placement();
-    if (!isAllowed(rewrite) || placement.gateAt(part.name()).isPresent()) {
+    boolean readsSignal = Relation.SIGNALS.stream().anyMatch(name -> placement.readsSignal(part, name));
+    if (!isAllowed(rewrite) || !mayTry() || readsSignal || placement.gateAt(part.name()).isPresent()) {
       return Stream.empty();
     }
     SplitEstimate estimate = new SplitEstimate(task.profile(), placement, from.loads(), part);

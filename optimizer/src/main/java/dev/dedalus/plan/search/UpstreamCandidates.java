@@ -6,16 +6,20 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.RuleOrder;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.Relation;
+import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Enumerates the sets of a part's rules that could run before a keyed or acknowledged gate. Each set
@@ -27,6 +31,8 @@ final class UpstreamCandidates {
   private final Part part;
   private final RuleGraph graph;
   private final Predicate<CheckedRule> fixed;
+  private final BitSet clockReaders;
+  private final List<BitSet> ties;
 
   /**
    * Analyzes a part.
@@ -39,6 +45,8 @@ final class UpstreamCandidates {
     this.part = part;
     this.graph = new RuleGraph(edb.idbRules(), edb);
     this.fixed = fixed;
+    this.clockReaders = placement.readsClock(part) ? graph.reading(Relation.CLOCK) : new BitSet();
+    this.ties = findTies();
   }
 
   /** Lists the sets by their rule ids, including those of implied rules. */
@@ -87,13 +95,16 @@ final class UpstreamCandidates {
   }
 
   private Optional<Set<String>> closed(BitSet seed) {
-    BitSet set = matching(rule -> placement.readsClock(part) && rule.reads(Relation.CLOCK));
+    BitSet set = new BitSet();
     set.or(seed);
+    set.or(clockReaders);
     int before;
     do {
       before = set.cardinality();
       set = graph.whole(graph.upstream(set));
-      set.or(tiedTo(rules(set)));
+      for (int rule : set.stream().toArray()) {
+        set.or(ties.get(rule));
+      }
     } while (set.cardinality() > before);
     List<CheckedRule> rules = rules(set);
     return rules.size() == graph.size()
@@ -103,16 +114,27 @@ final class UpstreamCandidates {
         : Optional.of(rules.stream().map(CheckedRule::id).collect(Collectors.toSet()));
   }
 
-  /** The rules that share a keyed timer with the moved rules, or send one of their channels. */
-  private BitSet tiedTo(List<CheckedRule> moved) {
-    Set<String> heads = moved.stream().map(UpstreamCandidates::head).collect(Collectors.toSet());
-    Set<String> used = new HashSet<>(heads);
-    moved.forEach(rule -> rule.literals().forEach(literal -> used.add(literal.relation())));
-    List<String> timers = used.stream().filter(part::hasKeyedTimer).toList();
-    return matching(rule ->
-        timers.stream().anyMatch(rule::reads)
-            || (rule.rule().kind() == Rule.Kind.AFTER && heads.stream().anyMatch(rule::reads))
-            || (used.contains(head(rule)) && isChannel(head(rule))));
+  /** For each rule, the rules that share a keyed timer with it, or send one of its channels. */
+  private List<BitSet> findTies() {
+    Map<String, BitSet> byRelation = new HashMap<>();
+    BitSet timers = matching(rule -> rule.rule().kind() == Rule.Kind.AFTER);
+    List<BitSet> found = new ArrayList<>();
+    for (int number = 0; number < graph.size(); number++) {
+      CheckedRule rule = graph.rule(number);
+      BitSet tied = graph.reading(head(rule));
+      tied.and(timers);
+      Stream.concat(Stream.of(head(rule)), rule.literals().stream().map(BodyItem.Literal::relation))
+          .forEach(name -> tied.or(byRelation.computeIfAbsent(name, this::tiedTo)));
+      found.add(tied);
+    }
+    return found;
+  }
+
+  private BitSet tiedTo(String relation) {
+    if (isChannel(relation)) {
+      return matching(rule -> head(rule).equals(relation));
+    }
+    return part.hasKeyedTimer(relation) ? graph.reading(relation) : new BitSet();
   }
 
   private boolean isChannel(String name) {
