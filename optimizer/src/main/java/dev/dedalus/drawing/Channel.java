@@ -7,7 +7,7 @@ import java.util.Locale;
 /**
  * A relation that nodes of one part send to those of another.
  *
- * @param choice how the partition is found, in words; may be empty
+ * @param choice how the partition is found and what the messages wait for, in words; may be empty
  * @param messages how many a request causes
  */
 record Channel(String relation, String choice, double messages) {
@@ -15,7 +15,7 @@ record Channel(String relation, String choice, double messages) {
   private static final double RARE = 0.005;
 
   static Channel of(CostedPlacement costed, Route route) {
-    return new Channel(route.relation(), route.choice(), costed.messages(route));
+    return new Channel(route.relation(), costed.delivery(route), costed.messages(route));
   }
 
   boolean isRare() {

@@ -17,12 +17,12 @@ import java.util.SequencedMap;
  * @param wires between two of them
  */
 record Dataflow(List<Box> boxes, List<Wire> wires) {
-  private record Ends(String from, String to, boolean gate) {}
+  private record Ends(String from, String to, Optional<Gate> gate) {}
 
   static Dataflow of(CostedPlacement costed) {
     SequencedMap<Ends, List<Channel>> bundles = new LinkedHashMap<>();
     for (Route route : costed.routes()) {
-      Ends ends = new Ends(route.from(), route.to(), isOfGate(costed, route));
+      Ends ends = new Ends(route.from(), route.to(), gateOf(costed, route));
       bundles.computeIfAbsent(ends, none -> new ArrayList<>()).add(Channel.of(costed, route));
     }
     List<Wire> wires = new ArrayList<>();
@@ -38,14 +38,7 @@ record Dataflow(List<Box> boxes, List<Wire> wires) {
     return new Dataflow(boxes, wires);
   }
 
-  private static boolean isOfGate(CostedPlacement costed, Route route) {
-    for (Gate gate : costed.placement().gates()) {
-      if (gate.from().equals(route.from())
-          && gate.to().equals(route.to())
-          && gate.channels().contains(route.relation())) {
-        return true;
-      }
-    }
-    return false;
+  private static Optional<Gate> gateOf(CostedPlacement costed, Route route) {
+    return costed.placement().gateAt(route.from()).filter(gate -> gate.channels().contains(route.relation()));
   }
 }

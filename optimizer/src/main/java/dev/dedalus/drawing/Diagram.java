@@ -103,10 +103,10 @@ final class Diagram {
     int row = first(course) + course.slots().indexOf(course.label());
     double aside = (bottoms[row] - tops[row] - course.label().height()) / 2;
     String path = path(course);
-    Markup group = Markup.of("g", "class", "wire" + kind + (wire.gate() ? " gate" : ""));
+    Markup group = Markup.of("g", "class", "wire" + kind + (wire.gate().isPresent() ? " gate" : ""));
     group.add(Markup.of("title").text(wire.title()));
     group.add(Markup.of("path", "d", path, "stroke-width", number(1 + 2.5 * Math.sqrt(share))));
-    if (wire.gate()) {
+    if (wire.gate().isPresent()) {
       group.add(Markup.of("path", "class", "inside", "d", path));
     }
     return group

@@ -5,6 +5,7 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Prediction;
 import dev.dedalus.plan.explain.CostedPlacement;
 import dev.dedalus.plan.explain.ExplainedPlan;
+import dev.dedalus.plan.explain.GateNotes;
 import dev.dedalus.plan.explain.ShardNotes;
 import dev.dedalus.plan.search.Obstacle;
 import java.nio.charset.StandardCharsets;
@@ -39,6 +40,10 @@ public final class ExplanationPage {
     List<String> notes = ShardNotes.of(plan.plan().placement());
     if (!notes.isEmpty()) {
       body.add(note("Shards", String.join(" ", notes)));
+    }
+    List<String> gates = GateNotes.of(plan.plan().placement());
+    if (!gates.isEmpty()) {
+      body.add(note("Gates", String.join(" ", gates)));
     }
     plan.unusedPods().ifPresent(limit -> body.add(note("Unused pods", limit)));
     plan.outlook().ifPresent(found -> body.add(outlook(found)));

@@ -1,8 +1,10 @@
 package dev.dedalus.drawing;
 
+import dev.dedalus.placement.Gate;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -10,9 +12,9 @@ import java.util.stream.Collectors;
  *
  * @param from a part, or {@code client}
  * @param to a part, or {@code client}; may be the same
- * @param gate whether the channels are those of a gate
+ * @param gate the gate whose channels these are, if any
  */
-record Wire(String from, String to, boolean gate, List<Channel> channels) {
+record Wire(String from, String to, Optional<Gate> gate, List<Channel> channels) {
   private static final int CHANNELS_SHOWN = 3;
 
   Wire {
@@ -58,10 +60,12 @@ record Wire(String from, String to, boolean gate, List<Channel> channels) {
     }
     others(busy.subList(shown.size(), busy.size()), lines);
     others(channels.stream().filter(Channel::isRare).toList(), lines);
-    if (gate) {
-      lines.add(new Line("through a gate", ""));
-    }
+    through().ifPresent(words -> lines.add(new Line(words, "")));
     return lines;
+  }
+
+  private Optional<String> through() {
+    return gate.map(one -> one.isKeyed() ? "through a keyed gate" : "through a gate");
   }
 
   private static void others(List<Channel> hidden, List<Line> lines) {
@@ -80,7 +84,7 @@ record Wire(String from, String to, boolean gate, List<Channel> channels) {
   String title() {
     String ends = from.equals(to) ? "among nodes of " + from : "from " + from + " to " + to;
     return ends
-        + (gate ? " through a gate" : "")
+        + through().map(" "::concat).orElse("")
         + ", messages per request: "
         + channels.stream().map(Channel::text).collect(Collectors.joining("; "));
   }

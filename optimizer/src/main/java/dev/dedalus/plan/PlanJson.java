@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.encoding.Json;
+import dev.dedalus.placement.Placement;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.semantics.CheckedProgram;
 
@@ -87,7 +88,7 @@ public final class PlanJson {
     json.set("rewritten", PlanTree.rewritten(plan.placement()));
     json.set("routes", PlanTree.routes(plan.placement()));
     json.put("routers", plan.routers());
-    json.set("predicted", predicted(plan.predicted()));
+    json.set("predicted", predicted(plan.predicted(), plan.placement()));
     return json;
   }
 
@@ -101,11 +102,15 @@ public final class PlanJson {
     return components;
   }
 
-  private static ObjectNode predicted(Prediction prediction) {
+  private static ObjectNode predicted(Prediction prediction, Placement placement) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("throughputPerSecond", prediction.throughputPerSecond());
     json.put("busiest", prediction.busiest());
     json.put("addedHops", prediction.addedHops());
+    int fsyncs = RequestPaths.addedFsyncs(placement);
+    if (fsyncs > 0) {
+      json.put("addedFsyncs", fsyncs);
+    }
     json.put("pods", prediction.pods());
     json.put(
         PlanReader.ROUTER_LOAD,

@@ -49,7 +49,7 @@ public final class PlanReader {
           "routers",
           "predicted");
   private static final List<String> PREDICTED =
-      List.of("throughputPerSecond", "busiest", "addedHops", "pods", ROUTER_LOAD);
+      List.of("throughputPerSecond", "busiest", "addedHops", "addedFsyncs", "pods", ROUTER_LOAD);
 
   private PlanReader() {}
 

@@ -1,5 +1,6 @@
 package dev.dedalus.plan;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.analysis.GateRecovery;
 import dev.dedalus.function.FunctionRegistry;
 import dev.dedalus.function.GenericFunction;
@@ -18,10 +19,13 @@ import dev.dedalus.syntax.Rule;
 import dev.dedalus.syntax.Term;
 import dev.dedalus.value.Value;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.StreamSupport;
 
 /**
  * Finds the features of a program that the node image of release 3 lacks. An older image reports
@@ -60,7 +64,18 @@ public final class RecentFeatures {
         .filter(REWRITES::contains)
         .distinct()
         .forEach(features::add);
+    if (hasDurableGate(plan.node())) {
+      features.add("gates at parts with durable relations");
+    }
     return features;
+  }
+
+  private static boolean hasDurableGate(JsonNode plan) {
+    Set<String> gated = new HashSet<>();
+    plan.path("gates").forEach(gate -> gated.addAll(List.of(gate.path("from").asText(), gate.path("to").asText())));
+    return plan.has(PlanTree.DURABILITY)
+        && StreamSupport.stream(plan.path("components").spliterator(), false)
+            .anyMatch(part -> gated.contains(part.path("name").asText()) && !part.path("keeps").isEmpty());
   }
 
   /** Whether a placement has a gate at a part with durable relations. */

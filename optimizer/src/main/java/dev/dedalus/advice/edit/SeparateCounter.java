@@ -32,7 +32,8 @@ import java.util.stream.Collectors;
  *                                                open(n, x) :- numbered(n, x).
  * </pre>
  *
- * No rewrite does this, because a crash can lose the message and leave a gap in the numbers.
+ * Unlike behind a keyed gate, a crash can lose the message and leave a gap in the numbers. The edit
+ * helps where the gate is refused, or where its log and its barriers cost too much.
  */
 final class SeparateCounter {
   private final CandidateEdit edit;

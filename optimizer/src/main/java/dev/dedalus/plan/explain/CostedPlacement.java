@@ -3,6 +3,7 @@ package dev.dedalus.plan.explain;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Prediction;
+import dev.dedalus.plan.RequestPaths;
 import dev.dedalus.plan.Route;
 import dev.dedalus.plan.Routes;
 import dev.dedalus.plan.search.GoalBounds;
@@ -15,6 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A placement with its measured loads and its predicted throughput.
@@ -59,6 +62,14 @@ public record CostedPlacement(
         .toList();
   }
 
+  /** Says how the messages of a route find their partition, and what they wait for; may be empty. */
+  public String delivery(Route route) {
+    boolean isLogged = placement.gates().stream().anyMatch(gate -> gate.logged().contains(route.relation()));
+    return Stream.of(route.choice(), isLogged ? "logged" : "", route.waitsForBarrier(placement) ? "after a barrier" : "")
+        .filter(words -> !words.isEmpty())
+        .collect(Collectors.joining(", "));
+  }
+
   /** How many messages of a route a request causes. */
   public double messages(Route route) {
     return loads.measured().messages(route.from(), route.relation());
@@ -90,12 +101,14 @@ public record CostedPlacement(
           case 1 -> ", 1 added message hop";
           default -> ", " + prediction.addedHops() + " added message hops";
         };
+    int fsyncs = RequestPaths.addedFsyncs(placement);
     return String.format(
             Locale.ROOT,
             "%,.0f requests/s on %d pods",
             prediction.throughputPerSecond(),
             prediction.pods())
         + (placement.shards() == 1 ? "" : " in " + placement.shards() + " shards")
-        + hops;
+        + hops
+        + (fsyncs == 0 ? "" : ", " + fsyncs + (fsyncs == 1 ? " added fsync" : " added fsyncs"));
   }
 }

@@ -62,7 +62,8 @@ public record ExplainedStep(
     if (step.partitions() != 1) {
       words.addAll(List.of("into", String.valueOf(step.partitions()), "partitions"));
     }
-    List<String> keys = arrivingKeys(before, step);
+    // The keys of a decoupling only name the relations that its gate broadcasts.
+    List<String> keys = step.into().isPresent() ? List.of() : arrivingKeys(before, step);
     if (!keys.isEmpty()) {
       words.add("by");
       keys.subList(0, keys.size() - 1).forEach(key -> words.add(key + ","));

@@ -39,6 +39,9 @@ public final class ExplanationText {
         "CPU time per request on one node, in µs, and utilization at peak throughput",
         LoadTable.of(plan));
     section("Rewrites", StepLines.of(plan.steps()));
+    section(
+        "Gates",
+        GateNotes.of(plan.plan().placement()).stream().flatMap(note -> Paragraph.of("  ", note).stream()).toList());
     section("Shards", shards(plan.plan().placement()));
     section("Refused (* would have helped)", RefusalLines.of(plan.obstacles()));
     lines.removeLast();

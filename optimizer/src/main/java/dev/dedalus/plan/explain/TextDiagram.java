@@ -69,7 +69,7 @@ final class TextDiagram {
 
   private void addEnds(CostedPlacement costed, Route route) {
     box(route.from()).send(route, String.format(Locale.ROOT, "%.2f", costed.messages(route)));
-    box(route.to()).receive(route);
+    box(route.to()).receive(route, costed.delivery(route));
   }
 
   private TextDiagramBox box(String name) {

@@ -38,8 +38,8 @@ final class TextDiagramBox {
     add(new Row(route.relation(), true, route.relation(), number), route.to());
   }
 
-  void receive(Route route) {
-    String how = route.choice().isEmpty() ? "" : " " + route.choice();
+  void receive(Route route, String delivery) {
+    String how = delivery.isEmpty() ? "" : " " + delivery;
     add(new Row(route.relation(), false, route.relation() + how, ""), route.from());
   }
 

@@ -7,6 +7,7 @@ import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.RecentFeatures;
 import dev.dedalus.plan.Replay;
+import dev.dedalus.plan.RequestPaths;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.RewriteCatalogue;
@@ -372,7 +373,7 @@ final class CandidateGenerator {
     whole.forEach(refusals::add);
     PartSplits.Choice chosen = splits.chosen(loads);
     return new SearchState(
-        replay, loads, chosen.steps(), chosen.locality(), whole, AddedHops.of(replay.placement()));
+        replay, loads, chosen.steps(), chosen.locality(), whole, RequestPaths.addedHops(replay.placement()));
   }
 
   private PartSplits splits(Replay replay) {

@@ -187,7 +187,11 @@ public final class LimitDiagnosis {
       }
     }
     if (!whole.isEmpty()) {
-      return "No allowed rewrite can partition " + String.join(" or ", whole) + ".";
+      boolean areUpstream =
+          whole.stream().allMatch(part -> plan.placement().gateAt(part).filter(gate -> gate.isKeyed() && gate.from().equals(part)).isPresent());
+      return "No allowed rewrite can partition "
+          + String.join(" or ", whole)
+          + (areUpstream ? ", because a keyed gate has one upstream node." : ".");
     }
     PartitionLocality locality = PartitionLocality.of(plan.placement(), plan.workload());
     return plan.placement().parts().stream()

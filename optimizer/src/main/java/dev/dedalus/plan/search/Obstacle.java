@@ -2,14 +2,17 @@ package dev.dedalus.plan.search;
 
 import dev.dedalus.syntax.Span;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The rules without which a part could be partitioned.
  *
  * @param causes the rules, grouped by their reason, with the most work first
+ * @param gate why no keyed gate separates the rules, if they maintain a counter or read the clock
  */
-public record Obstacle(String part, List<Cause> causes) {
+public record Obstacle(String part, List<Cause> causes, Optional<String> gate) {
   /** A longer list would not fit a condition's message. */
   private static final int CAUSES_SHOWN = 6;
 
@@ -49,21 +52,25 @@ public record Obstacle(String part, List<Cause> causes) {
             percent(causes.stream().mapToDouble(Cause::share).sum()));
   }
 
-  /** One line for each cause. */
+  /** One line for each cause, and one about the keyed gate. */
   public List<String> details() {
+    return Stream.concat(causeLines(), gate.stream()).toList();
+  }
+
+  private Stream<String> causeLines() {
     return causes.stream()
         .map(
-            cause -> "%s (%s): %s".formatted(cause.lines(), percent(cause.share()), cause.reason()))
-        .toList();
+            cause -> "%s (%s): %s".formatted(cause.lines(), percent(cause.share()), cause.reason()));
   }
 
   /** The summary and the main causes, on one line. */
   public String text() {
     return summary()
-        + details().stream()
+        + causeLines()
             .limit(CAUSES_SHOWN)
             .collect(
-                Collectors.joining("; ", ": ", causes.size() > CAUSES_SHOWN ? "; and others" : ""));
+                Collectors.joining("; ", ": ", causes.size() > CAUSES_SHOWN ? "; and others" : ""))
+        + gate.map("; "::concat).orElse("");
   }
 
   private static String percent(double share) {

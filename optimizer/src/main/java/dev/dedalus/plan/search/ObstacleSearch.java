@@ -6,8 +6,10 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.rewrite.Evidence;
+import dev.dedalus.rewrite.Refusal;
 import dev.dedalus.rewrite.Rewrite;
 import dev.dedalus.rewrite.RewriteCatalogue;
+import dev.dedalus.rewrite.RewriteResult;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.GeneratedNames;
@@ -114,7 +116,8 @@ public final class ObstacleSearch {
       return Optional.empty();
     }
     List<Obstacle.Cause> causes = new ArrayList<>();
-    SmallestRemoval.of(places, this::isPartitionable, TESTED_RULES_MAX).stream()
+    List<String> removed = SmallestRemoval.of(places, this::isPartitionable, TESTED_RULES_MAX);
+    removed.stream()
         .filter(place -> span(place).line() > 0)
         .sorted(Comparator.comparingInt(place -> span(place).line()))
         .collect(Collectors.groupingBy(this::reason, LinkedHashMap::new, Collectors.toList()))
@@ -125,7 +128,32 @@ public final class ObstacleSearch {
                     same.stream().map(this::span).toList(),
                     same.stream().mapToDouble(share).sum())));
     causes.sort(Comparator.comparingDouble(Obstacle.Cause::share).reversed());
-    return causes.isEmpty() ? Optional.empty() : Optional.of(new Obstacle(part.name(), causes));
+    return causes.isEmpty() ? Optional.empty() : Optional.of(new Obstacle(part.name(), causes, gate(removed)));
+  }
+
+  /** A keyed gate usually overcomes a counter or the clock. Says why this one remains. */
+  private Optional<String> gate(List<String> removed) {
+    if (removed.stream().flatMap(place -> relations(place).stream()).noneMatch(this::isCounterOrClock)) {
+      return Optional.empty();
+    }
+    if (task.goals().disabled().contains(GatedSuffix.KEYED)) {
+      return Optional.of(GatedSuffix.KEYED + ", which might separate them, is disabled");
+    }
+    UpstreamCandidates candidates = new UpstreamCandidates(placement, part, _ -> false);
+    return candidates
+        .containing(removed.stream().flatMap(place -> rules(place).stream()).map(CheckedRule::id).collect(Collectors.toSet()))
+        .map(candidates::named)
+        .map(rules -> Step.moving(GatedSuffix.KEYED, part.name(), rules, PartNames.invent(placement, part, rules)))
+        .map(step ->
+            RewriteCatalogue.apply(placement, step, Integer.MAX_VALUE) instanceof RewriteResult.Refused(Refusal refusal)
+                ? "a keyed gate cannot separate them: " + refusal.message() + (refusal.line() == 0 ? "" : " (line " + refusal.line() + ")")
+                : "a keyed gate can separate them, but this plan has none for them");
+  }
+
+  private boolean isCounterOrClock(String name) {
+    return name.equals(Relation.CLOCK)
+        || (!edb.isConstant(name)
+            && placement.relation(part.component(), name).filter(relation -> relation.arity() > 0 && hasOneRow(relation)).isPresent());
   }
 
   private boolean isPartitionable(List<String> places) {

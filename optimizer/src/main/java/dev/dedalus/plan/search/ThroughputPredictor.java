@@ -4,6 +4,7 @@ import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.WaterFilling.Group;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Prediction;
+import dev.dedalus.plan.RequestPaths;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ public final class ThroughputPredictor {
     }
     String busiest = names.get(nodeMicros.indexOf(Collections.max(nodeMicros)));
     double throughput = micros == 0 ? 0 : rounded(MICROS_PER_SECOND / micros);
-    return new Prediction(throughput, busiest, AddedHops.of(placement), pods, loadOf);
+    return new Prediction(throughput, busiest, RequestPaths.addedHops(placement), pods, loadOf);
   }
 
   private static double rounded(double number) {

@@ -81,7 +81,12 @@ final class UpstreamCandidates {
     rest.rules().stream()
         .filter(rule -> edb.isEdbRule(rule) ? isKeyed && rule.rule().kind() == Rule.Kind.NEXT : edb.changing(rule).isEmpty())
         .forEach(rule -> ids.add(rule.id()));
-    return closed(matching(rule -> ids.contains(rule.id()))).filter(more -> !more.equals(moved));
+    return containing(ids).filter(more -> !more.equals(moved));
+  }
+
+  /** Returns the smallest set with the given rules; empty if it would leave no rule downstream. */
+  Optional<Set<String>> containing(Set<String> ids) {
+    return closed(matching(rule -> ids.contains(rule.id())));
   }
 
   /** Returns the ids that a step names, which omit the implied rules. */

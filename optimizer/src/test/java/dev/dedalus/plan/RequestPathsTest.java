@@ -1,9 +1,7 @@
-package dev.dedalus.plan.search;
+package dev.dedalus.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.dedalus.plan.Programs;
-import dev.dedalus.plan.Replay;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.List;
@@ -11,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class AddedHopsTest {
+class RequestPathsTest {
   private static final Step RELAY = Step.on("relay", "leader");
 
   @Test
@@ -102,7 +100,7 @@ class AddedHopsTest {
 
   private static int hops(CheckedProgram program, Step... steps) {
     return switch (Replay.of(program, List.of(steps))) {
-      case Replay.Followed(Replay replay) -> AddedHops.of(replay.placement());
+      case Replay.Followed(Replay replay) -> RequestPaths.addedHops(replay.placement());
       case Replay.Stopped stopped -> throw new AssertionError(stopped.refusal().message());
     };
   }

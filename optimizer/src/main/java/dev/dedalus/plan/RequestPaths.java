@@ -1,9 +1,8 @@
-package dev.dedalus.plan.search;
+package dev.dedalus.plan;
 
+import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
-import dev.dedalus.plan.GeneratedChannels;
-import dev.dedalus.plan.Routes;
 import dev.dedalus.semantics.CheckedRule;
 import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
@@ -19,12 +18,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * How many messages a reply may wait for beyond those of the program as written: the most generated
- * channels on a path from a request to a reply, along the rules. Each counts once, also on a cycle;
- * one that takes the place of a channel of the program's adds none. A request or
- * message that waits for the barrier of a keyed gate adds a round trip to the upstream node.
+ * Counts the delays that a plan adds on the longest path from a request to a reply, along the
+ * rules. Each relation counts once, also on a cycle.
  */
-final class AddedHops {
+public final class RequestPaths {
   private static final int BARRIER_HOPS = 2;
 
   private final Placement placement;
@@ -32,7 +29,7 @@ final class AddedHops {
   private final List<List<Integer>> successors = new ArrayList<>();
   private final List<List<Integer>> predecessors = new ArrayList<>();
 
-  private AddedHops(Placement placement) {
+  private RequestPaths(Placement placement) {
     this.placement = placement;
     for (Part part : placement.parts()) {
       for (CheckedRule rule : part.rules()) {
@@ -47,11 +44,35 @@ final class AddedHops {
     }
   }
 
-  static int of(Placement placement) {
-    return GeneratedChannels.of(placement).isEmpty() ? 0 : new AddedHops(placement).longest();
+  /**
+   * Returns how many more messages a reply may wait for. A generated channel adds one, unless it
+   * replaces a channel of the program. A barrier adds a round trip to the upstream node.
+   */
+  public static int addedHops(Placement placement) {
+    if (GeneratedChannels.of(placement).isEmpty()) {
+      return 0;
+    }
+    RequestPaths paths = new RequestPaths(placement);
+    return paths.longest(paths.hopsByRelation());
   }
 
-  private int longest() {
+  /**
+   * Returns how many more fsyncs a reply may wait for because of gates. Both parts at a logged
+   * channel fsync the step that the unsplit node fsyncs once.
+   */
+  public static int addedFsyncs(Placement placement) {
+    if (placement.gates().stream().noneMatch(Gate::isLogged)) {
+      return 0;
+    }
+    RequestPaths paths = new RequestPaths(placement);
+    Map<Integer, Integer> added = new HashMap<>();
+    placement.gates().stream()
+        .flatMap(gate -> gate.logged().stream())
+        .forEach(channel -> added.put(paths.numbers.getOrDefault(channel, -1), 1));
+    return paths.longest(added);
+  }
+
+  private int longest(Map<Integer, Integer> added) {
     Set<Integer> requests = new HashSet<>();
     for (Request request : placement.program().requests()) {
       requests.add(numbers.getOrDefault(request.relation(), -1));
@@ -64,7 +85,7 @@ final class AddedHops {
     }
     Set<Integer> onPath = reached(requests, successors);
     onPath.retainAll(reached(replies, predecessors));
-    Map<Integer, Integer> added = addedByRelation();
+    
     int[] longest = new int[numbers.size()];
     int most = 0;
     for (List<Integer> cycle : StronglyConnected.of(successors)) {
@@ -85,7 +106,7 @@ final class AddedHops {
     return most;
   }
 
-  private Map<Integer, Integer> addedByRelation() {
+  private Map<Integer, Integer> hopsByRelation() {
     Map<Integer, Integer> added = new HashMap<>();
     GeneratedChannels.of(placement).stream()
         .filter(channel -> !replacesOne(channel))
