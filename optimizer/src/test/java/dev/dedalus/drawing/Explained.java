@@ -2,6 +2,7 @@ package dev.dedalus.drawing;
 
 import dev.dedalus.plan.Aims;
 import dev.dedalus.plan.Goals;
+import dev.dedalus.plan.NumberedVotes;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanFormatException;
 import dev.dedalus.plan.PlanResult;
@@ -43,13 +44,14 @@ final class Explained {
 
   private Explained() {}
 
-  /** As written; with many partitions; of many parts; with a gate; among nodes; odd texts. */
+  /** As written; with many partitions; of many parts; with two kinds of gate; among nodes; odd texts. */
   static List<ExplainedPlan> all() throws PlanFormatException {
     return List.of(
         small(),
         planned(26),
         ExplainedPlan.of(Programs.published()),
         gated(),
+        keyed(),
         base(Programs.library("benchmark/pbft")),
         odd());
   }
@@ -60,6 +62,10 @@ final class Explained {
 
   static ExplainedPlan planned(int pods) {
     return ExplainedPlan.of(Programs.plan("benchmark/voting", Aims.pods(pods)));
+  }
+
+  static ExplainedPlan keyed() {
+    return ExplainedPlan.of(NumberedVotes.plan(NumberedVotes.program()));
   }
 
   static ExplainedPlan odd() {

@@ -46,6 +46,15 @@ class ExplanationPageTest {
   }
 
   @Test
+  void aKeyedGateIsDrawnWithItsLogAndItsBarrier() {
+    String page = ExplanationPage.of(Explained.keyed(), new TreeMap<>(), List.of());
+    for (String words :
+        List.of(">through a keyed gate<", ", logged<", ">by slot, after a barrier<", "1 added fsync", "<h2>Gates</h2>")) {
+      assertTrue(page.contains(words), words);
+    }
+  }
+
+  @Test
   void eachBoxLeadsToWhatIsSaidOfIt() throws Exception {
     for (Rendered rendered : PAGES) {
       ExplainedPlan plan = rendered.plan();

@@ -31,6 +31,7 @@ class GoldenPlansTest {
     plans.put("quorum-write-base", Programs.plan("quorum-write", Goals.NONE));
     plans.put("quorum-write-8-pods", Programs.plan("quorum-write", Aims.pods(8)));
     plans.put("quorum-write-relay", Programs.plan("quorum-write", Aims.relay(12)));
+    plans.put("numbered-votes", NumberedVotes.plan(NumberedVotes.program()));
     plans.put("sharded-store", ShardedPrograms.plan());
   }
 

@@ -90,6 +90,15 @@ class RequestPathsTest {
     assertEquals(0, hops(notes, Step.on("projection", "sink").withKeys(kept)));
   }
 
+  @Test
+  void onlyALoggedGateAddsAnFsync() throws PlanFormatException {
+    Plan logged = NumberedVotes.plan(NumberedVotes.program());
+    assertEquals(1, RequestPaths.addedFsyncs(PlanJson.read(PlanJson.write(logged)).placement()));
+    Plan ephemeral = NumberedVotes.plan(NumberedVotes.program().ephemeral());
+    assertEquals(0, RequestPaths.addedFsyncs(ephemeral.placement()));
+    assertEquals(3, RequestPaths.addedHops(ephemeral.placement()));
+  }
+
   private static Step move(String kind, String rule, String into) {
     return Step.moving(kind + "-decoupling", "leader", List.of(rule), into);
   }

@@ -147,7 +147,7 @@ public final class ObstacleSearch {
         .map(step ->
             RewriteCatalogue.apply(placement, step, Integer.MAX_VALUE) instanceof RewriteResult.Refused(Refusal refusal)
                 ? "a keyed gate cannot separate them: " + refusal.message() + (refusal.line() == 0 ? "" : " (line " + refusal.line() + ")")
-                : "a keyed gate can separate them, but this plan has none for them");
+                : "a keyed gate can separate them, but this plan does not use it");
   }
 
   private boolean isCounterOrClock(String name) {

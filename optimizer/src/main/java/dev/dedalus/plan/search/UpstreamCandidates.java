@@ -62,9 +62,18 @@ final class UpstreamCandidates {
         numbering.or(graph.reading(relation));
       }
     }
-    seeds.add(keyless);
-    seeds.add(numbering);
-    return seeds.stream().flatMap(seed -> closed(seed).stream()).distinct().toList();
+    for (BitSet counters : List.of(keyless, numbering)) {
+      seeds.add(counters);
+      // An arrival without the key must pass the gate, so an upstream rule has to read it.
+      for (String arrival : graph.relations()) {
+        if (graph.deriving(arrival).isEmpty()) {
+          BitSet seed = graph.fedBy(arrival);
+          seed.or(counters);
+          seeds.add(seed);
+        }
+      }
+    }
+    return seeds.stream().distinct().flatMap(seed -> closed(seed).stream()).distinct().toList();
   }
 
   /**

@@ -51,6 +51,16 @@ class ObstacleSearchTest {
   }
 
   @Test
+  void saysWhetherAKeyedGateCanSeparateTheCounter() {
+    assertEquals(
+        "a keyed gate can separate them, but this plan does not use it",
+        obstacles(NUMBERED.formatted("")).getFirst().details().getLast());
+    String range = "ask@v(s, x) :~ begin(s, _, id, x), k in 0..id, k > 7, voter(v).";
+    String refused = obstacles(NUMBERED.formatted(range)).getFirst().details().getLast();
+    assertTrue(refused.startsWith("a keyed gate cannot separate them: r7 has a range"), refused);
+  }
+
+  @Test
   void aRareTimerComesLast() {
     String retry = "timer again every 1s; ask@v(s, 0x) :~ again(), open(s, _, _), voter(v).";
     Obstacle.Cause last = obstacles(NUMBERED.formatted(retry)).getFirst().causes().getLast();
