@@ -78,7 +78,7 @@ final class Explained {
   }
 
   static ExplainedPlan gated() throws PlanFormatException {
-    CheckedProgram program = Programs.library("benchmark/set-partial");
+    CheckedProgram program = Programs.library("benchmark/set-partial").ephemeral();
     PlanResult result =
         Planner.follow(
             program,

@@ -42,7 +42,7 @@ class PlanJsonTest {
         [{"rewrite": "state-machine-decoupling", "component": "leader",
           "rules": ["r2", "r3", "r4", "r5", "r6"], "into": "collector"}]
         """;
-    var program = Programs.library("benchmark/voting");
+    var program = Programs.library("benchmark/voting").ephemeral();
     PlanResult result =
         Planner.follow(program, Workload.equalShares(program), Goals.NONE, StepsJson.read(steps));
     Plan plan = assertInstanceOf(PlanResult.Planned.class, result).plan();

@@ -72,7 +72,7 @@ class PlanTextTest {
   }
 
   private static String follow(String steps) throws PlanFormatException {
-    CheckedProgram program = Programs.library("benchmark/voting");
+    CheckedProgram program = Programs.library("benchmark/voting").ephemeral();
     PlanResult result =
         Planner.follow(program, Workload.equalShares(program), Goals.NONE, StepsJson.read(steps));
     return PlanText.emit(assertInstanceOf(PlanResult.Planned.class, result).plan());

@@ -5,6 +5,7 @@ import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.RuleOrder;
 import dev.dedalus.semantics.CheckedRule;
+import dev.dedalus.semantics.GeneratedNames;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Rule;
@@ -56,7 +57,7 @@ final class UpstreamCandidates {
     BitSet numbering = new BitSet();
     for (String relation : graph.relations()) {
       seeds.add(graph.deriving(relation));
-      if (relation(relation).filter(ObstacleSearch::hasOneRow).isPresent()) {
+      if (relation(GeneratedNames.shown(relation)).filter(ObstacleSearch::hasOneRow).isPresent()) {
         keyless.or(graph.deriving(relation));
         numbering.or(graph.deriving(relation));
         numbering.or(graph.reading(relation));

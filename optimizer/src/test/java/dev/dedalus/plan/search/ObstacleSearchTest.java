@@ -57,7 +57,7 @@ class ObstacleSearchTest {
         obstacles(NUMBERED.formatted("")).getFirst().details().getLast());
     String range = "ask@v(s, x) :~ begin(s, _, id, x), k in 0..id, k > 7, voter(v).";
     String refused = obstacles(NUMBERED.formatted(range)).getFirst().details().getLast();
-    assertTrue(refused.startsWith("a keyed gate cannot separate them: r7 has a range"), refused);
+    assertTrue(refused.startsWith("a keyed gate cannot separate them: r8 has a range"), refused);
   }
 
   @Test

@@ -111,11 +111,11 @@ class UpstreamSearchTest {
     assertTrue(plan.placement().acknowledgedGateTo("acceptor").isPresent());
     assertTrue(plan.placement().part("acceptor").partitions() > 1);
     assertTrue(speedUp(plan) >= 2.8, () -> "speed-up " + speedUp(plan));
-    assertEquals(List.of("gates at parts with durable relations"), RecentFeatures.ofPlan(PlanJson.write(plan)));
+    assertEquals(List.of("may repeat", "gates at parts with durable relations"), RecentFeatures.ofPlan(PlanJson.write(plan)));
 
     Plan earlier = plan(paxos, Aims.without(goals, RecentFeatures.DURABLE_GATES));
     assertEquals(List.of("proposer"), earlier.placement().gates().stream().map(Gate::to).toList());
-    assertEquals(List.of(), RecentFeatures.ofPlan(PlanJson.write(earlier)));
+    assertEquals(List.of("may repeat"), RecentFeatures.ofPlan(PlanJson.write(earlier)));
   }
 
   private static Gate partitionedGate(Plan plan) {
