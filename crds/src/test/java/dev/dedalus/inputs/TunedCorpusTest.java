@@ -39,7 +39,23 @@ class TunedCorpusTest {
 
   /** The least speed-ups without an edit. */
   private static final Map<String, Double> AS_WRITTEN =
-      Map.of("bracha", 6.0, "caspaxos", 2.5, "threepc", 2.2, "ramp", 3.0, "craq", 4.0, "hermes", 4.0, "hotstuff", 1.5, "mencius", 1.5);
+      Map.of(
+          "bracha",
+          6.0,
+          "caspaxos",
+          2.5,
+          "threepc",
+          2.2,
+          "ramp",
+          3.0,
+          "craq",
+          4.0,
+          "hermes",
+          4.0,
+          "hotstuff",
+          1.5,
+          "mencius",
+          1.5);
 
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES)

@@ -103,7 +103,8 @@ final class Diagram {
     int row = first(course) + course.slots().indexOf(course.label());
     double aside = (bottoms[row] - tops[row] - course.label().height()) / 2;
     String path = path(course);
-    Markup group = Markup.of("g", "class", "wire" + kind + (wire.gate().isPresent() ? " gate" : ""));
+    Markup group =
+        Markup.of("g", "class", "wire" + kind + (wire.gate().isPresent() ? " gate" : ""));
     group.add(Markup.of("title").text(wire.title()));
     group.add(Markup.of("path", "d", path, "stroke-width", number(1 + 2.5 * Math.sqrt(share))));
     if (wire.gate().isPresent()) {

@@ -35,7 +35,8 @@ public final class RecentFeatures {
   private static final String REPLICATION = "lib/raft, on which replicated components run";
 
   /** The rewrites that no node image up to release 5 can replay. */
-  public static final List<String> REWRITES = List.of("role-decoupling", "keyed-decoupling", "watermark-partitioning");
+  public static final List<String> REWRITES =
+      List.of("role-decoupling", "keyed-decoupling", "watermark-partitioning");
 
   /**
    * The name under which {@link Goals#disabled} forbids gates at parts with durable relations. A
@@ -72,10 +73,13 @@ public final class RecentFeatures {
 
   private static boolean hasDurableGate(JsonNode plan) {
     Set<String> gated = new HashSet<>();
-    plan.path("gates").forEach(gate -> gated.addAll(List.of(gate.path("from").asText(), gate.path("to").asText())));
+    plan.path("gates")
+        .forEach(
+            gate -> gated.addAll(List.of(gate.path("from").asText(), gate.path("to").asText())));
     return plan.has(PlanTree.DURABILITY)
         && StreamSupport.stream(plan.path("components").spliterator(), false)
-            .anyMatch(part -> gated.contains(part.path("name").asText()) && !part.path("keeps").isEmpty());
+            .anyMatch(part ->
+                gated.contains(part.path("name").asText()) && !part.path("keeps").isEmpty());
   }
 
   /** Whether a placement has a gate at a part with durable relations. */

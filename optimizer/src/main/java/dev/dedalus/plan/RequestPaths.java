@@ -85,7 +85,7 @@ public final class RequestPaths {
     }
     Set<Integer> onPath = reached(requests, successors);
     onPath.retainAll(reached(replies, predecessors));
-    
+
     int[] longest = new int[numbers.size()];
     int most = 0;
     for (List<Integer> cycle : StronglyConnected.of(successors)) {

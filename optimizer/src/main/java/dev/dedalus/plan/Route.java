@@ -55,6 +55,9 @@ public record Route(String relation, String from, String to, Kind kind, List<Str
 
   /** Whether the messages are own arrivals of a part behind a keyed gate. */
   public boolean waitsForBarrier(Placement placement) {
-    return placement.keyedGateTo(to).filter(gate -> !gate.channels().contains(relation)).isPresent();
+    return placement
+        .keyedGateTo(to)
+        .filter(gate -> !gate.channels().contains(relation))
+        .isPresent();
   }
 }

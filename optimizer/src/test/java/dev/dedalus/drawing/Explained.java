@@ -44,7 +44,10 @@ final class Explained {
 
   private Explained() {}
 
-  /** As written; with many partitions; of many parts; with two kinds of gate; among nodes; odd texts. */
+  /**
+   * As written; with many partitions; of many parts; with two kinds of gate; among nodes; odd
+   * texts.
+   */
   static List<ExplainedPlan> all() throws PlanFormatException {
     return List.of(
         small(),

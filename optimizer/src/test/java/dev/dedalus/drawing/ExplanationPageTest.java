@@ -49,7 +49,12 @@ class ExplanationPageTest {
   void aKeyedGateIsDrawnWithItsLogAndItsBarrier() {
     String page = ExplanationPage.of(Explained.keyed(), new TreeMap<>(), List.of());
     for (String words :
-        List.of(">through a keyed gate<", ", logged<", ">by slot, after a barrier<", "1 added fsync", "<h2>Gates</h2>")) {
+        List.of(
+            ">through a keyed gate<",
+            ", logged<",
+            ">by slot, after a barrier<",
+            "1 added fsync",
+            "<h2>Gates</h2>")) {
       assertTrue(page.contains(words), words);
     }
   }

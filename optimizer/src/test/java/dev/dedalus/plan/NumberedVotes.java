@@ -14,7 +14,9 @@ public final class NumberedVotes {
   /** Returns the program with WALs, and with further declarations and rules of the leader. */
   public static CheckedProgram program(String declarations, String rules) {
     String text = Tested.resource("numbered-votes.ded");
-    return Programs.checked(text.replace("component leader {", declarations + "component leader {" + rules)).logged();
+    return Programs.checked(
+            text.replace("component leader {", declarations + "component leader {" + rules))
+        .logged();
   }
 
   /** Returns the unchanged program with WALs. */
@@ -29,7 +31,10 @@ public final class NumberedVotes {
 
   /** Returns the plan with a sequencer and three proxy leaders. */
   public static Plan plan(CheckedProgram program) {
-    List<Step> steps = List.of(gate(), Step.partitioning("co-hash-partitioning", "leader", new TreeMap<>(), 3));
-    return ((PlanResult.Planned) Planner.follow(program, Workload.equalShares(program), Goals.NONE, steps)).plan();
+    List<Step> steps =
+        List.of(gate(), Step.partitioning("co-hash-partitioning", "leader", new TreeMap<>(), 3));
+    return ((PlanResult.Planned)
+            Planner.follow(program, Workload.equalShares(program), Goals.NONE, steps))
+        .plan();
   }
 }

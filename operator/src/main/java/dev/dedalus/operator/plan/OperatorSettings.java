@@ -27,6 +27,7 @@ public record OperatorSettings(
     boolean refusesOpenProtocols) {
   private static final Pattern GATED_STEP =
       Pattern.compile("(?:asymmetric|state-machine|keyed)-decoupling of (\\S+) into (\\S+)");
+
   /**
    * Returns the rewrites that the node image may lack, and {@link RecentFeatures#DURABLE_GATES}.
    * Only the operator's own tag shows that the image is not of an earlier release; a digest or
@@ -35,7 +36,8 @@ public record OperatorSettings(
   public List<String> unsupportedRewrites() {
     return tag(nodeImage).isPresent() && tag(nodeImage).equals(tag(operatorImage))
         ? List.of()
-        : Stream.concat(RecentFeatures.REWRITES.stream(), Stream.of(RecentFeatures.DURABLE_GATES)).toList();
+        : Stream.concat(RecentFeatures.REWRITES.stream(), Stream.of(RecentFeatures.DURABLE_GATES))
+            .toList();
   }
 
   /** Whether the node image has all rewrites and gates of a plan, as far as its tag tells. */
@@ -53,7 +55,9 @@ public record OperatorSettings(
         .map(GATED_STEP::matcher)
         .filter(Matcher::matches)
         .flatMap(step -> Stream.of(step.group(1), step.group(2)))
-        .anyMatch(name -> plan.components().stream().anyMatch(part -> part.name().equals(name) && part.hasLogs()));
+        .anyMatch(name ->
+            plan.components().stream()
+                .anyMatch(part -> part.name().equals(name) && part.hasLogs()));
   }
 
   private static Optional<String> tag(String image) {

@@ -72,8 +72,11 @@ class ReleasedImageTest {
 
   @Test
   void theNodeBeforeALoggedGateGetsAVolumeWithoutDurableRelations() throws IOException {
-    String manifest = manifest(NUMBERED, 12, "Keep").replace("component leader {", "component leader keeps open, votes {");
-    PlannedPart upstream = new InMemoryProtocol(manifest).deploy().plan().getSpec().current().components().get(1);
+    String manifest =
+        manifest(NUMBERED, 12, "Keep")
+            .replace("component leader {", "component leader keeps open, votes {");
+    PlannedPart upstream =
+        new InMemoryProtocol(manifest).deploy().plan().getSpec().current().components().get(1);
     assertEquals("leader_turn", upstream.name());
     assertEquals(List.of(), upstream.keeps());
     assertTrue(upstream.hasLogs());
@@ -101,7 +104,8 @@ class ReleasedImageTest {
     InMemoryProtocol earlier = new InMemoryProtocol(paxos);
     earlier.setNodeImage(RELEASED);
     PlanContent plan = earlier.deploy().plan().getSpec().current();
-    assertEquals("asymmetric-decoupling of proposer into proposer_committed", plan.steps().getFirst());
+    assertEquals(
+        "asymmetric-decoupling of proposer into proposer_committed", plan.steps().getFirst());
     assertFalse(plan.steps().contains(durableGate));
     earlier.setNodeImage("mirror/node:stable");
     assertEquals("mirror/node:stable", earlier.deploy().plan().getSpec().current().nodeImage());
@@ -109,7 +113,9 @@ class ReleasedImageTest {
 
   @Test
   void pinnedImagesAreOfOneVersionOnlyIfTheirTagsSaySo() {
-    assertEquals(List.of("role-decoupling", "keyed-decoupling", "watermark-partitioning", "durable-gates"), unsupported("node@sha256:1", "operator@sha256:2"));
+    assertEquals(
+        List.of("role-decoupling", "keyed-decoupling", "watermark-partitioning", "durable-gates"),
+        unsupported("node@sha256:1", "operator@sha256:2"));
     assertEquals(List.of(), unsupported("node:6@sha256:1", "registry:5/operator:6@sha256:2"));
   }
 

@@ -62,10 +62,16 @@ public record CostedPlacement(
         .toList();
   }
 
-  /** Says how the messages of a route find their partition, and what they wait for; may be empty. */
+  /**
+   * Says how the messages of a route find their partition, and what they wait for; may be empty.
+   */
   public String delivery(Route route) {
-    boolean isLogged = placement.gates().stream().anyMatch(gate -> gate.logged().contains(route.relation()));
-    return Stream.of(route.choice(), isLogged ? "logged" : "", route.waitsForBarrier(placement) ? "after a barrier" : "")
+    boolean isLogged =
+        placement.gates().stream().anyMatch(gate -> gate.logged().contains(route.relation()));
+    return Stream.of(
+            route.choice(),
+            isLogged ? "logged" : "",
+            route.waitsForBarrier(placement) ? "after a barrier" : "")
         .filter(words -> !words.isEmpty())
         .collect(Collectors.joining(", "));
   }

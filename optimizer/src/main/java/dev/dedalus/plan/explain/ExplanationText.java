@@ -41,7 +41,9 @@ public final class ExplanationText {
     section("Rewrites", StepLines.of(plan.steps()));
     section(
         "Gates",
-        GateNotes.of(plan.plan().placement()).stream().flatMap(note -> Paragraph.of("  ", note).stream()).toList());
+        GateNotes.of(plan.plan().placement()).stream()
+            .flatMap(note -> Paragraph.of("  ", note).stream())
+            .toList());
     section("Shards", shards(plan.plan().placement()));
     section("Refused (* would have helped)", RefusalLines.of(plan.obstacles()));
     lines.removeLast();

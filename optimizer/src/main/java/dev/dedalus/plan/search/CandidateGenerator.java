@@ -124,7 +124,9 @@ final class CandidateGenerator {
    * The state after the given steps; empty if a step is refused or the simulation limit is reached.
    */
   Optional<SearchState> follow(List<Step> steps) {
-    return mayMeasure() && Replay.of(task.program(), steps) instanceof Replay.Followed(var replay) && hasAllowedGates(replay)
+    return mayMeasure()
+            && Replay.of(task.program(), steps) instanceof Replay.Followed(var replay)
+            && hasAllowedGates(replay)
         ? Optional.of(structure(replay))
         : Optional.empty();
   }
@@ -189,8 +191,12 @@ final class CandidateGenerator {
   /** Moves few rules before a gate, such that the rest of the part can be partitioned. */
   private Stream<Replay> upstream(String rewrite, SearchState from, Part part) {
     Placement placement = from.placement();
-    boolean readsSignal = Relation.SIGNALS.stream().anyMatch(name -> placement.readsSignal(part, name));
-    if (!isAllowed(rewrite) || !mayTry() || readsSignal || placement.gateAt(part.name()).isPresent()) {
+    boolean readsSignal =
+        Relation.SIGNALS.stream().anyMatch(name -> placement.readsSignal(part, name));
+    if (!isAllowed(rewrite)
+        || !mayTry()
+        || readsSignal
+        || placement.gateAt(part.name()).isPresent()) {
       return Stream.empty();
     }
     SplitEstimate estimate = new SplitEstimate(task.profile(), placement, from.loads(), part);
@@ -200,8 +206,7 @@ final class CandidateGenerator {
             this::isRelaying,
             step -> attempt(from.replay(), step, step.keys().isEmpty() ? refusals::add : _ -> {}),
             next -> splits(next).isAnyOf(part.name()))
-        .run(rewrite, estimate.shares(placement, part))
-        .stream();
+        .run(rewrite, estimate.shares(placement, part)).stream();
   }
 
   /** Applies a step, unless it is disabled or the search has reached its limit. */
@@ -258,7 +263,10 @@ final class CandidateGenerator {
   private List<SearchState> measured(SearchState from, Part part, Stream<Replay> candidates) {
     Set<String> seen = new HashSet<>(Set.of(SearchState.key(from.placement())));
     List<Replay> different =
-        candidates.filter(this::hasAllowedGates).filter(next -> seen.add(SearchState.key(next.placement()))).toList();
+        candidates
+            .filter(this::hasAllowedGates)
+            .filter(next -> seen.add(SearchState.key(next.placement())))
+            .toList();
     CandidateSelector promising = new CandidateSelector(task.profile(), from, part, this::splits);
     List<SearchState> found = new ArrayList<>();
     for (Replay next : promising.of(different)) {
@@ -324,7 +332,8 @@ final class CandidateGenerator {
     return GatedSuffix.GATED.stream()
         .flatMap(rewrite ->
             attempt(from, Step.moving(rewrite, part.name(), rules, into), refusals::add)
-                .filter(after -> !rewrite.equals(GatedSuffix.BEFORE) || splits(after).isAnyOf(part.name(), into))
+                .filter(after ->
+                    !rewrite.equals(GatedSuffix.BEFORE) || splits(after).isAnyOf(part.name(), into))
                 .stream());
   }
 
@@ -347,7 +356,8 @@ final class CandidateGenerator {
       Consumer<Refusal> refused) {
     String into = PartNames.invent(from.placement(), part, rules);
     for (String rewrite : rewrites) {
-      Optional<Replay> next = attempt(from, Step.moving(rewrite, part.name(), rules, into), refused);
+      Optional<Replay> next =
+          attempt(from, Step.moving(rewrite, part.name(), rules, into), refused);
       if (next.isPresent()) {
         return next;
       }
@@ -373,7 +383,12 @@ final class CandidateGenerator {
     whole.forEach(refusals::add);
     PartSplits.Choice chosen = splits.chosen(loads);
     return new SearchState(
-        replay, loads, chosen.steps(), chosen.locality(), whole, RequestPaths.addedHops(replay.placement()));
+        replay,
+        loads,
+        chosen.steps(),
+        chosen.locality(),
+        whole,
+        RequestPaths.addedHops(replay.placement()));
   }
 
   private PartSplits splits(Replay replay) {

@@ -188,7 +188,12 @@ public final class LimitDiagnosis {
     }
     if (!whole.isEmpty()) {
       boolean areUpstream =
-          whole.stream().allMatch(part -> plan.placement().gateAt(part).filter(gate -> gate.isKeyed() && gate.from().equals(part)).isPresent());
+          whole.stream()
+              .allMatch(part ->
+                  plan.placement()
+                      .gateAt(part)
+                      .filter(gate -> gate.isKeyed() && gate.from().equals(part))
+                      .isPresent());
       return "No allowed rewrite can partition "
           + String.join(" or ", whole)
           + (areUpstream ? ", because a keyed gate has one upstream node." : ".");

@@ -59,8 +59,8 @@ public record Obstacle(String part, List<Cause> causes, Optional<String> gate) {
 
   private Stream<String> causeLines() {
     return causes.stream()
-        .map(
-            cause -> "%s (%s): %s".formatted(cause.lines(), percent(cause.share()), cause.reason()));
+        .map(cause ->
+            "%s (%s): %s".formatted(cause.lines(), percent(cause.share()), cause.reason()));
   }
 
   /** The summary and the main causes, on one line. */

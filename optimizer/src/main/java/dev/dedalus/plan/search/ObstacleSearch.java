@@ -128,12 +128,16 @@ public final class ObstacleSearch {
                     same.stream().map(this::span).toList(),
                     same.stream().mapToDouble(share).sum())));
     causes.sort(Comparator.comparingDouble(Obstacle.Cause::share).reversed());
-    return causes.isEmpty() ? Optional.empty() : Optional.of(new Obstacle(part.name(), causes, gate(removed)));
+    return causes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Obstacle(part.name(), causes, gate(removed)));
   }
 
   /** A keyed gate usually overcomes a counter or the clock. Says why this one remains. */
   private Optional<String> gate(List<String> removed) {
-    if (removed.stream().flatMap(place -> relations(place).stream()).noneMatch(this::isCounterOrClock)) {
+    if (removed.stream()
+        .flatMap(place -> relations(place).stream())
+        .noneMatch(this::isCounterOrClock)) {
       return Optional.empty();
     }
     if (task.goals().disabled().contains(GatedSuffix.KEYED)) {
@@ -141,19 +145,31 @@ public final class ObstacleSearch {
     }
     UpstreamCandidates candidates = new UpstreamCandidates(placement, part, _ -> false);
     return candidates
-        .containing(removed.stream().flatMap(place -> rules(place).stream()).map(CheckedRule::id).collect(Collectors.toSet()))
+        .containing(
+            removed.stream()
+                .flatMap(place -> rules(place).stream())
+                .map(CheckedRule::id)
+                .collect(Collectors.toSet()))
         .map(candidates::named)
-        .map(rules -> Step.moving(GatedSuffix.KEYED, part.name(), rules, PartNames.invent(placement, part, rules)))
+        .map(rules ->
+            Step.moving(
+                GatedSuffix.KEYED, part.name(), rules, PartNames.invent(placement, part, rules)))
         .map(step ->
-            RewriteCatalogue.apply(placement, step, Integer.MAX_VALUE) instanceof RewriteResult.Refused(Refusal refusal)
-                ? "a keyed gate cannot separate them: " + refusal.message() + (refusal.line() == 0 ? "" : " (line " + refusal.line() + ")")
+            RewriteCatalogue.apply(placement, step, Integer.MAX_VALUE)
+                    instanceof RewriteResult.Refused(Refusal refusal)
+                ? "a keyed gate cannot separate them: "
+                    + refusal.message()
+                    + (refusal.line() == 0 ? "" : " (line " + refusal.line() + ")")
                 : "a keyed gate can separate them, but this plan does not use it");
   }
 
   private boolean isCounterOrClock(String name) {
     return name.equals(Relation.CLOCK)
         || (!edb.isConstant(name)
-            && placement.relation(part.component(), name).filter(relation -> relation.arity() > 0 && hasOneRow(relation)).isPresent());
+            && placement
+                .relation(part.component(), name)
+                .filter(relation -> relation.arity() > 0 && hasOneRow(relation))
+                .isPresent());
   }
 
   private boolean isPartitionable(List<String> places) {

@@ -38,8 +38,7 @@ final class PartSplits {
   private static final String WATERMARKS = "watermark-partitioning";
   private static final String BEHIND_GATE = "partial-partitioning";
   private static final String ANY = "any-partitioning";
-  private static final List<String> PARTITIONINGS =
-      List.of(BY_KEY, WATERMARKS, BEHIND_GATE, ANY);
+  private static final List<String> PARTITIONINGS = List.of(BY_KEY, WATERMARKS, BEHIND_GATE, ANY);
   private static final int PROBED_PARTITIONS = 2;
   private static final int OTHER_KEYS_MAX = 16;
   private static final int ALIGNED_ROUTES_MAX = 8;

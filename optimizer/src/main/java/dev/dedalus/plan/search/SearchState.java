@@ -52,9 +52,9 @@ record SearchState(
   /** A key that is equal for placements that differ only in names. */
   static String key(Placement placement) {
     return placement.parts().stream()
-        .map(part -> part.component() + part.rules().stream().map(CheckedRule::id).toList())
-        .sorted()
-        .collect(Collectors.joining(";", "", "/" + placement.generated().size()))
+            .map(part -> part.component() + part.rules().stream().map(CheckedRule::id).toList())
+            .sorted()
+            .collect(Collectors.joining(";", "", "/" + placement.generated().size()))
         + placement.gates().stream().map(gate -> gate.broadcast().toString()).toList();
   }
 }

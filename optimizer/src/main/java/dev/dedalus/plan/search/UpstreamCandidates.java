@@ -23,9 +23,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Enumerates the sets of a part's rules that could run before a keyed or acknowledged gate. Each set
- * consists of a seed, such as the rules of a counter, and of all rules that the precondition of the
- * decoupling then requires upstream.
+ * Enumerates the sets of a part's rules that could run before a keyed or acknowledged gate. Each
+ * set consists of a seed, such as the rules of a counter, and of all rules that the precondition of
+ * the decoupling then requires upstream.
  */
 final class UpstreamCandidates {
   private final Placement placement;
@@ -89,7 +89,10 @@ final class UpstreamCandidates {
     Set<String> ids = new HashSet<>(moved);
     boolean isKeyed = gated.keyedGateTo(part.name()).isPresent();
     rest.rules().stream()
-        .filter(rule -> edb.isEdbRule(rule) ? isKeyed && rule.rule().kind() == Rule.Kind.NEXT : edb.changing(rule).isEmpty())
+        .filter(rule ->
+            edb.isEdbRule(rule)
+                ? isKeyed && rule.rule().kind() == Rule.Kind.NEXT
+                : edb.changing(rule).isEmpty())
         .forEach(rule -> ids.add(rule.id()));
     return containing(ids).filter(more -> !more.equals(moved));
   }

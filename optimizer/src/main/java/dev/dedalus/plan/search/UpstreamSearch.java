@@ -96,7 +96,8 @@ final class UpstreamSearch {
     return gate.channels().stream()
         .filter(channel -> !gate.broadcast().contains(channel))
         .limit(BROADCAST_VARIANTS_MAX)
-        .flatMap(channel -> moving(GatedSuffix.KEYED, set, Set.of(channel.substring(prefix.length()))).stream())
+        .flatMap(channel ->
+            moving(GatedSuffix.KEYED, set, Set.of(channel.substring(prefix.length()))).stream())
         .filter(isPartitionable)
         .toList();
   }

@@ -22,13 +22,17 @@ import org.junit.jupiter.api.Test;
 class GateTrafficTest {
   private static final int LEADER = 1;
   private static final int SEQUENCER = 2;
-  private static final MachineProfile FREE_SOCKETS = new MachineProfile(0, 0.26, 0, 0.27, 0.4, 0, 0.3, 300, 1);
+  private static final MachineProfile FREE_SOCKETS =
+      new MachineProfile(0, 0.26, 0, 0.27, 0.4, 0, 0.3, 300, 1);
   private static final double ROW_MICROS = 1.26;
 
   @Test
   void aLoggedRowCostsTheUpstreamNodeAboutTwoMicroseconds() {
-    String text = Tested.resource("numbered-votes.ded").replace("component leader {", "component leader keeps counter {");
-    double unlogged = load(gated(Programs.checked(text).logged(), NumberedVotes.gate()), SEQUENCER, 1);
+    String text =
+        Tested.resource("numbered-votes.ded")
+            .replace("component leader {", "component leader keeps counter {");
+    double unlogged =
+        load(gated(Programs.checked(text).logged(), NumberedVotes.gate()), SEQUENCER, 1);
     double logged = load(gated(NumberedVotes.program(), NumberedVotes.gate()), SEQUENCER, 1);
     assertEquals(1.94, logged - unlogged, 0.01);
   }
@@ -44,16 +48,19 @@ class GateTrafficTest {
   void broadcastRowsAreNotDivided() {
     Step broadcasting = NumberedVotes.gate().withKeys(new TreeMap<>(Map.of("begin", List.of())));
     Placement placement = gated(NumberedVotes.program(), broadcasting);
-    assertEquals(3 * ROW_MICROS, load(placement, SEQUENCER, 4) - load(placement, SEQUENCER, 1), 1e-6);
+    assertEquals(
+        3 * ROW_MICROS, load(placement, SEQUENCER, 4) - load(placement, SEQUENCER, 1), 1e-6);
     assertTrue(load(placement, LEADER, 4) > load(placement, LEADER, 1) / 4 + 0.75 * ROW_MICROS);
   }
 
   @Test
   void theUpstreamNodeWritesToAndReadsFromEachPartition() {
-    NodeGroups nodes = nodes(gated(NumberedVotes.program(), NumberedVotes.gate()), MachineProfile.SHIPPED);
+    NodeGroups nodes =
+        nodes(gated(NumberedVotes.program(), NumberedVotes.gate()), MachineProfile.SHIPPED);
     assertEquals(
         2 * 5,
-        nodes.operations(SEQUENCER, 1, group -> group == LEADER ? 5 : 0) - nodes.operations(SEQUENCER, 1, _ -> 0),
+        nodes.operations(SEQUENCER, 1, group -> group == LEADER ? 5 : 0)
+            - nodes.operations(SEQUENCER, 1, _ -> 0),
         1e-9);
   }
 

@@ -48,7 +48,8 @@ class UpstreamSearchTest {
 
   @Test
   void theGateAndItsBarrierCountAsThreeHops() {
-    assertEquals(3, plan(NumberedVotes.program(), Aims.withHops(BUDGET, 3)).predicted().addedHops());
+    assertEquals(
+        3, plan(NumberedVotes.program(), Aims.withHops(BUDGET, 3)).predicted().addedHops());
     assertFalse(hasKeyedGate(plan(NumberedVotes.program(), Aims.withHops(BUDGET, 2))));
   }
 
@@ -78,8 +79,12 @@ class UpstreamSearchTest {
             nudged@c(id) :~ nudge(c, id).
             ask@v(s, x)  :~ nudge(c, _), open(s, c, _, x), voter(v).
             """);
-    Workload rarely = new Workload(List.of(new Workload.RequestLoad("go", 200, 16), new Workload.RequestLoad("nudge", 1, 16)));
-    Gate gate = partitionedGate(((PlanResult.Planned) Planner.plan(program, rarely, BUDGET)).plan());
+    Workload rarely =
+        new Workload(
+            List.of(
+                new Workload.RequestLoad("go", 200, 16), new Workload.RequestLoad("nudge", 1, 16)));
+    Gate gate =
+        partitionedGate(((PlanResult.Planned) Planner.plan(program, rarely, BUDGET)).plan());
     assertEquals(Set.of(gate.from() + "::nudge"), gate.broadcast());
   }
 
@@ -87,7 +92,9 @@ class UpstreamSearchTest {
   void theClockIsReadUpstream() {
     String text =
         Tested.resource("numbered-votes.ded")
-            .replace("begin(n + i + 1, c, id, x) :-", "begin(n + i + 1, c, id, x) :- self::clock(_, _),");
+            .replace(
+                "begin(n + i + 1, c, id, x) :-",
+                "begin(n + i + 1, c, id, x) :- self::clock(_, _),");
     Plan plan = plan(Programs.checked(text).logged(), BUDGET);
     assertTrue(plan.placement().readsClock(plan.placement().part(partitionedGate(plan).from())));
   }
@@ -95,8 +102,10 @@ class UpstreamSearchTest {
   @ParameterizedTest
   @CsvSource({"threepc, 8, 2.2", "caspaxos, 24, 2.6", "bracha, 38, 6.8"})
   @Tag("tier-2")
-  void aProtocolThatNumbersItsRequestsScalesAsWritten(String name, int pods, double speedUpMin) throws IOException {
-    CheckedProgram program = Programs.checked(Files.readString(Path.of("corpus", name + ".ded"))).logged();
+  void aProtocolThatNumbersItsRequestsScalesAsWritten(String name, int pods, double speedUpMin)
+      throws IOException {
+    CheckedProgram program =
+        Programs.checked(Files.readString(Path.of("corpus", name + ".ded"))).logged();
     Plan plan = plan(program, Aims.withRouters(pods, Goals.Entry.ROUTERS, 16));
     assertTrue(partitionedGate(plan).isKeyed());
     assertTrue(speedUp(plan) >= speedUpMin, () -> "speed-up " + speedUp(plan));
@@ -111,7 +120,9 @@ class UpstreamSearchTest {
     assertTrue(plan.placement().acknowledgedGateTo("acceptor").isPresent());
     assertTrue(plan.placement().part("acceptor").partitions() > 1);
     assertTrue(speedUp(plan) >= 2.8, () -> "speed-up " + speedUp(plan));
-    assertEquals(List.of("may repeat", "gates at parts with durable relations"), RecentFeatures.ofPlan(PlanJson.write(plan)));
+    assertEquals(
+        List.of("may repeat", "gates at parts with durable relations"),
+        RecentFeatures.ofPlan(PlanJson.write(plan)));
 
     Plan earlier = plan(paxos, Aims.without(goals, RecentFeatures.DURABLE_GATES));
     assertEquals(List.of("proposer"), earlier.placement().gates().stream().map(Gate::to).toList());
@@ -131,10 +142,12 @@ class UpstreamSearchTest {
   }
 
   private static double speedUp(Plan plan) {
-    return plan.predicted().throughputPerSecond() / Planner.base(plan).predicted().throughputPerSecond();
+    return plan.predicted().throughputPerSecond()
+        / Planner.base(plan).predicted().throughputPerSecond();
   }
 
   private static Plan plan(CheckedProgram program, Goals goals) {
-    return ((PlanResult.Planned) Planner.plan(program, Workload.equalShares(program), goals)).plan();
+    return ((PlanResult.Planned) Planner.plan(program, Workload.equalShares(program), goals))
+        .plan();
   }
 }
