@@ -2,6 +2,7 @@ package dev.dedalus.drawing;
 
 import dev.dedalus.plan.Aims;
 import dev.dedalus.plan.Goals;
+import dev.dedalus.plan.NumberedVotes;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanFormatException;
 import dev.dedalus.plan.PlanResult;
@@ -43,13 +44,17 @@ final class Explained {
 
   private Explained() {}
 
-  /** As written; with many partitions; of many parts; with a gate; among nodes; odd texts. */
+  /**
+   * As written; with many partitions; of many parts; with two kinds of gate; among nodes; odd
+   * texts.
+   */
   static List<ExplainedPlan> all() throws PlanFormatException {
     return List.of(
         small(),
         planned(26),
         ExplainedPlan.of(Programs.published()),
         gated(),
+        keyed(),
         base(Programs.library("benchmark/pbft")),
         odd());
   }
@@ -62,6 +67,10 @@ final class Explained {
     return ExplainedPlan.of(Programs.plan("benchmark/voting", Aims.pods(pods)));
   }
 
+  static ExplainedPlan keyed() {
+    return ExplainedPlan.of(NumberedVotes.plan(NumberedVotes.program()));
+  }
+
   static ExplainedPlan odd() {
     return base(Programs.checked(ODD));
   }
@@ -72,7 +81,7 @@ final class Explained {
   }
 
   static ExplainedPlan gated() throws PlanFormatException {
-    CheckedProgram program = Programs.library("benchmark/set-partial");
+    CheckedProgram program = Programs.library("benchmark/set-partial").ephemeral();
     PlanResult result =
         Planner.follow(
             program,

@@ -1,9 +1,7 @@
-package dev.dedalus.plan.search;
+package dev.dedalus.plan;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.dedalus.plan.Programs;
-import dev.dedalus.plan.Replay;
 import dev.dedalus.rewrite.Step;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.List;
@@ -11,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class AddedHopsTest {
+class RequestPathsTest {
   private static final Step RELAY = Step.on("relay", "leader");
 
   @Test
@@ -92,6 +90,15 @@ class AddedHopsTest {
     assertEquals(0, hops(notes, Step.on("projection", "sink").withKeys(kept)));
   }
 
+  @Test
+  void onlyALoggedGateAddsAnFsync() throws PlanFormatException {
+    Plan logged = NumberedVotes.plan(NumberedVotes.program());
+    assertEquals(1, RequestPaths.addedFsyncs(PlanJson.read(PlanJson.write(logged)).placement()));
+    Plan ephemeral = NumberedVotes.plan(NumberedVotes.program().ephemeral());
+    assertEquals(0, RequestPaths.addedFsyncs(ephemeral.placement()));
+    assertEquals(3, RequestPaths.addedHops(ephemeral.placement()));
+  }
+
   private static Step move(String kind, String rule, String into) {
     return Step.moving(kind + "-decoupling", "leader", List.of(rule), into);
   }
@@ -102,7 +109,7 @@ class AddedHopsTest {
 
   private static int hops(CheckedProgram program, Step... steps) {
     return switch (Replay.of(program, List.of(steps))) {
-      case Replay.Followed(Replay replay) -> AddedHops.of(replay.placement());
+      case Replay.Followed(Replay replay) -> RequestPaths.addedHops(replay.placement());
       case Replay.Stopped stopped -> throw new AssertionError(stopped.refusal().message());
     };
   }
