@@ -41,7 +41,6 @@ class AdviserTest {
   @CsvSource({
     "numbers, 4.0",
     "limiter, 3.0",
-    "cart, 1.3",
     "gossip, 1.15",
     "votes, 1.2",
     "sessions, 4.0",
@@ -51,6 +50,19 @@ class AdviserTest {
   })
   void namesTheChangeThatBringsTheMost(String name, double gain) throws IOException {
     assertAdvice(name, gain);
+  }
+
+  @Test
+  @Tag("slow-rewrites")
+  void aPeriodicTimerNeedsAnEditOnlyWithoutTheKeyedGate() throws IOException {
+    Plan gated = plan(read("cart"));
+    assertTrue(gated.placement().gates().getFirst().isKeyed());
+    Goals goals = gated.goals().disabling(List.of("keyed-decoupling"));
+    Plan plan =
+        ((PlanResult.Planned) Planner.plan(gated.program(), gated.workload(), goals)).plan();
+    ProgramTexts texts = ProgramTexts.of(plan.program());
+    assertAdvice(
+        "cart", Adviser.tune(plan, texts, MachineProfile.SHIPPED, TimeLimit.NONE, _ -> {}), 1.3);
   }
 
   @ParameterizedTest
@@ -143,7 +155,10 @@ class AdviserTest {
    * model.
    */
   private static void assertAdvice(String name, double gain) throws IOException {
-    Tuning tuning = tune(read(name));
+    assertAdvice(name, tune(read(name)), gain);
+  }
+
+  private static void assertAdvice(String name, Tuning tuning, double gain) throws IOException {
     Advice best =
         tuning.advice().stream()
             .filter(one -> !one.change().contains("sharded by") && one.parameters().isEmpty())
