@@ -60,7 +60,9 @@ final class DrainingNode implements PausableNode {
     return future;
   }
 
-  /** Goes through the node's thread, so that it follows a pause that has begun at the last moment. */
+  /**
+   * Goes through the node's thread, so that it follows a pause that has begun at the last moment.
+   */
   @Override
   public void resume() {
     loop.execute(() -> {

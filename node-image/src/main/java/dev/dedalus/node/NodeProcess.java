@@ -79,7 +79,6 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
   private final InboundRowSink arriving;
   private final Optional<NodeWal> wal;
 
-
   /** Present at a gate that copies drain. */
   private final Optional<DrainingNode> draining;
 
@@ -190,12 +189,14 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     executors.recovering(recovery.startLife());
     executors.failed(failedShard);
     List<RuleExecutor> shards = readiness.startLife(executors.start(life, rows));
-    return StepLoop.of(settings, life, shards, executors.gateRows(), sender, clock, counters, barrier);
+    return StepLoop.of(
+        settings, life, shards, executors.gateRows(), sender, clock, counters, barrier);
   }
 
   /** Returns the node as a source of copies, or empty if it has no WAL. */
   Optional<PausableNode> pausable() {
-    return wal.map(own -> (draining.isPresent() ? draining.get() : own).withReadiness(this::waitsFor));
+    return wal.map(
+        own -> (draining.isPresent() ? draining.get() : own).withReadiness(this::waitsFor));
   }
 
   private Optional<String> waitsFor() {

@@ -227,8 +227,8 @@ final class RuleExecutorFactory {
       DurableRowSource kept, WalAttachment<S> attachment) throws IOException {
     WalSchema schema = barrier.schema().orElseThrow();
     List<S> sinks =
-        perShard(
-            at -> attachment.attach(at, schema.programRelations(), schema.firstNumber(shards.get(at))));
+        perShard(at ->
+            attachment.attach(at, schema.programRelations(), schema.firstNumber(shards.get(at))));
     DurableRowSink all =
         new DurableRowSink() {
           @Override

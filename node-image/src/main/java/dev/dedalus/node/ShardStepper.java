@@ -196,7 +196,8 @@ final class ShardStepper implements ShardState {
 
   /** Returns whether another pass has work to do for this shard, apart from timers. */
   boolean hasMore(long now) {
-    return (!refusesArrivals() && hasCoveredArrivals() && !isPaused(now)) || gate.hasMore(hasInput(now));
+    return (!refusesArrivals() && hasCoveredArrivals() && !isPaused(now))
+        || gate.hasMore(hasInput(now));
   }
 
   /** Returns the nanoseconds until the shard needs a pass, or {@link Long#MAX_VALUE} for never. */
@@ -213,8 +214,8 @@ final class ShardStepper implements ShardState {
 
   /**
    * Runs a step if there is input, or if no step has run yet. At a gate, the gate messages come
-   * first. Downstream of a gate, each batch has a step of its own, and the first batch
-   * triggers the first step.
+   * first. Downstream of a gate, each batch has a step of its own, and the first batch triggers the
+   * first step.
    *
    * @param targetNanos the duration that later steps should not exceed
    * @return the time at which the last step ended, or {@code now} if there was none
@@ -257,7 +258,8 @@ final class ShardStepper implements ShardState {
       }
       // Timers that keep firing must leave room for the messages that would cancel them.
       int room = limitWith(arrivals) - arrivals.size();
-      arrivals.addAll(keyedTimers.take(room - Math.min(waiting(), room / 2), barriers.dueBy(now), now));
+      arrivals.addAll(
+          keyedTimers.take(room - Math.min(waiting(), room / 2), barriers.dueBy(now), now));
     }
     int timerEvents = arrivals.size();
     int limit = Math.min(limitWith(arrivals), timerEvents + covered);

@@ -111,7 +111,15 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
       NodeCounters counters,
       DurabilityBarrier barrier) {
     return of(
-        settings, settings.shards().shards(), life, executors, gateRows, sender, clock, counters, barrier);
+        settings,
+        settings.shards().shards(),
+        life,
+        executors,
+        gateRows,
+        sender,
+        clock,
+        counters,
+        barrier);
   }
 
   /** Creates a loop for some consecutive shards of the node, with one executor for each. */
@@ -149,13 +157,7 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
       drain = GateDrain.of(context, gate);
       shards.add(
           new ShardStepper(
-              shard,
-              executor,
-              clock,
-              timers.forAnotherShard(),
-              requests,
-              counters,
-              gate));
+              shard, executor, clock, timers.forAnotherShard(), requests, counters, gate));
     }
     StepLoop loop =
         new StepLoop(hosted.getFirst().index(), shards, sender, clock, counters, barrier);
@@ -241,7 +243,8 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
    * steps would cost more than the overlap saves.
    */
   boolean passOrOverlap() {
-    boolean wantsOverlap = barrier.isWriting() && started && mode == Mode.OPEN && isBacklogged() && mayStep();
+    boolean wantsOverlap =
+        barrier.isWriting() && started && mode == Mode.OPEN && isBacklogged() && mayStep();
     return (wantsOverlap && barrier.tryOverlap(sender)) ? runSteps() : pass();
   }
 
@@ -369,8 +372,10 @@ final class StepLoop implements ArrivalThrottle.Arrivals {
     return started;
   }
 
-  /** Returns the sink for encoded messages of all hosted shards, if the executors have sinks.
-   * Messages that may have to outlast their executor must arrive as facts. */
+  /**
+   * Returns the sink for encoded messages of all hosted shards, if the executors have sinks.
+   * Messages that may have to outlast their executor must arrive as facts.
+   */
   Optional<RowSink> rows() {
     return shards[0].gate().isRecovering() ? Optional.empty() : rows;
   }

@@ -73,7 +73,8 @@ final class WarmUpNode implements MemoryTransport {
     NetworkContext wire =
         new NetworkContext(placement, settings.node(), shard, settings.routers(), relations, this);
     RuleExecutor executor = new CompiledExecutor(engine, counters, wire, new int[0]);
-    this.rows = ShardDemultiplexer.of(shard.index(), executor.rows().stream().toList()).orElseThrow();
+    this.rows =
+        ShardDemultiplexer.of(shard.index(), executor.rows().stream().toList()).orElseThrow();
     if (WalSchema.isLogged(placement, settings.node())) {
       loadInitialRows(WalSchema.of(placement, settings.node(), settings.plan()), shard);
     }
@@ -93,7 +94,8 @@ final class WarmUpNode implements MemoryTransport {
   }
 
   private void loadInitialRows(WalSchema schema, Shard shard) {
-    DurableRowSink durable = engine.keep(schema.programRelations(), schema.firstNumber(shard), changes);
+    DurableRowSink durable =
+        engine.keep(schema.programRelations(), schema.firstNumber(shard), changes);
     schema.begin((number, comes, row) -> {
       if (schema.shardOf(number).equals(shard)) {
         durable.row(number, comes, row);
@@ -127,8 +129,7 @@ final class WarmUpNode implements MemoryTransport {
   }
 
   private void decode(Arrival arrival) throws IOException {
-    RowSink sink =
-        inbound.to(rows, fact -> loop.cameThroughGate(arrival.from(), fact));
+    RowSink sink = inbound.to(rows, fact -> loop.cameThroughGate(arrival.from(), fact));
     int tag = arrival.tag();
     try {
       sink.begin();

@@ -103,8 +103,9 @@ public record MemoryBudget(long memoryBytes, long heapBytes) {
   }
 
   /**
-   * Returns the size of the unacknowledged batches and held messages at which a node at a gate stops
-   * running steps. Such a node runs no service, so it has the share of {@link #stepValueBytes}.
+   * Returns the size of the unacknowledged batches and held messages at which a node at a gate
+   * stops running steps. Such a node runs no service, so it has the share of {@link
+   * #stepValueBytes}.
    */
   public long gateBytes() {
     return Math.min(stepValueBytes(), 4 * MIB);

@@ -103,8 +103,8 @@ public final class StorageGuard implements LocalStorage {
   @Override
   public void check(String peer, WalPosition remembered) {
     Optional<Cause> conflict = storage.flatMap(own -> own.history().conflict(remembered));
-    conflict.ifPresent(cause ->
-        lose(cause, peer + " has seen writes of this node that its WAL does not contain"));
+    conflict.ifPresent(
+        cause -> lose(cause, peer + " has seen writes of this node that its WAL does not contain"));
   }
 
   /** Records that the WAL does not belong to those of the other parts, and stops the node. */

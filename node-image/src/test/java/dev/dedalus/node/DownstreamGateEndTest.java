@@ -53,7 +53,8 @@ class DownstreamGateEndTest {
   @Test
   void anOrderedGateNeitherTakesArrivalsNorAnswers() {
     DownstreamGateEnd gate =
-        new DownstreamGateEnd(GateFixtures.ORDERED, List.of("store-0-0"), 1, sender, sender, Long.MAX_VALUE);
+        new DownstreamGateEnd(
+            GateFixtures.ORDERED, List.of("store-0-0"), 1, sender, sender, Long.MAX_VALUE);
     steps(gate, 0);
     assertFalse(gate.takesArrivals());
     assertEquals(List.of("ack(0)"), sender.taken());
@@ -76,7 +77,8 @@ class DownstreamGateEndTest {
   @Test
   void whatIsSealedGoesAheadOfTheAcknowledgement() {
     DownstreamGateEnd gate =
-        new DownstreamGateEnd(GateFixtures.SEALED, List.of("store-0-0"), 2, sender, sender, Long.MAX_VALUE);
+        new DownstreamGateEnd(
+            GateFixtures.SEALED, List.of("store-0-0"), 2, sender, sender, Long.MAX_VALUE);
     comes(gate, "store-0-0", 0, 7);
     assertEquals(batch(7), gate.take(false));
     gate.stepped(
@@ -209,9 +211,12 @@ class DownstreamGateEndTest {
             List.of(GateFixtures.end(0, 0), GateFixtures.end(0, 0)),
             List.of(GateFixtures.row(0, 0, 1, 7), GateFixtures.end(0, 2)),
             List.of(GateFixtures.row(1, 0, 1, 7)))) {
-      GateEnd reader = new DownstreamGateEnd(gate, List.of("store-0-0"), 1, sender, sender, Long.MAX_VALUE);
+      GateEnd reader =
+          new DownstreamGateEnd(gate, List.of("store-0-0"), 1, sender, sender, Long.MAX_VALUE);
       assertThrows(
-          IllegalStateException.class, () -> wrong.forEach(fact -> reader.arrived("store-0-0", fact)), wrong.toString());
+          IllegalStateException.class,
+          () -> wrong.forEach(fact -> reader.arrived("store-0-0", fact)),
+          wrong.toString());
     }
   }
 }

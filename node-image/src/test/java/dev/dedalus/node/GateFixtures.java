@@ -18,8 +18,7 @@ final class GateFixtures {
   static final Gate ACKNOWLEDGED = gate(Gate.Delivery.ACKNOWLEDGED);
 
   /** One behind which nodes send pieces of `log(slot | row)`. */
-  static final Gate SEALED =
-      ACKNOWLEDGED.sealing(new TreeSet<>(Set.of("log")));
+  static final Gate SEALED = ACKNOWLEDGED.sealing(new TreeSet<>(Set.of("log")));
 
   /** A batch of one row. */
   static final StepBatch BATCH =

@@ -51,7 +51,8 @@ class GateHistoriesTest {
       overlaps += simulation.overlaps;
     }
     System.out.printf(
-        "%s: %d replays, %d migrations, %d backups, %d overlaps%n", kind, replays, migrations, backups, overlaps);
+        "%s: %d replays, %d migrations, %d backups, %d overlaps%n",
+        kind, replays, migrations, backups, overlaps);
     assertEquals(kind == GateKind.LOGGED, replays > 0);
     assertTrue(migrations > 0 && backups > 0 && overlaps > 0);
   }

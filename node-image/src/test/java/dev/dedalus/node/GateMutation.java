@@ -70,7 +70,8 @@ final class GateMutation {
       firedEarly.addAll(timers.orElseThrow().take(Integer.MAX_VALUE, nanos));
     }
     return kind.isPresent()
-        && mutant == (isUpstream ? Mutant.BATCH_SENT_BEFORE_FSYNC : Mutant.ACKNOWLEDGED_BEFORE_FSYNC);
+        && mutant
+            == (isUpstream ? Mutant.BATCH_SENT_BEFORE_FSYNC : Mutant.ACKNOWLEDGED_BEFORE_FSYNC);
   }
 
   DurableRowSource recovering(DurableRowSource rows, WalSchema schema) {

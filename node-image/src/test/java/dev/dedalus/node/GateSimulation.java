@@ -89,7 +89,9 @@ final class GateSimulation {
     return TimeUnit.MILLISECONDS.toNanos(millis);
   }
 
-  /** Runs the simulation, and throws an {@link AssertionError} if a client could notice the gate. */
+  /**
+   * Runs the simulation, and throws an {@link AssertionError} if a client could notice the gate.
+   */
   void run() throws IOException, MalformedFrameException {
     deploy(Optional.empty());
     for (; millis < BUSY_MILLIS; millis++) {
@@ -190,7 +192,8 @@ final class GateSimulation {
 
   private void submit(String wanted) {
     // Reads would expose this mutant's volatile rows before its messages.
-    String request = mutant == Mutant.REPLAY_SENDS_MESSAGES && wanted.equals("get") ? "tell" : wanted;
+    String request =
+        mutant == Mutant.REPLAY_SENDS_MESSAGES && wanted.equals("get") ? "tell" : wanted;
     Relation relation = placement.program().global(request);
     List<Long> keys = random.longs(relation.arity() - 2, 0, KEYS).boxed().toList();
     List<Value> columns = new ArrayList<>();
@@ -228,7 +231,10 @@ final class GateSimulation {
     cut =
         Optional.of(
             new Cut(
-                millis, migrates, !skipsDrain || millis >= BUSY_MILLIS, new ArrayList<>(processes)));
+                millis,
+                migrates,
+                !skipsDrain || millis >= BUSY_MILLIS,
+                new ArrayList<>(processes)));
   }
 
   private void endCut() {
@@ -327,7 +333,8 @@ final class GateSimulation {
     for (GateProcess other : processes) {
       boolean isUpstream = process.node.part().equals(GateKind.UPSTREAM);
       if (isUpstream != other.node.part().equals(GateKind.UPSTREAM)) {
-        GateLink link = Objects.requireNonNull(links.get((isUpstream ? other : process).node.name()));
+        GateLink link =
+            Objects.requireNonNull(links.get((isUpstream ? other : process).node.name()));
         Deque<WireMessage> queue = isUpstream ? link.up : link.down;
         String from = other.node.name();
         if (!queue.isEmpty()) {

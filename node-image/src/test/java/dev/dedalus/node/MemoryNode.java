@@ -94,7 +94,8 @@ final class MemoryNode implements MemoryTransport {
               network.isCompiled()
                   ? executors.start(epoch, kept)
                   : executors.interpreted(epoch, kept));
-      return StepLoop.of(settings, epoch, shards, executors.gateRows(), sender, clock(), counters, barrier);
+      return StepLoop.of(
+          settings, epoch, shards, executors.gateRows(), sender, clock(), counters, barrier);
     } catch (IOException wrong) {
       throw new UncheckedIOException(wrong);
     }

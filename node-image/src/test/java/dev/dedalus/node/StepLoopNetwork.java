@@ -143,7 +143,17 @@ final class StepLoopNetwork {
     if (!before && fault == Fault.NO_FREEZING) {
       return new DownstreamGateEnd(gate, others, 1, sender, executor, Long.MAX_VALUE);
     }
-    return GateEnd.of(new GateContext(placement, node, sender, (_, _, _) -> {}, StoredGateRows.unlogged(), () -> 0, MemoryBudget.PROCESS.gateBytes(), new GateMetrics(new SimpleMeterRegistry())), executor);
+    return GateEnd.of(
+        new GateContext(
+            placement,
+            node,
+            sender,
+            (_, _, _) -> {},
+            StoredGateRows.unlogged(),
+            () -> 0,
+            MemoryBudget.PROCESS.gateBytes(),
+            new GateMetrics(new SimpleMeterRegistry())),
+        executor);
   }
 
   private void put(Sent sent) {

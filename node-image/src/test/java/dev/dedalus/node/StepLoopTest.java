@@ -268,7 +268,8 @@ class StepLoopTest {
 
   private StepLoop behind(Gate gate, int nodes, List<TimerSpec> timers) {
     return agent(
-        timers, new DownstreamGateEnd(gate, List.of("store-0-0"), nodes, sender, sender, Long.MAX_VALUE));
+        timers,
+        new DownstreamGateEnd(gate, List.of("store-0-0"), nodes, sender, sender, Long.MAX_VALUE));
   }
 
   private static void comes(StepLoop stepLoop, Fact... facts) {

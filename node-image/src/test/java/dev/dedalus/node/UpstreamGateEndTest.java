@@ -17,7 +17,8 @@ class UpstreamGateEndTest {
   private final UpstreamGateEnd one = before("behind-0-0");
 
   private UpstreamGateEnd before(String... behind) {
-    return new UpstreamGateEnd(GateFixtures.ACKNOWLEDGED, List.of(behind), sender, sender, Long.MAX_VALUE);
+    return new UpstreamGateEnd(
+        GateFixtures.ACKNOWLEDGED, List.of(behind), sender, sender, Long.MAX_VALUE);
   }
 
   private static void taken(UpstreamGateEnd gate, String from, long number) {
@@ -28,7 +29,8 @@ class UpstreamGateEndTest {
   @Test
   void anOrderedGateLetsGoAtOnce() {
     UpstreamGateEnd gate =
-        new UpstreamGateEnd(GateFixtures.ORDERED, List.of("behind-0-0"), sender, sender, Long.MAX_VALUE);
+        new UpstreamGateEnd(
+            GateFixtures.ORDERED, List.of("behind-0-0"), sender, sender, Long.MAX_VALUE);
     gate.stepped(ONE, GateFixtures.sends(1), 0);
     assertEquals(List.of("batch 0", "ack(1)"), sender.taken());
     assertEquals(0, gate.outstanding());
@@ -75,7 +77,8 @@ class UpstreamGateEndTest {
   @Test
   void largeHeldMessagesStopArrivalsUntilTheirBatchIsAcknowledged() {
     UpstreamGateEnd gate =
-        new UpstreamGateEnd(GateFixtures.ACKNOWLEDGED, List.of("behind-0-0"), sender, sender, 10_000);
+        new UpstreamGateEnd(
+            GateFixtures.ACKNOWLEDGED, List.of("behind-0-0"), sender, sender, 10_000);
     gate.stepped(ONE, List.of(GateFixtures.large(9_000)), 0);
     assertTrue(gate.takesArrivals());
     gate.stepped(List.of(), List.of(GateFixtures.large(1_000)), 0);
@@ -89,7 +92,11 @@ class UpstreamGateEndTest {
   void whatAllBehindHaveSealedIsOneMessage() {
     UpstreamGateEnd gate =
         new UpstreamGateEnd(
-            GateFixtures.SEALED, List.of("behind-0-0", "behind-0-1"), sender, sender, Long.MAX_VALUE);
+            GateFixtures.SEALED,
+            List.of("behind-0-0", "behind-0-1"),
+            sender,
+            sender,
+            Long.MAX_VALUE);
     gate.stepped(ONE, List.of(), 0);
     gate.stepped(ONE, List.of(), 0);
     gate.arrived("behind-0-0", GateFixtures.sealed(0, GateFixtures.log(3, 1)));

@@ -47,7 +47,8 @@ public final class GateRecovery {
         .coneInput()
         .or(recovery::repair)
         .or(() -> BatchTermination.check(placement, recovery.flow))
-        .or(() -> gate.isLogged() ? BatchGrowth.check(placement, gate, recovery.flow) : Optional.empty());
+        .or(() ->
+            gate.isLogged() ? BatchGrowth.check(placement, gate, recovery.flow) : Optional.empty());
   }
 
   /** Whether a part at a gate has durable relations. */

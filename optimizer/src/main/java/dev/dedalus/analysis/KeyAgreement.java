@@ -159,10 +159,7 @@ public final class KeyAgreement {
    * Finds two rules that may send the same message from different partitions without an arrival.
    */
   private Optional<Violation> sentTwice() {
-    List<CheckedRule> starting =
-        edb.idbRules().stream()
-            .filter(this::mustContainKey)
-            .toList();
+    List<CheckedRule> starting = edb.idbRules().stream().filter(this::mustContainKey).toList();
     for (int i = 0; i < starting.size(); i++) {
       CheckedRule one = starting.get(i);
       for (CheckedRule other : starting.subList(0, i)) {

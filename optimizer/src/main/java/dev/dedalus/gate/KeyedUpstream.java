@@ -20,8 +20,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The upstream end of a keyed gate. It divides each batch among the partitions, logs it, and answers
- * barriers. Used by one thread.
+ * The upstream end of a keyed gate. It divides each batch among the partitions, logs it, and
+ * answers barriers. Used by one thread.
  */
 public final class KeyedUpstream {
   /** The heap space of an unacknowledged batch at either end, apart from its chunks. */
@@ -125,7 +125,8 @@ public final class KeyedUpstream {
       recovering--;
     } else {
       throw new IllegalStateException(
-          "gate: partition %d sent the unexpected message %s %d".formatted(partition, kind, number));
+          "gate: partition %d sent the unexpected message %s %d"
+              .formatted(partition, kind, number));
     }
   }
 

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 
 /**
  * Protects the components that read {@code self::clock} from all rewrites except those for shards
- * and {@link RoleDecoupling} and {@link KeyedDecoupling}, which have their own conditions. The clock accompanies every arrival, so
- * it joins all of them, and two processes would read two clocks.
+ * and {@link RoleDecoupling} and {@link KeyedDecoupling}, which have their own conditions. The
+ * clock accompanies every arrival, so it joins all of them, and two processes would read two
+ * clocks.
  *
  * <p>The {@link Relation#SIGNALS} are inputs of one process that can come in any tick, or never.
  * They also allow the rewrites after which the rules that stay behave as before for every input,

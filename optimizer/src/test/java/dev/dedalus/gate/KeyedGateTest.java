@@ -148,7 +148,8 @@ class KeyedGateTest {
   @Test
   void batchesOfEverySizeAroundAChunkArriveAndAreReplayedWhole() {
     var _ = restart();
-    int overhead = (int) BatchCodec.size(new BatchCodec(PLACEMENT, GATE).encode(List.of(given(1, 0))));
+    int overhead =
+        (int) BatchCodec.size(new BatchCodec(PLACEMENT, GATE).encode(List.of(given(1, 0))));
     int full = BatchCodec.CHUNK_BYTES - overhead;
     for (int bytes : List.of(0, full - 1, full, full + 1, full + BatchCodec.CHUNK_BYTES, 5 << 20)) {
       StepBatch first = batch(given(1, bytes));
@@ -230,8 +231,10 @@ class KeyedGateTest {
   /** The file has the chunk of an outbox, as version 1 of its format encodes it. */
   @Test
   void anOutboxOfVersion1IsReplayed() throws IOException {
-    try (InputStream file = Objects.requireNonNull(getClass().getResourceAsStream("outbox-1.hex"))) {
-      String hex = new String(file.readAllBytes(), StandardCharsets.UTF_8).replaceAll("#.*|\\s", "");
+    try (InputStream file =
+        Objects.requireNonNull(getClass().getResourceAsStream("outbox-1.hex"))) {
+      String hex =
+          new String(file.readAllBytes(), StandardCharsets.UTF_8).replaceAll("#.*|\\s", "");
       Value chunk = Value.BytesValue.wrap(HexFormat.of().parseHex(hex));
       upstreamWal.add(
           new Fact("store::'outbox", Row.of(Value.of(0), Value.of(1), Value.of(0), chunk)));

@@ -61,7 +61,8 @@ class LoggedGateIT {
   private static boolean isAnswered(Running running) {
     return IntStream.range(0, 8)
         .allMatch(key ->
-            running.status("/v1/requests/get?timeout=1s", "application/json", "{\"key\":" + key + "}")
+            running.status(
+                    "/v1/requests/get?timeout=1s", "application/json", "{\"key\":" + key + "}")
                 == 200);
   }
 
@@ -261,6 +262,8 @@ class LoggedGateIT {
                     .collect(Collectors.joining(", ")),
                 partitions);
     Path file = Files.writeString(work.resolve("steps.json"), steps);
-    return partitions == 0 ? List.of("--base", PROGRAM) : List.of("--steps", file.toString(), PROGRAM);
+    return partitions == 0
+        ? List.of("--base", PROGRAM)
+        : List.of("--steps", file.toString(), PROGRAM);
   }
 }

@@ -22,7 +22,8 @@ public final class InterpretedDurableState implements DurableRowSink {
   private final Set<Fact> before = new LinkedHashSet<>();
 
   /** Creates the state of a shard whose relations have the WAL numbers from {@code firstNumber}. */
-  public InterpretedDurableState(List<LoggedRelation> relations, int firstNumber, ChangeBuffer changes) {
+  public InterpretedDurableState(
+      List<LoggedRelation> relations, int firstNumber, ChangeBuffer changes) {
     this.firstNumber = firstNumber;
     this.relations = List.copyOf(relations);
     this.changes = changes;

@@ -41,7 +41,8 @@ public final class NetworkBridge {
     this.stores = stores;
     codec.blobs().pins().reportTo(wire.network()::retained);
     Optional<Gate> gate = wire.placement().gateAt(wire.self().part());
-    this.unsent = gate.filter(one -> !one.isKeyed()).map(one -> new GateOutbox(stores, codec.blobs()));
+    this.unsent =
+        gate.filter(one -> !one.isKeyed()).map(one -> new GateOutbox(stores, codec.blobs()));
     Set<String> united =
         gate.filter(one -> one.to().equals(wire.self().part()))
             .<Set<String>>map(Gate::sealed)

@@ -69,7 +69,10 @@ public final class StoredGateRows implements Journal {
   public void change(Fact fact, boolean isInsertion) {
     if (!relations.isEmpty()) {
       int index = indexOf(fact);
-      relations.get(index).rows().write(changes.begin(firstNumber + index, isInsertion), fact.row());
+      relations
+          .get(index)
+          .rows()
+          .write(changes.begin(firstNumber + index, isInsertion), fact.row());
       changes.end();
       apply(fact, isInsertion);
     }

@@ -52,7 +52,12 @@ public final class DownstreamGateEnd implements GateEnd {
    * @param bytesMax the limit on {@link #heldBytes}, at which a frozen node takes no further batch
    */
   public DownstreamGateEnd(
-      Gate gate, List<String> before, int nodes, MessageSender sender, UnsentMessages executor, long bytesMax) {
+      Gate gate,
+      List<String> before,
+      int nodes,
+      MessageSender sender,
+      UnsentMessages executor,
+      long bytesMax) {
     this.bytesMax = bytesMax;
     this.acknowledged = gate.delivery() == Gate.Delivery.ACKNOWLEDGED;
     this.oneOfMany = nodes > 1;

@@ -49,7 +49,12 @@ public final class UpstreamGateEnd implements GateEnd {
    * @param behind the names of the downstream nodes
    * @param bytesMax the limit on {@link #heldBytes}, at which the node processes no arrivals
    */
-  public UpstreamGateEnd(Gate gate, List<String> behind, MessageSender sender, UnsentMessages executor, long bytesMax) {
+  public UpstreamGateEnd(
+      Gate gate,
+      List<String> behind,
+      MessageSender sender,
+      UnsentMessages executor,
+      long bytesMax) {
     this.bytesMax = bytesMax;
     this.acknowledged = gate.delivery() == Gate.Delivery.ACKNOWLEDGED;
     this.sender = sender;
@@ -105,7 +110,9 @@ public final class UpstreamGateEnd implements GateEnd {
 
   @Override
   public boolean takesArrivals() {
-    return held.batches() < BATCHES_MAX && held.messages() < MESSAGES_MAX && held.bytes() < bytesMax;
+    return held.batches() < BATCHES_MAX
+        && held.messages() < MESSAGES_MAX
+        && held.bytes() < bytesMax;
   }
 
   @Override

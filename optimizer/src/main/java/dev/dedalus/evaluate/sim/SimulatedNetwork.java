@@ -118,7 +118,14 @@ public final class SimulatedNetwork {
       nodes.put(
           node,
           new SimulatedNode(
-              node, functions, function, settings, random, listener, gates.get(node), keyed.get(node)));
+              node,
+              functions,
+              function,
+              settings,
+              random,
+              listener,
+              gates.get(node),
+              keyed.get(node)));
     }
     this.order = List.copyOf(nodes.values());
   }

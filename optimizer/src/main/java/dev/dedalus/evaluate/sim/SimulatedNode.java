@@ -274,7 +274,8 @@ final class SimulatedNode implements SimulatedKeyedGate.Host {
     StepFunction cone = functions.forReplay(node, stepSettings);
     List<Fact> rows = new ArrayList<>(state.facts());
     NodeState replayed =
-        cone.start(rows.stream().filter(row -> durable.contains(row.relation())).toList(), _ -> true);
+        cone.start(
+            rows.stream().filter(row -> durable.contains(row.relation())).toList(), _ -> true);
     replayed = cone.step(replayed, List.of()).state();
     for (StepBatch batch : batches) {
       replayed = cone.step(replayed, List.of(), batch, _ -> false).state();

@@ -129,7 +129,8 @@ class GateCrashTest {
   @ParameterizedTest
   @EnumSource(Split.class)
   void nothingIsTakenWhileTheNodeIsDown(Split split) {
-    SimulatedNetwork network = new SimulatedNetwork(split(split, split == Split.KEYED), SimulationSettings.of(1));
+    SimulatedNetwork network =
+        new SimulatedNetwork(split(split, split == Split.KEYED), SimulationSettings.of(1));
     network.crash(NODE);
     network.submit(CLIENT, "add", List.of(Value.of(1)));
     assertTrue(network.run());
