@@ -11,7 +11,6 @@ import dev.dedalus.health.Metric;
 import dev.dedalus.health.ThreadWatchdog;
 import dev.dedalus.node.flow.ArrivalThrottle;
 import dev.dedalus.node.flow.PacedTransport;
-import dev.dedalus.placement.Shard;
 import dev.dedalus.progress.ProgressMonitor;
 import dev.dedalus.storage.NodeStorage;
 import dev.dedalus.storage.StorageGuard;
@@ -83,16 +82,11 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
   private final Optional<DrainingNode> draining;
 
   private final QuotaMonitor quota;
-  private final StepFailureBackoff backoff = new StepFailureBackoff();
-  private final ShardBackoffs shardBackoffs = new ShardBackoffs();
+  private final FailedSteps failures;
 
   /** Null while a new incarnation loads its state, so that the heap never holds the state twice. */
   private volatile @Nullable StepLoop stepLoop;
 
-  /** Present while the incarnation that follows a failed step begins. */
-  private Optional<Shard> failedShard = Optional.empty();
-
-  private boolean backingOff;
   private final NodeReadiness readiness;
   private final StorageGuard guard;
   private final RecoveryProgress recovery;
@@ -124,6 +118,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     storage.ifPresent(own -> StorageMetrics.register(registry, own::status));
     network = new PeerNetwork(loop, settings.network(), relations, this, guard, registry, log);
     paced = new PacedTransport(network, loop, this::planPass);
+    failures = new FailedSteps(settings.shards(), network, loop, counters, this::planPass);
     throttle = new ArrivalThrottle(network, loop, this::stepLoop);
     sender = new NetworkMessageSender(settings, relations, paced, this::arrived, counters);
     throughGate = settings.throughGate();
@@ -187,7 +182,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
 
   private StepLoop begin(Epoch life, DurableRowSource rows) throws IOException {
     executors.recovering(recovery.startLife());
-    executors.failed(failedShard);
+    executors.failed(failures.failedShard());
     List<RuleExecutor> shards = readiness.startLife(executors.start(life, rows));
     return StepLoop.of(
         settings, life, shards, executors.gateRows(), sender, clock, counters, barrier);
@@ -301,7 +296,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
   @Override
   public Future<?> fenceChanged() {
     return loop.submit(() -> {
-      network.hold(fence().isRaised() || backingOff);
+      network.hold(fence().isRaised() || failures.isBackingOff());
       planPass();
     });
   }
@@ -320,7 +315,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     }
     barrier.startLife(network.life().startMillis());
     try {
-      DurableRowSource rows = StartingRows.after(this::stepLoop, wal, failedShard.isPresent());
+      DurableRowSource rows = StartingRows.after(this::stepLoop, wal, failures.failedShard().isPresent());
       stepLoop = null;
       arriving.detach();
       stepLoop = begin(network.life(), rows);
@@ -364,7 +359,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
         return;
       }
     }
-    if (!running || backingOff || repair.isPending()) {
+    if (!running || failures.isBackingOff() || repair.isPending()) {
       return;
     }
     try {
@@ -418,40 +413,13 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     }
   }
 
-  /**
-   * Continues from the WAL as a new incarnation. The failed pass has only staged its changes and
-   * messages, those of other shards too, and all are dropped here before anything can write them.
-   */
   private void recover(RuntimeException reason) {
-    Shard shard = new Shard(stepLoop().failedShard(), settings.shards().count());
-    progress.failed(shard.index(), Causes.describe(reason));
-    counters.stepFailures.increment();
-    counters.of(shard).stepFailures.increment();
-    String step = shard.count() == 1 ? "a step" : "a step of shard " + shard.index();
-    failedShard = Optional.of(shard);
-    backingOff = settings.shards().size() == 1;
-    network.restart(step + " failed; recovering from the WAL: " + Causes.describe(reason));
-    failedShard = Optional.empty();
-    if (backingOff) {
-      backOff();
-    } else if (running) {
-      shardBackoffs.failed(shard.index(), stepLoop(), clock.nanos());
-      planPass();
+    int shard = stepLoop().failedShard();
+    progress.failed(shard, Causes.describe(reason));
+    failures.restart(shard, reason);
+    if (running) {
+      failures.backOff(shard, stepLoop(), clock.nanos());
     }
-  }
-
-  /** Pauses the whole process, which hosts only the shard that has failed. */
-  private void backOff() {
-    network.hold(true);
-    var _ =
-        loop.schedule(
-            () -> {
-              backingOff = false;
-              network.hold(false);
-              planPass();
-            },
-            backoff.failed(Clock.SYSTEM.nanos()),
-            TimeUnit.MILLISECONDS);
   }
 
   private void fail(Throwable stopping) {
@@ -493,7 +461,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     readiness.stopping();
     return loop.submit(() -> {
       planPass();
-      boolean idle = !running || backingOff || repair.isPending() || fence().isRaised();
+      boolean idle = !running || failures.isBackingOff() || repair.isPending() || fence().isRaised();
       return idle || !settings.placement().announcesStop(settings.node()) || stepLoop().tryStop();
     });
   }
