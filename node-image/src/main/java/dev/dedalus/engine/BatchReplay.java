@@ -20,7 +20,6 @@ import dev.dedalus.wal.DurableRowSink;
 import dev.dedalus.wal.DurableRowSource;
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 /**
@@ -84,12 +83,15 @@ public final class BatchReplay {
     InterpretedDurableState durable = new InterpretedDurableState(relations, 0, changes);
     rows.handOut(stored.before(durable));
     StepFunction function = StepFunction.of(cone, node, SETTINGS);
-    AtomicReference<NodeState> state =
-        new AtomicReference<>(function.start(durable.before(), durable::has));
-    return batch -> {
-      StepResult result = function.step(state.get(), List.of(), batch, _ -> false);
-      state.set(result.state());
-      durable.stepped(result.carried());
+    return new Consumer<>() {
+      private NodeState state = function.start(durable.before(), durable::has);
+
+      @Override
+      public void accept(StepBatch batch) {
+        StepResult result = function.step(state, List.of(), batch, _ -> false);
+        state = result.state();
+        durable.stepped(result.carried());
+      }
     };
   }
 }

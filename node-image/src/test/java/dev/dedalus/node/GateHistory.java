@@ -64,7 +64,7 @@ final class GateHistory {
   /** Records a request, and returns its id. */
   long begin(String kind, List<Long> keys, long millis, int incarnation) {
     operations.add(new Operation(kind, keys, millis, incarnation));
-    return operations.size() - 1;
+    return operations.size() - 1L;
   }
 
   int incarnationOf(Row reply) {

@@ -62,7 +62,7 @@ final class FirstStepRules {
         new FirstStepRules(placement, upstream, Set.copyOf(KeptRelations.of(placement, upstream)))
             .live.stream()
                 .map(FirstStepRules::head)
-                .filter(gate.channels()::contains)
+                .filter(name -> gate.channels().contains(name))
                 .forEach(channels::add);
       }
     }

@@ -57,7 +57,7 @@ final class FirstStepCheck {
         new FirstStepCheck(placement, component, placement.part(gate.from()))
             .findLive().stream()
                 .map(rule -> rule.rule().head().relation())
-                .filter(gate.channels()::contains)
+                .filter(name -> gate.channels().contains(name))
                 .forEach(varying::add);
         empty.removeAll(varying);
       }

@@ -52,7 +52,6 @@ public final class StepFunctionCache {
     return function;
   }
 
-  /** All nodes and incarnations of a part share its compiled rules. */
   /** Returns the function with which a partition behind a logged gate replays batches. */
   StepFunction forReplay(PhysicalNode node, StepSettings settings) {
     Gate gate = placement.gateAt(node.part()).orElseThrow();
@@ -62,6 +61,7 @@ public final class StepFunctionCache {
         .get(node, settings);
   }
 
+  /** All nodes and incarnations of a part share its compiled rules. */
   private StepFunction create(PhysicalNode node, StepSettings settings) {
     return compiled
         .computeIfAbsent(
