@@ -7,7 +7,6 @@ import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.binary.BinaryApi;
-import dev.dedalus.router.http.BatchApi;
 import dev.dedalus.router.http.HttpApi;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ClientCounters;
@@ -120,8 +119,8 @@ public final class RouterCore {
   }
 
   HttpApi httpApi(ClientCounters counters) {
-    BatchApi batches = new BatchApi(requests, sink, tracker, numbers, pass, counters);
-    return new HttpApi(title, greeting.catalogue(), requests, replies, sink, batches, limits);
+    HttpApi.Backend backend = new HttpApi.Backend(sink, tracker, numbers, pass, counters);
+    return new HttpApi(title, requests, replies, backend, limits);
   }
 
   BinaryApi binaryApi(ClientCounters counters) {

@@ -23,19 +23,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Serves {@code /v1/batch} and {@code /v1/sessions} (docs/reference/batches.md). */
-public final class BatchApi {
+final class BatchApi {
   static final String BATCH = "/v1/batch";
   static final String SESSIONS = "/v1/sessions";
 
   private static final List<String> MEMBERS = List.of("request", "fields", "id", "key", "wait");
 
-  private final Map<String, RequestType> types = new LinkedHashMap<>();
+  private final RequestTypes types;
+  private final HttpFields fields;
   private final ServiceSink sink;
   private final RequestPath path;
   private final SessionNumbers numbers;
   private final FlushPass pass;
   private final ClientCounters counters;
-  private final HttpFields fields = new HttpFields();
 
   /** What the requests of a batch share. */
   private record Batch(
@@ -44,29 +44,21 @@ public final class BatchApi {
       IntegerFormat integers,
       Optional<HttpAuthentication> authentication) {}
 
-  public BatchApi(
-      List<RequestType> requests,
-      ServiceSink sink,
-      RequestPath path,
-      SessionNumbers numbers,
-      FlushPass pass,
-      ClientCounters counters) {
-    requests.forEach(type -> types.put(type.form().name(), type));
-    this.sink = sink;
-    this.path = path;
-    this.numbers = numbers;
-    this.pass = pass;
-    this.counters = counters;
+  BatchApi(RequestTypes types, HttpFields fields, HttpApi.Backend backend) {
+    this.types = types;
+    this.fields = fields;
+    this.sink = backend.sink();
+    this.path = backend.path();
+    this.numbers = backend.numbers();
+    this.pass = backend.pass();
+    this.counters = backend.counters();
   }
 
   /** Responds with a new session number. The router stores nothing for it. */
   void openSession(HttpExchange exchange) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("session", SessionNumbers.digits(numbers.draw()));
-    ArrayNode deduplicated = json.putArray("deduplicated");
-    types.values().stream()
-        .filter(type -> type.details().isDeduplicated())
-        .forEach(type -> deduplicated.add(type.form().name()));
+    types.deduplicated().forEach(json.putArray("deduplicated")::add);
     exchange.complete(HttpResponseStatus.OK, "application/json", json.toString());
   }
 
@@ -147,11 +139,7 @@ public final class BatchApi {
           Problem.parameter(
               "request", "expected a line such as {\"request\": NAME, \"fields\": {...}}"));
     }
-    RequestType type = types.get(name);
-    if (type == null) {
-      throw new ProblemException(Problem.noRequest(name, List.copyOf(types.keySet())));
-    }
-    return type;
+    return types.named(name);
   }
 
   private static Optional<HttpCall.Identity> identity(Batch batch, JsonNode line)

@@ -1,5 +1,9 @@
 package dev.dedalus.router.http;
 
+import dev.dedalus.client.FlushPass;
+import dev.dedalus.router.request.ClientCounters;
+import dev.dedalus.router.request.RequestPath;
+import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.client.Catalogue;
 import dev.dedalus.router.request.ReplyType;
 import dev.dedalus.router.request.RequestType;
@@ -22,30 +26,32 @@ public final class HttpApi {
   private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
   private static final String PREFER = "Prefer";
 
-  private final Catalogue catalogue;
-  private final List<RequestType> entries;
+  private final RequestTypes types;
+  private final HttpFields fields = new HttpFields();
   private final ServiceSink sink;
   private final BatchApi batches;
   private final RouterLimits limits;
-  private final String openApi;
-  private final String openApiWithSecurity;
-  private final HttpFields fields = new HttpFields();
+  private final OpenApi.Documents openApi;
+
+  /** The parts of a router that execute and count the requests. */
+  public record Backend(
+      ServiceSink sink,
+      RequestPath path,
+      SessionNumbers numbers,
+      FlushPass pass,
+      ClientCounters counters) {}
 
   public HttpApi(
       String title,
-      Catalogue catalogue,
-      List<RequestType> entries,
+      List<RequestType> requests,
       List<ReplyType> replies,
-      ServiceSink sink,
-      BatchApi batches,
+      Backend backend,
       RouterLimits limits) {
-    this.catalogue = catalogue;
-    this.entries = List.copyOf(entries);
-    this.sink = sink;
-    this.batches = batches;
+    this.types = new RequestTypes(requests);
+    this.sink = backend.sink();
+    this.batches = new BatchApi(types, fields, backend);
     this.limits = limits;
-    this.openApi = OpenApi.describe(title, entries, replies, limits);
-    this.openApiWithSecurity = OpenApi.describeWithSecurity(title, entries, replies, limits);
+    this.openApi = OpenApi.describe(title, requests, replies, limits);
   }
 
   public RouterLimits limits() {
@@ -87,7 +93,7 @@ public final class HttpApi {
         exchange.complete(
             HttpResponseStatus.OK,
             "application/json",
-            authentication.isPresent() ? openApiWithSecurity : openApi);
+            authentication.isPresent() ? openApi.secured() : openApi.open());
       } else {
         throw new ProblemException(Problem.noPath(path));
       }
@@ -125,14 +131,10 @@ public final class HttpApi {
       Optional<HttpAuthentication> authentication,
       HttpExchange exchange)
       throws ProblemException {
-    int number = catalogue.requestNumber(name);
-    if (number < 0) {
-      throw new ProblemException(Problem.noRequest(name, catalogue.requestNames()));
-    }
+    RequestType entry = types.named(name);
     String caller = authentication.isPresent() ? authentication.get().authorize(name) : null;
     requireDecoded(request);
     long timeoutMillis = timeoutMillis(uri, request);
-    RequestType entry = entries.get(number);
     IntegerFormat integers = IntegerFormat.of(uri);
     String mediaType = header(request, HttpHeaderNames.CONTENT_TYPE);
     List<String> waits = uri.parameters().get("wait");

@@ -43,16 +43,23 @@ final class OpenApi {
     this.limits = limits;
   }
 
-  /** Returns the description as JSON. */
-  static String describe(
-      String title, List<RequestType> requests, List<ReplyType> replyTypes, RouterLimits limits) {
-    return new OpenApi(title, requests, replyTypes, limits).document().toString();
-  }
+  /**
+   * The description as JSON.
+   *
+   * @param open for a router without access rules
+   * @param secured for a router that requires a token or a client certificate
+   */
+  record Documents(String open, String secured) {}
 
-  /** Returns the description for a router that requires a token or a client certificate. */
-  static String describeWithSecurity(
+  static Documents describe(
       String title, List<RequestType> requests, List<ReplyType> replyTypes, RouterLimits limits) {
     ObjectNode root = new OpenApi(title, requests, replyTypes, limits).document();
+    String open = root.toString();
+    addSecurity(root);
+    return new Documents(open, root.toString());
+  }
+
+  private static void addSecurity(ObjectNode root) {
     ObjectNode schemes = root.withObjectProperty("components").putObject("securitySchemes");
     schemes
         .putObject("token")
@@ -68,7 +75,6 @@ final class OpenApi {
       problem(responses, "401", "The credentials are missing, invalid or expired");
       problem(responses, "403", "No rule allows the caller to send this request");
     }
-    return root.toString();
   }
 
   private ObjectNode document() {

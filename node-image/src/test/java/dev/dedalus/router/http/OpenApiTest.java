@@ -22,7 +22,7 @@ class OpenApiTest {
                     "sample",
                     SampleProgram.entries(),
                     SampleProgram.replies(),
-                    RouterLimits.standard()));
+                    RouterLimits.standard()).open());
     JsonNode command = document.at("/paths/~1v1~1requests~1command/post");
     assertEquals(
         "{\"type\":\"object\",\"properties\":{\"payload\":{\"type\":\"string\","

@@ -111,7 +111,7 @@ class ReplyWithRowsTest {
   void theDescriptionSaysSo() throws JsonProcessingException {
     JsonNode rows =
         new ObjectMapper()
-            .readTree(OpenApi.describe("p", List.of(), replies, RouterLimits.standard()))
+            .readTree(OpenApi.describe("p", List.of(), replies, RouterLimits.standard()).open())
             .at("/components/schemas/reply.page/properties/fields/properties/rows");
 
     assertEquals("array", rows.path("type").textValue());
