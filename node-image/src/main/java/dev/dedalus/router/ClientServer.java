@@ -32,13 +32,11 @@ import io.netty.channel.group.DefaultChannelGroup;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.handler.codec.ByteToMessageDecoder;
-import io.netty.handler.codec.http.HttpContentDecompressor;
 import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.timeout.IdleStateEvent;
-import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.List;
@@ -67,9 +65,6 @@ final class ClientServer implements AutoCloseable {
    */
   private static final WriteBufferWaterMark HTTP_UNREAD =
       new WriteBufferWaterMark(64 * 1024, 256 * 1024);
-
-  /** The decompression limit for one read, as a multiple of the payload limit. */
-  private static final int UNPACKED = 4;
 
   private static final long FINISH_MILLIS_MAX = 1_000;
 
@@ -223,7 +218,7 @@ final class ClientServer implements AutoCloseable {
             new WriteBufferWaterMark(
                 BinaryConnection.UNSENT_BYTES_MAX / 2, BinaryConnection.UNSENT_BYTES_MAX));
     connections.add(channel);
-    channel.pipeline().addLast(new SocketCounter(counters), new HeapInput());
+    channel.pipeline().addLast(new SocketActivity(counters, limits.idleMillis()), new HeapInput());
     Runnable authenticated = () -> unauthenticated.remove(channel);
     Optional<ConnectionAccess> access =
         security
@@ -240,7 +235,6 @@ final class ClientServer implements AutoCloseable {
     channel
         .pipeline()
         .addLast(new ClientOutput(channel, memory.unread()))
-        .addLast(new IdleStateHandler(0, 0, limits.idleMillis(), TimeUnit.MILLISECONDS))
         .addLast(new Sniffer(access));
   }
 
@@ -319,9 +313,7 @@ final class ClientServer implements AutoCloseable {
       pipeline.addLast(input, new HttpServerCodec(sizes, PIPELINED_MAX));
       Optional<HttpAuthentication> authentication = access.map(HttpAuthentication::new);
       authentication.ifPresent(pipeline::addLast);
-      pipeline
-          .addLast(new HttpContentDecompressor(true, UNPACKED * http.limits().payloadBytes()))
-          .addLast(new BodyAggregator(http.limits().payloadBytes(), input, memory.bodies()));
+      pipeline.addLast(new BodyAggregator(http.limits().payloadBytes(), input, memory.bodies()));
       cors.handler().ifPresent(pipeline::addLast);
       pipeline.addLast(
           new HttpConnection(

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.regex.Pattern;
 import dev.dedalus.client.ClientOptions;
 import dev.dedalus.client.DedalusClient;
 import dev.dedalus.client.RefusalReason;
@@ -194,6 +195,27 @@ class ClientServerIT {
     assertTrue(unknown.contains("expected gzip or deflate, not br"), unknown);
     String broken = exchange(post("/v1/requests/command", type + "gzip", "{}"));
     assertTrue(broken.startsWith("HTTP/1.1 400"), broken);
+  }
+
+  @Test
+  void oneConnectionCarriesPlainCompressedAndChunkedBodies() throws IOException {
+    ByteArrayOutputStream packed = new ByteArrayOutputStream();
+    try (GZIPOutputStream gzip = new GZIPOutputStream(packed)) {
+      gzip.write('b');
+    }
+    String head = "POST /v1/requests/command HTTP/1.1\r\nContent-Type: text/plain\r\n";
+    String plain = head + "Content-Length: 1\r\n\r\na";
+    String compressed =
+        head
+            + "Content-Encoding: gzip\r\nContent-Length: %d\r\n\r\n".formatted(packed.size())
+            + packed.toString(StandardCharsets.ISO_8859_1);
+    String chunked = head + "Transfer-Encoding: chunked\r\n\r\n1\r\nc\r\n0\r\n\r\n";
+    try (RawSocket socket = new RawSocket(router.port())) {
+      String all = socket.send(plain + compressed + plain + chunked + plain).endOutput().readAll();
+      assertEquals(
+          List.of("YQ==", "Yg==", "YQ==", "Yw==", "YQ=="),
+          Pattern.compile("Y.==").matcher(all).results().map(found -> found.group()).toList());
+    }
   }
 
   /** The second is a hundred megabytes of zeros in a hundred kilobytes. */

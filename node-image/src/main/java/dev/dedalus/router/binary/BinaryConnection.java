@@ -28,7 +28,6 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.timeout.IdleStateEvent;
-import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -150,8 +149,6 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     session = admission.session();
     timeoutMillis = requests.timeoutMillis(open);
     decoder.limit(FrameLayout.BODY_BYTES_MAX);
-    // A session may stay idle for any time.
-    ctx.pipeline().remove(IdleStateHandler.class);
     ByteBuf out = ctx.alloc().buffer();
     new Opened(
             admission.number(),
@@ -337,7 +334,7 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     } else if (event instanceof ClientFrames.Discarded
         || event instanceof ChannelInputShutdownEvent
         || event instanceof SslCloseCompletionEvent
-        || event instanceof IdleStateEvent) {
+        || (event instanceof IdleStateEvent && session == null)) {
       var _ = ctx.close();
     } else {
       super.userEventTriggered(ctx, event);

@@ -80,8 +80,9 @@ final class BatchApi {
         new Batch(lines.size(), BatchSession.of(uri), IntegerFormat.of(uri), authentication);
     // The connection has counted the call as one request.
     counters.httpRequests.add(Math.max(0, lines.size() - 1));
+    exchange.writeIntegersAs(batch.integers());
     BatchResponse response =
-        new BatchResponse(exchange, request.protocolVersion(), batch.integers(), path, pass);
+        new BatchResponse(exchange, request.protocolVersion(), path, pass);
     response.expect(lines.size());
     for (int index = 0; index < lines.size(); index++) {
       BatchResponse.Line outcome = response.new Line(index);

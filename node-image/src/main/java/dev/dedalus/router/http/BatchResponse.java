@@ -36,7 +36,6 @@ final class BatchResponse implements FlushPass.Flushable {
 
   private final HttpExchange exchange;
   private final HttpVersion version;
-  private final IntegerFormat integers;
   private final RequestPath clock;
   private final FlushPass pass;
   private final Origin origin;
@@ -47,12 +46,10 @@ final class BatchResponse implements FlushPass.Flushable {
   BatchResponse(
       HttpExchange exchange,
       HttpVersion version,
-      IntegerFormat integers,
       RequestPath clock,
       FlushPass pass) {
     this.exchange = exchange;
     this.version = version;
-    this.integers = integers;
     this.clock = clock;
     this.pass = pass;
     this.origin = exchange.origin().pooled();
@@ -80,7 +77,7 @@ final class BatchResponse implements FlushPass.Flushable {
       }
       switch (answer) {
         case Answer.Replied replied ->
-            ReplyJson.of(replied, integers)
+            exchange.json(replied)
                 .ifPresentOrElse(
                     json -> write(replied.reply().status(), ",", json),
                     () -> refuse(Problem.replyTooLarge(replied.reply().name())));

@@ -1,5 +1,7 @@
 package dev.dedalus.router.http;
 
+import io.netty.handler.codec.http.HttpRequest;
+import io.netty.handler.codec.http.HttpContentDecompressor;
 import dev.dedalus.router.memory.BufferPool;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.CompositeByteBuf;
@@ -23,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Aggregates the body of a request up to the payload limit, and notifies the connection's handler
  * when the limit is exceeded. An incomplete body is charged to a pool.
+ *
+ * <p>Most bodies are not compressed and arrive in one piece. They need neither a decompressor nor a
+ * composite buffer.
  */
 public final class BodyAggregator extends HttpObjectAggregator {
   /** The event that signals a body above the limit. */
@@ -35,8 +40,16 @@ public final class BodyAggregator extends HttpObjectAggregator {
   /** The objects of one piece of a body. */
   private static final int COMPONENT_BYTES = 256;
 
+  /** The decompression limit for one read, as a multiple of the payload limit. */
+  private static final int UNPACKED = 4;
+
   private final PipelinedInput input;
   private final BufferPool.Holder holder;
+  private boolean decompresses;
+
+  /** A header whose body may follow in one piece. It is held only during the reads of one pass. */
+  private @Nullable HttpRequest held;
+
   private @Nullable FullHttpRequest incomplete;
 
   /** The substitute for an evicted request, which passes on when its body has ended. */
@@ -51,6 +64,70 @@ public final class BodyAggregator extends HttpObjectAggregator {
   @Override
   public void channelRead(ChannelHandlerContext ctx, Object message) throws Exception {
     input.decoded();
+    HttpRequest head = held;
+    if (head != null && message instanceof LastHttpContent body && isAcceptable(body)) {
+      held = null;
+      ctx.fireChannelRead(join(head, body));
+      return;
+    }
+    aggregateHeld(ctx);
+    if (!(message instanceof HttpRequest next)) {
+      aggregate(ctx, message);
+    } else if (!decompresses && isEncoded(next)) {
+      addDecompressor(ctx, next);
+    } else if (isPlain(next)) {
+      held = next;
+    } else {
+      aggregate(ctx, next);
+    }
+  }
+
+  private static boolean isEncoded(HttpRequest head) {
+    return head.headers().contains(HttpHeaderNames.CONTENT_ENCODING)
+        || head.headers().contains(HttpHeaderNames.TRANSFER_ENCODING);
+  }
+
+  /** Inserts a decompressor before this handler, starting with this request. */
+  private void addDecompressor(ChannelHandlerContext ctx, HttpRequest first) throws Exception {
+    decompresses = true;
+    HttpContentDecompressor decompressor =
+        new HttpContentDecompressor(true, UNPACKED * maxContentLength());
+    ctx.pipeline().addBefore(ctx.name(), null, decompressor);
+    decompressor.channelRead(ctx.pipeline().context(decompressor), first);
+  }
+
+  /** Returns whether a header needs no action before its body arrives. */
+  private boolean isPlain(HttpRequest head) {
+    return discarded == null
+        && !(head instanceof FullHttpRequest)
+        && head.decoderResult().isSuccess()
+        && !head.headers().contains(HttpHeaderNames.EXPECT);
+  }
+
+  private boolean isAcceptable(LastHttpContent body) {
+    return body.decoderResult().isSuccess() && body.content().readableBytes() <= maxContentLength();
+  }
+
+  private static FullHttpRequest join(HttpRequest head, LastHttpContent body) {
+    return new DefaultFullHttpRequest(
+        head.protocolVersion(),
+        head.method(),
+        head.uri(),
+        body.content(),
+        head.headers(),
+        body.trailingHeaders(),
+        false);
+  }
+
+  private void aggregateHeld(ChannelHandlerContext ctx) throws Exception {
+    HttpRequest head = held;
+    if (head != null) {
+      held = null;
+      super.channelRead(ctx, head);
+    }
+  }
+
+  private void aggregate(ChannelHandlerContext ctx, Object message) throws Exception {
     FullHttpRequest substitute = discarded;
     if (substitute == null) {
       super.channelRead(ctx, message);
@@ -81,6 +158,7 @@ public final class BodyAggregator extends HttpObjectAggregator {
   /** Charges a body only if it outlasts the reads of one pass, which most bodies do not. */
   @Override
   public void channelReadComplete(ChannelHandlerContext ctx) throws Exception {
+    aggregateHeld(ctx);
     if (incomplete != null && incomplete.content() instanceof CompositeByteBuf body) {
       long bytes =
           PipelinedInput.PIECE_BYTES

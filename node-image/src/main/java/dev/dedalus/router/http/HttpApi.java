@@ -1,5 +1,6 @@
 package dev.dedalus.router.http;
 
+import io.netty.util.AsciiString;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.RequestPath;
@@ -23,11 +24,12 @@ import java.util.OptionalLong;
 /** Routes HTTP paths to the protocol's requests and to their description. */
 public final class HttpApi {
   private static final String PREFIX = "/v1/requests/";
-  private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
-  private static final String PREFER = "Prefer";
+  private static final AsciiString IDEMPOTENCY_KEY = AsciiString.cached("Idempotency-Key");
+  private static final AsciiString PREFER = AsciiString.cached("Prefer");
 
   private final RequestTypes types;
   private final HttpFields fields = new HttpFields();
+  private final ReplyJson replyJson = new ReplyJson();
   private final ServiceSink sink;
   private final BatchApi batches;
   private final RouterLimits limits;
@@ -56,6 +58,10 @@ public final class HttpApi {
 
   public RouterLimits limits() {
     return limits;
+  }
+
+  ReplyJson replyJson() {
+    return replyJson;
   }
 
   /** Returns whether the router rejects new requests, because it is about to exit. */
@@ -143,7 +149,7 @@ public final class HttpApi {
             entry,
             fields.read(entry, mediaType, ByteBufUtil.getBytes(request.content()), integers),
             caller,
-            HttpCall.Identity.ofKey(IDEMPOTENCY_KEY, header(request, IDEMPOTENCY_KEY)),
+            HttpCall.Identity.ofKey(IDEMPOTENCY_KEY.toString(), header(request, IDEMPOTENCY_KEY)),
             HttpCall.parseWait(entry, waits == null ? null : waits.getFirst()))
         .submit(sink, timeoutMillis, exchange);
     if (!entry.form().answered()) {
@@ -156,7 +162,7 @@ public final class HttpApi {
     if (batch.headers().contains(IDEMPOTENCY_KEY)) {
       throw new ProblemException(
           Problem.parameter(
-              IDEMPOTENCY_KEY, "a batch has no key of its own; give each line the member key"));
+              IDEMPOTENCY_KEY.toString(), "a batch has no key of its own; give each line the member key"));
     }
   }
 

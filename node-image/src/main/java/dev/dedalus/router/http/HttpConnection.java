@@ -1,5 +1,6 @@
 package dev.dedalus.router.http;
 
+import java.net.SocketAddress;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.router.memory.BufferPool;
@@ -55,6 +56,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   private final PipelinedInput input;
   private final MemoryPools memory;
   private final Origin origin;
+  private final SocketAddress localAddress;
 
   /** The responses that wait for the response to an earlier request. */
   private final BufferPool.Holder blocked;
@@ -72,8 +74,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   /** The exchange that is being handled. If that throws, nothing else would complete it. */
   private @Nullable HttpExchange handled;
 
-  /** Whether the client has ended its output with a TLS close_notify alert. */
-  private boolean closeNotified;
+  /** Whether the client has ended its output, by a half-close or a TLS close_notify alert. */
+  private boolean inputEnded;
 
   /** Counts the changes of writability, so that a scheduled check can detect that it is stale. */
   private int turns;
@@ -94,6 +96,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
     this.counters = counters;
     this.input = input;
     this.origin = new Origin(channel.remoteAddress());
+    this.localAddress = channel.localAddress();
     this.memory = memory;
     this.blocked = memory.unread().blockedHolder(() -> ClientOutput.reset(channel));
     channel
@@ -135,7 +138,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
       return;
     }
     HttpExchange exchange = begin(KeepAlive.of(request), originOf(request));
-    if (cors.permits(request.headers(), ctx.channel().localAddress())) {
+    if (cors.permits(request.headers(), localAddress)) {
       handled = exchange;
       requests.handle(request, authentication, exchange);
       handled = null;
@@ -165,9 +168,10 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
 
   /** Reads further requests only while few are pending and the client reads its responses. */
   private void pace(ChannelHandlerContext ctx) {
-    ctx.channel()
-        .config()
-        .setAutoRead(exchanges.size() < PIPELINED_MAX && ctx.channel().isWritable());
+    boolean reads = exchanges.size() < PIPELINED_MAX && ctx.channel().isWritable();
+    if (reads != ctx.channel().config().isAutoRead()) {
+      ctx.channel().config().setAutoRead(reads);
+    }
   }
 
   @Override
@@ -209,12 +213,8 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
       case ChannelInputShutdownEvent _ when ((SocketChannel) ctx.channel()).isOutputShutdown() -> {
         var _ = ctx.close();
       }
-      case ChannelInputShutdownEvent _ -> {
-        origin.leave();
-        endIfAnswered(ctx);
-      }
-      case SslCloseCompletionEvent _ -> {
-        closeNotified = true;
+      case ChannelInputShutdownEvent _, SslCloseCompletionEvent _ -> {
+        inputEnded = true;
         origin.leave();
         endIfAnswered(ctx);
       }
@@ -265,7 +265,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
   }
 
   private HttpExchange begin(KeepAlive keepAlive, Origin from) {
-    HttpExchange exchange = new HttpExchange(keepAlive, from, this::produced);
+    HttpExchange exchange = new HttpExchange(keepAlive, from, requests.replyJson(), this::produced);
     exchanges.add(exchange);
     return exchange;
   }
@@ -310,11 +310,12 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
       exchanges.removeFirst();
       last = first.keepAlive() == KeepAlive.ENDS;
     }
-    var written = ctx.write(part);
-    if (last && closing) {
-      written.addListener(sent -> linger(ctx));
-    } else if (last) {
-      written.addListener(ChannelFutureListener.CLOSE);
+    if (!last) {
+      var _ = ctx.write(part, ctx.voidPromise());
+    } else if (closing) {
+      ctx.write(part).addListener(sent -> linger(ctx));
+    } else {
+      ctx.write(part).addListener(ChannelFutureListener.CLOSE);
     }
   }
 
@@ -338,10 +339,7 @@ public final class HttpConnection extends SimpleChannelInboundHandler<FullHttpRe
 
   /** Closes a half-closed connection once all its requests have been answered. */
   private void endIfAnswered(ChannelHandlerContext ctx) {
-    if (exchanges.isEmpty()
-        && !input.isPending()
-        && ctx.channel().isWritable()
-        && (closeNotified || ((SocketChannel) ctx.channel()).isInputShutdown())) {
+    if (inputEnded && exchanges.isEmpty() && !input.isPending() && ctx.channel().isWritable()) {
       ctx.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
     }
   }

@@ -1,5 +1,10 @@
 package dev.dedalus.router.http;
 
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpHeadersFactory;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
+import io.netty.handler.codec.http.HttpHeaderValues;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
@@ -24,7 +29,12 @@ final class HttpExchange implements Waiter {
   /** The objects of a response or a chunk, without its body. */
   private static final int PART_BYTES = 512;
 
+  /** The names are constants. The values are still validated, because some quote the request. */
+  private static final HttpHeadersFactory HEADERS =
+      DefaultHttpHeadersFactory.headersFactory().withNameValidation(false);
+
   private final Origin origin;
+  private final ReplyJson json;
   private final LongConsumer produced;
   private final Queue<HttpObject> output = new ArrayDeque<>(1);
   private KeepAlive keepAlive;
@@ -39,7 +49,8 @@ final class HttpExchange implements Waiter {
    * @param keepAlive whether the connection stays open after the response
    * @param produced receives the {@link #cost} of each addition to the output
    */
-  HttpExchange(KeepAlive keepAlive, Origin origin, LongConsumer produced) {
+  HttpExchange(KeepAlive keepAlive, Origin origin, ReplyJson json, LongConsumer produced) {
+    this.json = json;
     this.origin = origin;
     this.keepAlive = keepAlive;
     this.produced = produced;
@@ -67,6 +78,11 @@ final class HttpExchange implements Waiter {
 
   void writeIntegersAs(IntegerFormat format) {
     integers = format;
+  }
+
+  /** Returns a reply as JSON in this exchange's format, or empty if that is too large. */
+  Optional<byte[]> json(Answer.Replied replied) {
+    return json.of(replied, integers);
   }
 
   /** Makes this response the last one of its connection. */
@@ -161,25 +177,27 @@ final class HttpExchange implements Waiter {
   }
 
   private static FullHttpResponse document(
-      HttpResponseStatus status, String mediaType, byte[] text) {
+      HttpResponseStatus status, CharSequence mediaType, byte[] text) {
     return document(status, mediaType, Unpooled.wrappedBuffer(text));
   }
 
-  static FullHttpResponse document(HttpResponseStatus status, String mediaType, ByteBuf body) {
-    FullHttpResponse document = new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, status, body);
-    document.headers().set(HttpHeaderNames.CONTENT_TYPE, mediaType);
-    document.headers().setInt(HttpHeaderNames.CONTENT_LENGTH, document.content().readableBytes());
-    return document;
+  static FullHttpResponse document(HttpResponseStatus status, CharSequence mediaType, ByteBuf body) {
+    HttpHeaders headers =
+        HEADERS.newHeaders()
+            .add(HttpHeaderNames.CONTENT_TYPE, mediaType)
+            .addInt(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes());
+    return new DefaultFullHttpResponse(
+        HttpVersion.HTTP_1_1, status, body, headers, EmptyHttpHeaders.INSTANCE);
   }
 
   private void reply(Answer.Replied replied) {
-    Optional<byte[]> json = ReplyJson.of(replied, integers);
-    if (json.isPresent()) {
+    Optional<byte[]> body = json(replied);
+    if (body.isPresent()) {
       complete(
           document(
               HttpResponseStatus.valueOf(replied.reply().status()),
-              "application/json",
-              json.get()));
+              HttpHeaderValues.APPLICATION_JSON,
+              body.get()));
     } else {
       refuse(Problem.replyTooLarge(replied.reply().name()));
     }

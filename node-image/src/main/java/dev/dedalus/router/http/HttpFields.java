@@ -6,7 +6,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
@@ -32,8 +32,9 @@ import java.util.Locale;
  */
 final class HttpFields {
   private static final int DEPTH_MAX = 100;
+  private static final String JSON = "application/json";
 
-  private final ObjectMapper mapper =
+  private final ObjectReader reader =
       JsonMapper.builder(
               JsonFactory.builder()
                   .streamReadConstraints(
@@ -42,7 +43,8 @@ final class HttpFields {
                   .build())
           .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
           .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
-          .build();
+          .build()
+          .readerFor(JsonNode.class);
 
   /**
    * Parses the fields.
@@ -53,9 +55,10 @@ final class HttpFields {
   Row read(RequestType request, String mediaType, byte[] body, IntegerFormat integers)
       throws ProblemException {
     RequestForm form = request.form();
-    String type = mediaType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
+    String type =
+        mediaType.equals(JSON) ? JSON : mediaType.split(";", 2)[0].strip().toLowerCase(Locale.ROOT);
     return switch (type) {
-      case "", "application/json" -> read(request, object(request, body), integers);
+      case "", JSON -> read(request, object(request, body), integers);
       case "text/plain", "application/octet-stream" -> Row.of(plain(form, type, mediaType, body));
       default ->
           throw new ProblemException(
@@ -96,7 +99,7 @@ final class HttpFields {
 
   private JsonNode object(RequestType request, byte[] body) throws ProblemException {
     if (body.length == 0 && request.details().defaults().size() == request.form().fields().size()) {
-      return mapper.createObjectNode();
+      return reader.createObjectNode();
     }
     JsonNode json = parse(body, 0, body.length, "body");
     if (!json.isObject()) {
@@ -144,7 +147,7 @@ final class HttpFields {
 
   private JsonNode parse(byte[] body, int offset, int length, String what) throws ProblemException {
     try {
-      return mapper.readTree(body, offset, length);
+      return reader.readTree(body, offset, length);
     } catch (JsonProcessingException e) {
       throw new ProblemException(
           Problem.body("the " + what + " is not valid JSON: " + e.getOriginalMessage()));

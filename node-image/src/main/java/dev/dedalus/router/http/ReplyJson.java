@@ -1,5 +1,6 @@
 package dev.dedalus.router.http;
 
+import java.io.UncheckedIOException;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
@@ -20,7 +21,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Converts an encoded reply to the JSON of {@link JsonValues}, without an object for each value.
+ * Converts encoded replies to the JSON of {@link JsonValues}, without an object for each value. All
+ * replies share one generator, which costs more to create than a small reply to write. Used by one
+ * thread.
  */
 final class ReplyJson {
   /** The text exists twice while it is built. A reply of only control characters still fits. */
@@ -28,36 +31,49 @@ final class ReplyJson {
 
   private static final JsonFactory FACTORY = new JsonFactory();
 
-  private final ByteArrayBuilder text;
-  private final JsonGenerator out;
+  private final ByteArrayBuilder text = new ByteArrayBuilder();
+  private JsonGenerator out = open(text);
+
+  private static JsonGenerator open(ByteArrayBuilder text) {
+    try {
+      return FACTORY.createGenerator(text).setRootValueSeparator(null);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the document in UTF-8, or empty if it exceeds {@link #BYTES_MAX}. */
+  Optional<byte[]> of(Answer.Replied replied, IntegerFormat integers) {
+    try {
+      new Document(replied, integers).reply(replied.reply());
+      out.flush();
+      return text.size() > BYTES_MAX ? Optional.empty() : Optional.of(text.toByteArray());
+    } catch (TooLargeException stopped) {
+      return Optional.empty();
+    } catch (IOException | MalformedFrameException e) {
+      throw new IllegalStateException("a reply was used before it was validated", e);
+    } finally {
+      text.reset();
+      if (!out.getOutputContext().inRoot()) {
+        out = open(text);
+      }
+    }
+  }
+
+  /** The conversion of one reply. */
+  private final class Document {
   private final WireInput in;
   private final NodeCodec nodes;
   private final IntegerFormat integers;
 
-  private ReplyJson(
-      ByteArrayBuilder text, JsonGenerator out, Answer.Replied replied, IntegerFormat integers) {
+  Document(Answer.Replied replied, IntegerFormat integers) {
     WireInput row = replied.row();
-    this.text = text;
-    this.out = out;
     this.integers = integers;
     this.in = new WireInput(row.array(), row.position(), row.position() + row.left());
     this.nodes = replied.reply().codec().nodes();
   }
 
-  /** Returns the document in UTF-8, or empty if it exceeds {@link #BYTES_MAX}. */
-  static Optional<byte[]> of(Answer.Replied replied, IntegerFormat integers) {
-    ByteArrayBuilder text = new ByteArrayBuilder();
-    try (JsonGenerator out = FACTORY.createGenerator(text)) {
-      new ReplyJson(text, out, replied, integers).reply(replied.reply());
-    } catch (TooLargeException stopped) {
-      return Optional.empty();
-    } catch (IOException | MalformedFrameException e) {
-      throw new IllegalStateException("a reply was used before it was validated", e);
-    }
-    return text.size() > BYTES_MAX ? Optional.empty() : Optional.of(text.toByteArray());
-  }
-
-  private void reply(ReplyType reply) throws IOException, MalformedFrameException {
+  void reply(ReplyType reply) throws IOException, MalformedFrameException {
     List<Field> columns = reply.form().columns();
     out.writeStartObject();
     out.writeStringField("reply", reply.name());
@@ -133,6 +149,8 @@ final class ReplyJson {
       case NODE -> out.writeString(nodes.node(in.readUnsignedShortLe(), in.readIntLe()).toString());
       case CLIENT -> out.writeString(new ClientValue(in.readLong(), in.readLong()).toString());
     }
+  }
+
   }
 
   private static final class TooLargeException extends IOException {}

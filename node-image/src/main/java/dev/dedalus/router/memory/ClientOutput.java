@@ -1,5 +1,7 @@
 package dev.dedalus.router.memory;
 
+import org.jspecify.annotations.Nullable;
+import io.netty.util.ReferenceCountUtil;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -26,9 +28,19 @@ public final class ClientOutput extends ChannelOutboundHandlerAdapter {
   /** The amount that a client must read to count as making progress. */
   private static final int PROGRESS_BYTES = 1024 * 1024;
 
+  /** The largest write that can bypass the queue. */
+  private static final int LONE_BYTES_MAX = 1024;
+
   private final Channel channel;
   private final CoalescingBufferQueue queue;
   private final BufferPool.Holder holder;
+
+  /**
+   * The only output of this pass, if it is small and has no promise. Most responses are like this.
+   * It is charged only if the socket does not take it at once.
+   */
+  private @Nullable ByteBuf lone;
+
   private long heldBytes;
   private int sentBytes;
   private boolean writing;
@@ -54,6 +66,8 @@ public final class ClientOutput extends ChannelOutboundHandlerAdapter {
         .closeFuture()
         .addListener(_ -> {
           holder.hold(0);
+          ReferenceCountUtil.release(lone);
+          lone = null;
           if (!queue.isEmpty()) {
             queue.releaseAndFailAll(new ClosedChannelException());
           }
@@ -67,27 +81,53 @@ public final class ClientOutput extends ChannelOutboundHandlerAdapter {
       return;
     }
     ByteBuf bytes = (ByteBuf) message;
+    ByteBuf earlier = lone;
+    if (earlier != null) {
+      lone = null;
+      enqueue(earlier, ctx.voidPromise());
+      write(ctx, bytes, promise);
+    } else if (promise.isVoid() && !writing && queue.isEmpty() && bytes.capacity() <= LONE_BYTES_MAX) {
+      lone = bytes;
+    } else {
+      enqueue(bytes, promise);
+    }
+  }
+
+  private void enqueue(ByteBuf bytes, ChannelPromise promise) {
     int cost = bytes.capacity() + ENTRY_BYTES;
-    queue.add(bytes, promise.unvoid().addListener(_ -> charge(-cost)));
+    if (promise.isVoid()) {
+      queue.add(bytes, _ -> charge(-cost));
+    } else {
+      queue.add(bytes, promise.addListener(_ -> charge(-cost)));
+    }
     charge(cost);
   }
 
   @Override
   public void flush(ChannelHandlerContext ctx) {
+    ByteBuf only = lone;
+    if (only != null) {
+      lone = null;
+      writing = true;
+      send(ctx, only, ctx.newPromise());
+    }
     while (!writing && !queue.isEmpty()) {
       writing = true;
       ChannelPromise written = ctx.newPromise();
-      ByteBuf chunk = contiguous(queue.remove(CHUNK_BYTES, written));
-      sentBytes += chunk.readableBytes();
-      if (sentBytes >= PROGRESS_BYTES) {
-        sentBytes = 0;
-        holder.progressed();
-      }
-      if (ctx.writeAndFlush(chunk, written).isDone()) {
-        writing = false;
-      } else {
-        awaitSocket(ctx, written);
-      }
+      send(ctx, queue.remove(CHUNK_BYTES, written), written);
+    }
+  }
+
+  private void send(ChannelHandlerContext ctx, ByteBuf chunk, ChannelPromise written) {
+    sentBytes += chunk.readableBytes();
+    if (sentBytes >= PROGRESS_BYTES) {
+      sentBytes = 0;
+      holder.progressed();
+    }
+    if (ctx.writeAndFlush(contiguous(chunk), written).isDone()) {
+      writing = false;
+    } else {
+      awaitSocket(ctx, written);
     }
   }
 

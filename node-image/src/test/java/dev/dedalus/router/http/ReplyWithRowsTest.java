@@ -1,7 +1,11 @@
 package dev.dedalus.router.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.stream.IntStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -47,7 +51,7 @@ class ReplyWithRowsTest {
   void theResponseNamesTheColumnsOfEachRow() {
     ReplyType page = replies.getFirst();
     Row row = Row.of(Value.of(1), new Value.SetValue(List.of(Value.of("b"), Value.of("a"))));
-    HttpExchange exchange = new HttpExchange(KeepAlive.ENDS, new Origin(null), _ -> {});
+    HttpExchange exchange = new HttpExchange(KeepAlive.ENDS, new Origin(null), new ReplyJson(), _ -> {});
 
     exchange.ended(1, new Answer.Replied(page, page.codec().bytes(row)));
 
@@ -56,6 +60,31 @@ class ReplyWithRowsTest {
         ((FullHttpResponse) exchange.output().element())
             .content()
             .toString(StandardCharsets.UTF_8));
+  }
+
+  /** The first size is noticed after the last row, and the second in the middle of the rows. */
+  @ParameterizedTest
+  @ValueSource(ints = {5, 7})
+  void aReplyThatIsTooLargeLeavesNothingInTheNextOne(int rows) {
+    ReplyType page = replies.getFirst();
+    List<Value> keys =
+        IntStream.range(0, rows)
+            .<Value>mapToObj(row -> Value.of(row + "\001".repeat(1_000_000)))
+            .toList();
+    Row large = Row.of(Value.of(1), new Value.SetValue(keys));
+    Row small = Row.of(Value.of(2), new Value.SetValue(List.of()));
+    ReplyJson json = new ReplyJson();
+
+    assertTrue(
+        json.of(new Answer.Replied(page, page.codec().bytes(large)), IntegerFormat.NUMBERS)
+            .isEmpty());
+
+    byte[] next =
+        json.of(new Answer.Replied(page, page.codec().bytes(small)), IntegerFormat.NUMBERS)
+            .orElseThrow();
+    assertEquals(
+        "{\"reply\":\"page\",\"fields\":{\"id\":2,\"rows\":[]}}",
+        new String(next, StandardCharsets.UTF_8));
   }
 
   @Test
@@ -100,7 +129,7 @@ class ReplyWithRowsTest {
             200,
             codec);
     byte[] json =
-        ReplyJson.of(new Answer.Replied(reply, codec.bytes(Row.of(value))), IntegerFormat.NUMBERS)
+        new ReplyJson().of(new Answer.Replied(reply, codec.bytes(Row.of(value))), IntegerFormat.NUMBERS)
             .orElseThrow();
     assertEquals(
         "{\"reply\":\"r\",\"fields\":{\"v\":" + JsonValues.write(value) + "}}",
