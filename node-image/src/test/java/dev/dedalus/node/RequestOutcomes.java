@@ -5,7 +5,7 @@ import dev.dedalus.history.Clients;
 import dev.dedalus.history.Operation;
 import dev.dedalus.history.WrongAnswerException;
 import dev.dedalus.router.request.Answer;
-import dev.dedalus.router.request.Waiter;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value;
@@ -35,7 +35,7 @@ final class RequestOutcomes {
   }
 
   /** One attempt of a client. */
-  final class Attempt implements Waiter {
+  final class Attempt implements Requester {
     private final RequestId request;
     private boolean hasEnded;
 

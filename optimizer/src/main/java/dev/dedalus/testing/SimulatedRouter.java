@@ -6,7 +6,7 @@ import dev.dedalus.courier.NodeSpace;
 import dev.dedalus.courier.ReplyMerger;
 import dev.dedalus.courier.ServerLinks;
 import dev.dedalus.courier.Topics;
-import dev.dedalus.courier.Waiters;
+import dev.dedalus.courier.WaitScheduler;
 import dev.dedalus.evaluate.Message;
 import dev.dedalus.evaluate.sim.ShardedNetwork;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
@@ -32,7 +32,7 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
 /**
- * Runs a router's {@link Courier}, {@link Waiters} and {@link ReplyMerger} in a test of a service.
+ * Runs a router's {@link Courier}, {@link WaitScheduler} and {@link ReplyMerger} in a test of a service.
  * It reacts after each action, and resends a request when its client does. A split replaces it, as
  * a migration does.
  */
@@ -63,7 +63,7 @@ final class SimulatedRouter {
   private final Set<Fact> known = new HashSet<>();
   private List<SimulatedNetwork> networks;
   private Optional<Courier> courier;
-  private Waiters<Fact> waiters;
+  private WaitScheduler<Fact> scheduler;
 
   /**
    * The last attempt of each client's command that had to wait. The network delivers it again
@@ -77,7 +77,7 @@ final class SimulatedRouter {
   private long lastNumber;
   private boolean allowsWaits = true;
 
-  private record Sent(Waiters<Fact>.Attempt attempt, Fact request) {}
+  private record Sent(WaitScheduler<Fact>.Attempt attempt, Fact request) {}
 
   SimulatedRouter(Execution run, Transactions transactions) {
     this.run = run;
@@ -103,7 +103,7 @@ final class SimulatedRouter {
                     links,
                     this::space,
                     run.cluster::nowMillis));
-    waiters = new Waiters<>(topics, networks.size(), links, run.cluster::nowMillis, this::attempt);
+    scheduler = new WaitScheduler<>(topics, networks.size(), links, run.cluster::nowMillis, this::attempt);
     attempts.clear();
     reads.clear();
     deadlines.keySet().forEach(this::await);
@@ -148,7 +148,7 @@ final class SimulatedRouter {
 
   private void cancel(Fact request) {
     deadlines.remove(request);
-    waiters.remove(request);
+    scheduler.remove(request);
   }
 
   private void await(Fact request) {
@@ -156,14 +156,14 @@ final class SimulatedRouter {
         ShardedNetwork.key(program, request.relation(), columns(request))
             .map(key -> Shard.ofKey(key, networks.size()).index())
             .orElse(0);
-    waiters.add(
+    scheduler.add(
         request,
         new Fact(request.relation(), request.row().slice(FIRST_FIELD, request.row().arity())),
         shard,
         Objects.requireNonNull(deadlines.get(request)) - run.cluster.nowMillis());
   }
 
-  private void attempt(Waiters<Fact>.Attempt attempt) {
+  private void attempt(WaitScheduler<Fact>.Attempt attempt) {
     Fact request = attempt.waiters().getFirst();
     Fact own = topics.isRead(request.relation()) ? inOwnSession(request) : request;
     Fact sent =
@@ -244,13 +244,13 @@ final class SimulatedRouter {
       late.forEach(attempt -> submit(attempt, anyServer(attempt)));
       duplicates.values().removeIf(attempt -> late.contains(attempt) && random.nextBoolean());
     }
-    waiters.advance();
+    scheduler.advance();
     courier.ifPresent(Courier::advance);
   }
 
   private void received(Shard shard, Message reply) {
     if (reply.relation().equals(RouterProtocol.NOTIFICATION)) {
-      waiters.received(shard.index(), reply.row());
+      scheduler.received(shard.index(), reply.row());
     } else if (RouterProtocol.isReply(reply.relation())
         && !reply.relation().equals(RouterProtocol.NOT_YET)) {
       courier.orElseThrow().received(shard.index(), reply.relation(), reply.row());
@@ -314,13 +314,13 @@ final class SimulatedRouter {
   }
 
   boolean isParked(Fact request) {
-    return waiters.isParked(request);
+    return scheduler.isParked(request);
   }
 
   /** Ends all waits, and lets no later request wait. */
   void endWaits() {
     allowsWaits = false;
-    deadlines.keySet().forEach(waiters::expire);
+    deadlines.keySet().forEach(scheduler::expire);
   }
 
   private Fact inOwnSession(Fact request) {

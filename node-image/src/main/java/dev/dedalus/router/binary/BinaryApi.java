@@ -19,7 +19,7 @@ import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.Session;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
-import dev.dedalus.router.request.Waiter;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.router.service.ServiceSink;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.List;
@@ -154,14 +154,14 @@ public final class BinaryApi {
       long low,
       WireInput fields,
       long timeoutMillis,
-      Waiter waiter)
+      Requester requester)
       throws MalformedFrameException {
     counters.binaryRequests.increment();
     if (fields.left() > limits.payloadBytes()) {
       counters.tooLarge.increment();
       String detail =
           "the request's fields exceed the limit of " + limits.payloadBytes() + " bytes";
-      waiter.ended(id, new Answer.Refused(RefusalReason.TOO_LARGE, detail));
+      requester.ended(id, new Answer.Refused(RefusalReason.TOO_LARGE, detail));
       return;
     }
     RequestType entry = entries.get(number);
@@ -173,13 +173,13 @@ public final class BinaryApi {
     fields.between(from, fields.position());
     Optional<Answer.Refused> violation = entry.refusal(fields);
     if (violation.isPresent()) {
-      waiter.ended(id, violation.get());
+      requester.ended(id, violation.get());
       return;
     }
     if (Wait.is(low)) {
       Wait wait = Wait.of(low);
       ClientValue lane = SessionNumbers.ofLane(wait.lane(), client);
-      Submission request = new Submission(id, id, fields, timeoutMillis, waiter);
+      Submission request = new Submission(id, id, fields, timeoutMillis, requester);
       sink.waiting(entry)
           .ifPresentOrElse(
               waiting -> waiting.submit(Optional.of(lane), entry, request, wait.millis()),
@@ -189,7 +189,7 @@ public final class BinaryApi {
     // Only a router may let an attempt wait.
     boolean isReserved = low < 0 && entry.answerSize() != AnswerSize.NONE;
     sink.submit(
-        client, entry, new Submission(id, isReserved ? 0 : low, fields, timeoutMillis, waiter));
+        client, entry, new Submission(id, isReserved ? 0 : low, fields, timeoutMillis, requester));
   }
 
   /** Unbinds a closed connection from its session. */

@@ -19,7 +19,7 @@ import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.Retirable;
 import dev.dedalus.router.request.Session;
-import dev.dedalus.router.request.Waiter;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.value.Value.ClientValue;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFutureListener;
@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * (docs/reference/client-api.md).
  */
 public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
-    implements FlushPass.Flushable, Waiter, Session.Listener, Retirable {
+    implements FlushPass.Flushable, Requester, Session.Listener, Retirable {
   private static final int BATCH_BYTES = 256 * 1024;
   private static final int FIRST_BYTES = 4 * 1024;
 

@@ -5,7 +5,7 @@ import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.RequestPath;
 import dev.dedalus.router.request.TimerWheel;
-import dev.dedalus.router.request.Waiter;
+import dev.dedalus.router.request.Requester;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpContent;
@@ -56,7 +56,7 @@ final class BatchResponse implements FlushPass.Flushable {
   }
 
   /** The outcome of one request. Only the first one counts. */
-  final class Line implements Waiter {
+  final class Line implements Requester {
     private final int index;
     private boolean hasEnded;
 

@@ -7,7 +7,7 @@ import dev.dedalus.router.request.RangeViolation;
 import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
-import dev.dedalus.router.request.Waiter;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.router.service.ServiceSink;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
@@ -68,7 +68,7 @@ record HttpCall(
   }
 
   /** Validates the size and the ranges of the fields, and sends the request. */
-  void submit(ServiceSink sink, long timeoutMillis, Waiter waiter) throws ProblemException {
+  void submit(ServiceSink sink, long timeoutMillis, Requester requester) throws ProblemException {
     WireInput values = encodedFields();
     if (waitMillis > 0) {
       long id = identity.map(Identity::id).orElse(FIRST_ID);
@@ -76,16 +76,16 @@ record HttpCall(
           .submit(
               identity.map(this::session),
               type,
-              new Submission(id, id, values, timeoutMillis, waiter),
+              new Submission(id, id, values, timeoutMillis, requester),
               waitMillis);
     } else if (identity.isPresent()) {
       Identity own = identity.get();
       sink.submit(
-          session(own), type, new Submission(own.id(), own.low(), values, timeoutMillis, waiter));
+          session(own), type, new Submission(own.id(), own.low(), values, timeoutMillis, requester));
     } else if (caller == null) {
-      sink.submit(type, values, timeoutMillis, waiter);
+      sink.submit(type, values, timeoutMillis, requester);
     } else {
-      sink.submitFor(caller, type, values, timeoutMillis, waiter);
+      sink.submitFor(caller, type, values, timeoutMillis, requester);
     }
   }
 

@@ -8,7 +8,7 @@ import io.netty.handler.codec.http.HttpHeaderValues;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
-import dev.dedalus.router.request.Waiter;
+import dev.dedalus.router.request.Requester;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -25,7 +25,7 @@ import java.util.Queue;
 import java.util.function.LongConsumer;
 
 /** One HTTP request and its response, which is queued until earlier responses have been sent. */
-final class HttpExchange implements Waiter {
+final class HttpExchange implements Requester {
   /** The objects of a response or a chunk, without its body. */
   private static final int PART_BYTES = 512;
 

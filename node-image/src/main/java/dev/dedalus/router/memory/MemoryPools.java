@@ -6,7 +6,7 @@ import java.util.function.LongSupplier;
 
 /** The use of a {@link RouterMemory}. */
 public final class MemoryPools {
-  /** The objects of a request: its entry, session, waiter and places in queues. */
+  /** The objects of a request: its entry, session, requester and places in queues. */
   private static final int REQUEST_BYTES = 512;
 
   /** The session, the id and {@code low}, which a row has in addition to the client's fields. */

@@ -12,22 +12,22 @@ final class Admission {
   private final ShardStates shards;
   private final MemoryPools memory;
   private final RequestCounters counters;
-  private final int waitersMax;
+  private final int requestersMax;
   private boolean isStopping;
 
   /** What one request holds, from {@link #reserve} until {@link #release}. */
   static final class Reservation {
     private int fieldBytes;
 
-    /** The number of further waiters that have been charged. */
+    /** The number of further requesters that have been charged. */
     private int joined;
   }
 
-  Admission(ShardStates shards, MemoryPools memory, RequestCounters counters, int waitersMax) {
+  Admission(ShardStates shards, MemoryPools memory, RequestCounters counters, int requestersMax) {
     this.shards = shards;
     this.memory = memory;
     this.counters = counters;
-    this.waitersMax = waitersMax;
+    this.requestersMax = requestersMax;
   }
 
   void stop() {
@@ -68,11 +68,11 @@ final class Admission {
   /** Extends a reservation for a client's retry and returns null, or returns the rejection. */
   @Nullable Refused join(InFlightRequest request, Submission retry) {
     if (!request.canAnswer(retry)
-        || request.waiters() >= waitersMax
+        || request.requesters() >= requestersMax
         || !memory.fits(request.shard(), 0)) {
       return count(window(request.shard()).refusal(request.entry().part()));
     }
-    if (request.waiters() > request.reservation.joined) {
+    if (request.requesters() > request.reservation.joined) {
       request.reservation.joined++;
       memory.acquire(request.shard(), 0);
     }

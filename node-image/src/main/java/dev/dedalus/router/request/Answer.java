@@ -3,7 +3,7 @@ package dev.dedalus.router.request;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.frame.WireInput;
 
-/** The outcome of a request, as reported to its waiters. */
+/** The outcome of a request, as reported to its requesters. */
 public sealed interface Answer {
 
   /**

@@ -34,11 +34,11 @@ public final class ForwardedRequests {
     }
     RequestType entry = entries.get((int) entryNumber);
     WireInput fields = RequestForwarder.checked(entry.rows().fields(), row.get(7));
-    Waiter waiter = (id, answer) -> answer((int) asker, ticket, answer);
+    Requester requester = (id, answer) -> answer((int) asker, ticket, answer);
     tracker.submit(
         (ClientValue) row.get(2),
         entry,
-        new Submission(number(row, 4), number(row, 5), fields, number(row, 6), waiter));
+        new Submission(number(row, 4), number(row, 5), fields, number(row, 6), requester));
   }
 
   /** Tells a router to send no further request, because this router is about to exit. */

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A request that has been admitted but neither answered nor abandoned, together with all its
- * waiters. The object is reused for another request afterwards.
+ * requesters. The object is reused for another request afterwards.
  */
 final class InFlightRequest extends PacedRequest {
   private static final int DOUBLINGS_MAX = 6;
@@ -31,7 +31,7 @@ final class InFlightRequest extends PacedRequest {
   private int shard;
   private int place;
   private final RowBytes row = new RowBytes(ROW_BYTES_KEPT);
-  private final List<Waiting> waiting = new ArrayList<>(1);
+  private final List<TimedRequester> requesters = new ArrayList<>(1);
   private int instance;
   private int repeats;
   private int instanceBefore = NONE;
@@ -65,12 +65,12 @@ final class InFlightRequest extends PacedRequest {
   long releasedMillis;
 
   /**
-   * A waiter and its timeout.
+   * A requester and its timeout.
    *
    * @param untilTick the timer tick at which the wait ends
    * @param waitMillis the total length of the wait
    */
-  record Waiting(Waiter waiter, long untilTick, long waitMillis) {}
+  record TimedRequester(Requester requester, long untilTick, long waitMillis) {}
 
   InFlightRequest(Session session, long id, RequestType entry, long nowMillis) {
     this.session = session;
@@ -92,10 +92,10 @@ final class InFlightRequest extends PacedRequest {
     dueTick = NEVER;
   }
 
-  /** Drops the waiters and the row of a completed request. */
+  /** Drops the requesters and the row of a completed request. */
   void release() {
     progress.end();
-    waiting.clear();
+    requesters.clear();
     row.clear();
     TimerWheel.cancel(mismatch);
     mismatch = null;
@@ -255,28 +255,28 @@ final class InFlightRequest extends PacedRequest {
     return RequestTracker.RETRY_MILLIS << Math.min(more, DOUBLINGS_MAX);
   }
 
-  /** Adds a waiter. */
-  void await(Waiting one) {
-    waiting.add(one);
+  /** Adds a requester. */
+  void await(TimedRequester one) {
+    requesters.add(one);
     dueTick = Math.min(dueTick, one.untilTick());
   }
 
-  /** Removes a waiter without notifying it. */
-  void withdraw(Waiter waiter) {
-    waiting.removeIf(one -> one.waiter().equals(waiter));
+  /** Removes a requester without notifying it. */
+  void withdraw(Requester requester) {
+    requesters.removeIf(one -> one.requester().equals(requester));
   }
 
-  /** Returns the time until the last waiter times out, or 0 if there is none. */
+  /** Returns the time until the last requester times out, or 0 if there is none. */
   long remainingMillis(long nowMillis) {
     long until = nowMillis;
-    for (Waiting one : waiting) {
+    for (TimedRequester one : requesters) {
       until = Math.max(until, one.untilTick() * TimerWheel.TICK_MILLIS);
     }
     return until - nowMillis;
   }
 
-  int waiters() {
-    return waiting.size();
+  int requesters() {
+    return requesters.size();
   }
 
   /** Schedules the next decision about a retry at another instance. */
@@ -299,26 +299,26 @@ final class InFlightRequest extends PacedRequest {
     return due;
   }
 
-  /** Removes and returns the waiters that have timed out. */
-  List<Waiting> takeOverdue(long tick) {
-    List<Waiting> over = List.of();
+  /** Removes and returns the requesters that have timed out. */
+  List<TimedRequester> takeOverdue(long tick) {
+    List<TimedRequester> over = List.of();
     dueTick = retryTick;
-    for (int i = 0; i < waiting.size(); i++) {
-      long until = waiting.get(i).untilTick();
+    for (int i = 0; i < requesters.size(); i++) {
+      long until = requesters.get(i).untilTick();
       if (until <= tick) {
-        over = waiting.stream().filter(one -> one.untilTick() <= tick).toList();
+        over = requesters.stream().filter(one -> one.untilTick() <= tick).toList();
       } else {
         dueTick = Math.min(dueTick, until);
       }
     }
-    waiting.removeAll(over);
+    requesters.removeAll(over);
     return over;
   }
 
-  /** Reports the outcome to every waiter. */
+  /** Reports the outcome to every requester. */
   void end(Answer answer) {
-    for (int i = 0; i < waiting.size(); i++) {
-      waiting.get(i).waiter().ended(id, answer);
+    for (int i = 0; i < requesters.size(); i++) {
+      requesters.get(i).requester().ended(id, answer);
     }
   }
 }

@@ -24,7 +24,7 @@ final class InFlightRequests {
   /** The due ticks by index, stored separately so that a scan does not load every request. */
   private long[] dueTicks = new long[requests.length];
 
-  private InFlightRequest.@Nullable Waiting latest;
+  private InFlightRequest.@Nullable TimedRequester latest;
 
   /** Returns the in-flight request with this session and id, or null. */
   @Nullable InFlightRequest find(ClientValue client, long id) {
@@ -53,14 +53,14 @@ final class InFlightRequests {
     return used;
   }
 
-  /** Returns a waiter entry. Consecutive equal entries, such as those of one frame, are shared. */
-  InFlightRequest.Waiting waiting(Waiter waiter, long untilTick, long waitMillis) {
-    InFlightRequest.Waiting known = latest;
+  /** Returns a requester with its timeout. Consecutive equal entries, such as those of one frame, are shared. */
+  InFlightRequest.TimedRequester timed(Requester requester, long untilTick, long waitMillis) {
+    InFlightRequest.TimedRequester known = latest;
     if (known == null
-        || !known.waiter().equals(waiter)
+        || !known.requester().equals(requester)
         || known.untilTick() != untilTick
         || known.waitMillis() != waitMillis) {
-      known = new InFlightRequest.Waiting(waiter, untilTick, waitMillis);
+      known = new InFlightRequest.TimedRequester(requester, untilTick, waitMillis);
       latest = known;
     }
     return known;

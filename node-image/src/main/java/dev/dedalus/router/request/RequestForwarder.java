@@ -55,8 +55,8 @@ public final class RequestForwarder {
     HERE
   }
 
-  /** A request that has not ended. As a waiter, it receives the outcome of an attempt here. */
-  private final class Pending implements Waiter {
+  /** A request that has not ended. As a requester, it receives the outcome of an attempt here. */
+  private final class Pending implements Requester {
     final long ticket = ++lastTicket;
     final int home;
     final ClientValue client;
@@ -84,7 +84,7 @@ public final class RequestForwarder {
               given.low(),
               new WireInput(fields, 0, fields.length),
               given.timeoutMillis(),
-              given.waiter());
+              given.requester());
       this.untilMillis = tracker.nowMillis() + given.timeoutMillis();
     }
 
@@ -124,7 +124,7 @@ public final class RequestForwarder {
   /** Takes a request whose session has another home. */
   void submit(int home, ClientValue client, RequestType entry, Submission request) {
     if (tracker.isStopping()) {
-      request.waiter().ended(request.id(), Refused.STOPPING);
+      request.requester().ended(request.id(), Refused.STOPPING);
       return;
     }
     int shard = tracker.shard(entry, request.fields());
@@ -137,10 +137,10 @@ public final class RequestForwarder {
           "too many requests to router-"
               + home
               + " are in flight; the request was not sent, retry it later";
-      request.waiter().ended(request.id(), new Refused(RefusalReason.BUSY, detail));
+      request.requester().ended(request.id(), new Refused(RefusalReason.BUSY, detail));
     } else if (!tracker.memory().fits(shard, request.fields().left())) {
       tracker.counters().refused.increment();
-      request.waiter().ended(request.id(), Refused.NO_MEMORY);
+      request.requester().ended(request.id(), Refused.NO_MEMORY);
     } else {
       Pending one = new Pending(home, client, entry, shard, request);
       pendingByShard[shard]++;
@@ -299,7 +299,7 @@ public final class RequestForwarder {
   private void end(Pending one, Answer answer) {
     remove(one);
     if (one.entry.form().answered()) {
-      one.request.waiter().ended(one.request.id(), answer);
+      one.request.requester().ended(one.request.id(), answer);
     }
   }
 

@@ -35,7 +35,7 @@ public interface RequestPath {
       int shard,
       WireInput fields,
       long timeoutMillis,
-      Waiter waiter);
+      Requester requester);
 
   /** Handles a node's notice that the attempt with this {@code low} has to wait. */
   void withheld(String from, int shard, ClientValue client, long id, long low);

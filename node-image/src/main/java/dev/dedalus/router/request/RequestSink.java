@@ -10,11 +10,11 @@ public interface RequestSink {
    *
    * @param fields the validated fields in the wire encoding, valid only during the call
    */
-  void submit(RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter);
+  void submit(RequestType entry, WireInput fields, long timeoutMillis, Requester requester);
 
   /** Sends a request in the session that this router holds for an authenticated caller. */
   void submitFor(
-      String caller, RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter);
+      String caller, RequestType entry, WireInput fields, long timeoutMillis, Requester requester);
 
   /** Sends a request in a given session, directly or through the session's home router. */
   void submit(ClientValue client, RequestType entry, Submission request);

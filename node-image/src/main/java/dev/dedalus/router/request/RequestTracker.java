@@ -79,7 +79,7 @@ public final class RequestTracker implements RequestPath {
             wheel,
             counters,
             memory.unread());
-    this.admission = new Admission(shards, memory, counters, limits.waitersPerRequest());
+    this.admission = new Admission(shards, memory, counters, limits.requestersPerRequest());
     this.ownNodes = new OwnNodes(this, shards, pacing, delivery);
     this.cutover = new Cutover(this, open, ownNodes, wheel, limits.window());
     this.replies = new ReplyMatcher(this, entries, sessions, open, delivery, pacing, nodes);
@@ -101,8 +101,8 @@ public final class RequestTracker implements RequestPath {
    * round-robin.
    */
   void submitNext(
-      Session session, RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter) {
-    submitNext(session, entry, shard(entry, fields), fields, timeoutMillis, waiter);
+      Session session, RequestType entry, WireInput fields, long timeoutMillis, Requester requester) {
+    submitNext(session, entry, shard(entry, fields), fields, timeoutMillis, requester);
   }
 
   @Override
@@ -112,12 +112,12 @@ public final class RequestTracker implements RequestPath {
       int shard,
       WireInput fields,
       long timeoutMillis,
-      Waiter waiter) {
+      Requester requester) {
     GeneratedIds ids = session.generatedIds();
     long id = ids.next();
     long low = ids.low(shard);
-    if (admit(session, entry, shard, low, fields, waiter)) {
-      Submission submission = new Submission(id, low, fields, timeoutMillis, waiter);
+    if (admit(session, entry, shard, low, fields, requester)) {
+      Submission submission = new Submission(id, low, fields, timeoutMillis, requester);
       InFlightRequest request =
           begin(session, entry, shard, submission, RequestFingerprints.UNKNOWN);
       ids.assigned(request);
@@ -127,7 +127,7 @@ public final class RequestTracker implements RequestPath {
 
   /**
    * Sends a request with an id that the client chose. If a request with this id is already in
-   * flight, it is resent and gains another waiter. Without shards or a known leader, all {@code to
+   * flight, it is resent and gains another requester. Without shards or a known leader, all {@code to
    * any} requests of a session go to the same instance while that instance is reachable.
    *
    * <p>A request is rejected if its id is known to belong to a different request. A request without
@@ -148,13 +148,13 @@ public final class RequestTracker implements RequestPath {
       refuse(
           session,
           request.id(),
-          request.waiter(),
+          request.requester(),
           RequestFingerprints.refusal(client, request.id()));
     } else if (same != null) {
       join(same, request);
     } else {
       int shard = shard(entry, request.fields());
-      if (admit(session, entry, shard, request.id(), request.fields(), request.waiter())) {
+      if (admit(session, entry, shard, request.id(), request.fields(), request.requester())) {
         int first = CanonicalBytes.partition(session.slot(), entry.instances());
         send(begin(session, entry, shard, request, fingerprint), request, first);
       }
@@ -167,7 +167,7 @@ public final class RequestTracker implements RequestPath {
     if (session.isPresent()) {
       submit(session.get(), entry, request);
     } else {
-      request.waiter().ended(request.id(), TOO_MANY_SESSIONS);
+      request.requester().ended(request.id(), TOO_MANY_SESSIONS);
     }
   }
 
@@ -178,10 +178,10 @@ public final class RequestTracker implements RequestPath {
 
   /** Returns true if a new request may begin, and rejects it otherwise. */
   private boolean admit(
-      Session session, RequestType entry, int shard, long id, WireInput fields, Waiter waiter) {
+      Session session, RequestType entry, int shard, long id, WireInput fields, Requester requester) {
     Refused refusal = admission.check(destination(), entry, shard, fields.left());
     if (refusal != null) {
-      refuse(session, id, waiter, refusal);
+      refuse(session, id, requester, refusal);
     }
     return refusal == null;
   }
@@ -233,7 +233,7 @@ public final class RequestTracker implements RequestPath {
     Refused error = request.progress.error();
     boolean isUnsent =
         request.progress.is(RequestState.QUEUED) || RequestPacing.OVERDUE.equals(error);
-    if (isUnsent && request.waiters() == 0) {
+    if (isUnsent && request.requesters() == 0) {
       return overdue(request);
     }
     if (error != null) {
@@ -339,7 +339,7 @@ public final class RequestTracker implements RequestPath {
             : fingerprints.of(session.client(), entry, submission);
     admission.reserve(request, submission.fields().left());
     request.fill(submission, fingerprint);
-    request.describe(entry.number(), request.row().size(), digest, submission.waiter().origin());
+    request.describe(entry.number(), request.row().size(), digest, submission.requester().origin());
 
     if (fingerprint != RequestFingerprints.UNKNOWN) {
       fingerprints.put(session.client(), submission.id(), fingerprint);
@@ -376,7 +376,7 @@ public final class RequestTracker implements RequestPath {
   private void join(InFlightRequest request, Submission again) {
     Refused refusal = admission.join(request, again);
     if (refusal != null) {
-      again.waiter().ended(request.id(), refusal);
+      again.requester().ended(request.id(), refusal);
       return;
     }
     counters.repeated.increment();
@@ -386,15 +386,15 @@ public final class RequestTracker implements RequestPath {
 
   private void await(InFlightRequest request, Submission submission) {
     long wait = Math.min(submission.timeoutMillis(), limits.timeoutMillisMax());
-    request.await(open.waiting(submission.waiter(), wheel.tickAfter(wait), wait));
+    request.await(open.timed(submission.requester(), wheel.tickAfter(wait), wait));
     open.plan(request);
   }
 
-  /** Removes a waiter without notifying it, and abandons the request if it has no other. */
-  void withdraw(ClientValue client, long id, Waiter waiter) {
+  /** Removes a requester without notifying it, and abandons the request if it has no other. */
+  void withdraw(ClientValue client, long id, Requester requester) {
     InFlightRequest request = open.find(client, id);
     if (request != null) {
-      request.withdraw(waiter);
+      request.withdraw(requester);
       closeIfAbandoned(request);
     }
   }
@@ -404,9 +404,9 @@ public final class RequestTracker implements RequestPath {
     fingerprints.put(request.session().client(), request.id(), RequestFingerprints.UNKNOWN);
   }
 
-  private void refuse(Session session, long id, Waiter waiter, Refused refusal) {
+  private void refuse(Session session, long id, Requester requester, Refused refusal) {
     sessions.closeIfUnused(session);
-    waiter.ended(id, refusal);
+    requester.ended(id, refusal);
   }
 
   /** Processes a request's due retry and timeouts. */
@@ -419,15 +419,15 @@ public final class RequestTracker implements RequestPath {
       }
       destination().retry(request);
     }
-    for (InFlightRequest.Waiting over : request.takeOverdue(tick)) {
-      over.waiter().ended(request.id(), timeOutOf(request, "within " + over.waitMillis() + " ms"));
+    for (InFlightRequest.TimedRequester over : request.takeOverdue(tick)) {
+      over.requester().ended(request.id(), timeOutOf(request, "within " + over.waitMillis() + " ms"));
     }
     open.plan(request);
     closeIfAbandoned(request);
   }
 
   private void closeIfAbandoned(InFlightRequest request) {
-    if (request.waiters() == 0) {
+    if (request.requesters() == 0) {
       close(request);
       open.giveBack(request);
     }

@@ -9,7 +9,7 @@ import dev.dedalus.router.memory.RouterMemory;
  *     busy. See also {@link #windowPerShard}.
  * @param payloadBytes the maximum size of an HTTP body or of a binary request's fields
  * @param sessions the maximum of sessions that are connected or have a request in flight
- * @param waitersPerRequest the maximum of waiters for one request, such as retries with the same
+ * @param requestersPerRequest the maximum of requesters for one request, such as retries with the same
  *     idempotency key
  * @param connections the limits on client connections
  * @param unreadMillis how long an HTTP client with a full output buffer may read nothing before it
@@ -22,7 +22,7 @@ public record RouterLimits(
     int window,
     int payloadBytes,
     int sessions,
-    int waitersPerRequest,
+    int requestersPerRequest,
     ConnectionLimits connections,
     long unreadMillis,
     long timeoutMillisDefault,
@@ -104,7 +104,7 @@ public record RouterLimits(
           window,
           payloadBytes,
           sessions,
-          waitersPerRequest,
+          requestersPerRequest,
           connections,
           unreadMillis,
           timeoutMillisDefault,

@@ -33,13 +33,13 @@ public final class RoutingRequestSink implements RequestSink {
   }
 
   @Override
-  public void submit(RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter) {
-    tracker.submitNext(own, entry, fields, timeoutMillis, waiter);
+  public void submit(RequestType entry, WireInput fields, long timeoutMillis, Requester requester) {
+    tracker.submitNext(own, entry, fields, timeoutMillis, requester);
   }
 
   @Override
   public void submitFor(
-      String caller, RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter) {
+      String caller, RequestType entry, WireInput fields, long timeoutMillis, Requester requester) {
     Session session = byCaller.get(caller);
     if (session == null) {
       if (byCaller.size() == CALLERS_MAX) {
@@ -47,13 +47,13 @@ public final class RoutingRequestSink implements RequestSink {
       }
       session = tracker.session(numbers.draw()).orElse(null);
       if (session == null) {
-        waiter.ended(0, RequestTracker.TOO_MANY_SESSIONS);
+        requester.ended(0, RequestTracker.TOO_MANY_SESSIONS);
         return;
       }
       session.connect(NO_RECIPIENT, false);
       byCaller.put(caller, session);
     }
-    tracker.submitNext(session, entry, fields, timeoutMillis, waiter);
+    tracker.submitNext(session, entry, fields, timeoutMillis, requester);
   }
 
   @Override

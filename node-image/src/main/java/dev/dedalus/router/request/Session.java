@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class Session {
   /** Receives the replies of a session that match no in-flight request. */
   public interface Listener {
-    /** Receives an unmatched reply. A matched reply goes to its request's waiters instead. */
+    /** Receives an unmatched reply. A matched reply goes to its request's requesters instead. */
     void further(Answer.Replied reply);
   }
 

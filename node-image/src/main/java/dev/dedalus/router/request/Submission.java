@@ -7,6 +7,6 @@ import dev.dedalus.frame.WireInput;
  *
  * @param low the lowest id for which the client is still waiting
  * @param fields the validated fields in the wire encoding, valid only during the submitting call
- * @param waiter is notified once of the request's outcome
+ * @param requester is notified once of the request's outcome
  */
-public record Submission(long id, long low, WireInput fields, long timeoutMillis, Waiter waiter) {}
+public record Submission(long id, long low, WireInput fields, long timeoutMillis, Requester requester) {}

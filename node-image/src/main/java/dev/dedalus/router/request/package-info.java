@@ -4,7 +4,7 @@
  * <p>A request enters through a {@link RequestSink}. If another router is the home of its session,
  * the {@link RequestForwarder} sends it there. At the home router, the {@link RequestTracker}
  * applies admission control, dispatches the request to nodes, and handles retries and timeouts. The
- * first matching reply goes to the request's {@link Waiter}.
+ * first matching reply goes to the request's {@link Requester}.
  *
  * <p>{@link Admission} makes one reservation for a request. The request then goes to a {@link
  * Destination}, and passes through the {@link RequestState}s.

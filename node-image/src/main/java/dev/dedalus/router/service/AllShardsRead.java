@@ -11,7 +11,7 @@ import dev.dedalus.router.request.RequestPath;
 import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.Session;
 import dev.dedalus.router.request.Submission;
-import dev.dedalus.router.request.Waiter;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.transport.RouterRelations;
 import dev.dedalus.value.Fact;
@@ -25,7 +25,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** One read {@code from all shards}. The first error of a shard ends it. */
-final class AllShardsRead implements Waiter {
+final class AllShardsRead implements Requester {
   static final int ROWS_MAX = 100_000;
 
   /** The objects of a merged row. */
@@ -75,7 +75,7 @@ final class AllShardsRead implements Waiter {
 
   @Override
   public @Nullable Origin origin() {
-    return request.waiter().origin();
+    return request.requester().origin();
   }
 
   @Override
@@ -90,7 +90,7 @@ final class AllShardsRead implements Waiter {
       release();
       Submission again =
           new Submission(
-              request.id(), request.low(), input(), request.timeoutMillis(), request.waiter());
+              request.id(), request.low(), input(), request.timeoutMillis(), request.requester());
       new AllShardsRead(path, session, entry, again, declarations).start();
     } else {
       merge(merging, replied).ifPresent(this::end);
@@ -146,6 +146,6 @@ final class AllShardsRead implements Waiter {
 
   private void end(Answer answer) {
     release();
-    request.waiter().ended(request.id(), answer);
+    request.requester().ended(request.id(), answer);
   }
 }

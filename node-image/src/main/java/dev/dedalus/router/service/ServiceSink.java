@@ -19,7 +19,7 @@ import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.Session;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
-import dev.dedalus.router.request.Waiter;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.Declaration;
@@ -105,34 +105,34 @@ public final class ServiceSink implements RequestSink {
   }
 
   @Override
-  public void submit(RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter) {
-    if (!intercept(entry, 1, fields, timeoutMillis, waiter)) {
-      next.submit(entry, fields, timeoutMillis, waiter);
+  public void submit(RequestType entry, WireInput fields, long timeoutMillis, Requester requester) {
+    if (!intercept(entry, 1, fields, timeoutMillis, requester)) {
+      next.submit(entry, fields, timeoutMillis, requester);
     }
   }
 
   @Override
   public void submit(ClientValue client, RequestType entry, Submission request) {
     if (!intercept(
-        entry, request.id(), request.fields(), request.timeoutMillis(), request.waiter())) {
+        entry, request.id(), request.fields(), request.timeoutMillis(), request.requester())) {
       next.submit(client, entry, request);
     }
   }
 
   @Override
   public void submitFor(
-      String caller, RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter) {
-    if (!intercept(entry, 1, fields, timeoutMillis, waiter)) {
-      next.submitFor(caller, entry, fields, timeoutMillis, waiter);
+      String caller, RequestType entry, WireInput fields, long timeoutMillis, Requester requester) {
+    if (!intercept(entry, 1, fields, timeoutMillis, requester)) {
+      next.submitFor(caller, entry, fields, timeoutMillis, requester);
     }
   }
 
   /** Serves or refuses a request, or returns false. */
   private boolean intercept(
-      RequestType entry, long id, WireInput fields, long timeoutMillis, Waiter waiter) {
+      RequestType entry, long id, WireInput fields, long timeoutMillis, Requester requester) {
     if (reads != null && spanning.get(entry.number())) {
       new AllShardsRead(
-              path, reads, entry, new Submission(id, id, fields, timeoutMillis, waiter), replies)
+              path, reads, entry, new Submission(id, id, fields, timeoutMillis, requester), replies)
           .start();
       return true;
     }
@@ -141,7 +141,7 @@ public final class ServiceSink implements RequestSink {
     }
     if (exceededQuota.isPresent() && !entry.request().exemptFromQuota()) {
       path.counters().errors(RefusalReason.QUOTA).increment();
-      waiter.ended(
+      requester.ended(
           id,
           new Answer.Refused(
               RefusalReason.QUOTA,
@@ -154,7 +154,7 @@ public final class ServiceSink implements RequestSink {
             || courier.orElseThrow().status(path.shard(entry, fields)).isOutboxFull();
     if (isFull) {
       path.counters().refused.increment();
-      waiter.ended(id, OUTBOX_FULL);
+      requester.ended(id, OUTBOX_FULL);
     }
     return isFull;
   }

@@ -4,7 +4,7 @@ import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.courier.ServerLinks;
 import dev.dedalus.courier.Topics;
-import dev.dedalus.courier.Waiters;
+import dev.dedalus.courier.WaitScheduler;
 import dev.dedalus.frame.Bytes;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.pacing.Origin;
@@ -16,7 +16,7 @@ import dev.dedalus.router.request.Retirable;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
 import dev.dedalus.router.request.TimerWheel;
-import dev.dedalus.router.request.Waiter;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
@@ -61,7 +61,7 @@ public final class WaitingRequests {
   private final SessionNumbers numbers;
   private final RequestSink sink;
   private final FlushPass pass;
-  private final Waiters<Request> waiters;
+  private final WaitScheduler<Request> scheduler;
   private final FlushPass.Flushable dispatch;
   private final Topics topics;
   private final Set<Request> requests = new LinkedHashSet<>();
@@ -113,7 +113,7 @@ public final class WaitingRequests {
     }
 
     boolean hasLeft() {
-      Origin origin = submission.waiter().origin();
+      Origin origin = submission.requester().origin();
       return origin != null && origin.hasLeft();
     }
   }
@@ -130,9 +130,9 @@ public final class WaitingRequests {
     this.numbers = numbers;
     this.sink = sink;
     this.pass = pass;
-    this.waiters =
-        new Waiters<>(topics, path.counters().shards.size(), links, path::nowMillis, this::send);
-    this.dispatch = waiters::dispatch;
+    this.scheduler =
+        new WaitScheduler<>(topics, path.counters().shards.size(), links, path::nowMillis, this::send);
+    this.dispatch = scheduler::dispatch;
     // Several routers can hold the same request.
     this.lastLow = RouterProtocol.MAY_WAIT_LOW - (numbers.draw().low() >>> 4);
   }
@@ -147,7 +147,7 @@ public final class WaitingRequests {
       Optional<ClientValue> session, RequestType entry, Submission given, long waitMillis) {
     if (!path.memory().tryAcquireWaiting(cost(entry, given.fields().left()))) {
       path.counters().refused.increment();
-      given.waiter().ended(given.id(), FULL);
+      given.requester().ended(given.id(), FULL);
       return;
     }
     byte[] fields = given.fields().copyRest();
@@ -162,7 +162,7 @@ public final class WaitingRequests {
                 id,
                 new WireInput(fields, 0, fields.length),
                 given.timeoutMillis(),
-                given.waiter()),
+                given.requester()),
             session.orElseGet(() -> spareSessions.isEmpty() ? numbers.draw() : spareSessions.pop()),
             session.isEmpty(),
             path.nowMillis() + millis + given.timeoutMillis());
@@ -172,7 +172,7 @@ public final class WaitingRequests {
           .computeIfAbsent(request.command(), _ -> LinkedHashSet.newLinkedHashSet(1))
           .add(request);
     }
-    waiters.add(
+    scheduler.add(
         request,
         new Fact(entry.form().name(), entry.rows().fields().row(request.input())),
         path.shard(entry, request.input()),
@@ -191,7 +191,7 @@ public final class WaitingRequests {
                 : 24);
   }
 
-  private void send(Waiters<Request>.Attempt attempt) {
+  private void send(WaitScheduler<Request>.Attempt attempt) {
     if (!attempt.isFirst()) {
       attempt.waiters().stream().filter(Request::hasLeft).forEach(gone -> end(gone, LEFT));
     }
@@ -200,8 +200,8 @@ public final class WaitingRequests {
       return;
     }
     Request request = attempt.waiters().getFirst();
-    Waiter outcome =
-        new Waiter() {
+    Requester outcome =
+        new Requester() {
           @Override
           public void ended(long id, Answer answer) {
             answered(attempt, request, answer);
@@ -209,7 +209,7 @@ public final class WaitingRequests {
 
           @Override
           public @Nullable Origin origin() {
-            return request.submission.waiter().origin();
+            return request.submission.requester().origin();
           }
         };
     // A late reply to an earlier attempt would be too old for the waiters that have joined a read
@@ -227,7 +227,7 @@ public final class WaitingRequests {
             id, attempt.isLast() ? id : --lastLow, request.input(), timeoutMillis, outcome));
   }
 
-  private void answered(Waiters<Request>.Attempt attempt, Request sent, Answer answer) {
+  private void answered(WaitScheduler<Request>.Attempt attempt, Request sent, Answer answer) {
     pass.add(dispatch);
     if (answer.equals(Answer.Refused.NOT_YET)) {
       attempt.mustWait();
@@ -256,7 +256,7 @@ public final class WaitingRequests {
     }
   }
 
-  private static boolean shouldRetry(Waiters<Request>.Attempt attempt, RefusalReason reason) {
+  private static boolean shouldRetry(WaitScheduler<Request>.Attempt attempt, RefusalReason reason) {
     return reason == RefusalReason.TIME_OUT
         || reason == RefusalReason.UNREACHABLE
         || (reason == RefusalReason.BUSY && !attempt.isFirst());
@@ -264,7 +264,7 @@ public final class WaitingRequests {
 
   private void end(Request request, Answer answer) {
     if (requests.remove(request)) {
-      waiters.remove(request);
+      scheduler.remove(request);
       if (canBeRepeated(request)) {
         byCommand.computeIfPresent(
             request.command(), (_, all) -> all.remove(request) && all.isEmpty() ? null : all);
@@ -275,7 +275,7 @@ public final class WaitingRequests {
       if (request.isBorrowed) {
         spareSessions.push(request.session);
       }
-      request.submission.waiter().ended(request.submission.id(), answer);
+      request.submission.requester().ended(request.submission.id(), answer);
     }
   }
 
@@ -295,13 +295,13 @@ public final class WaitingRequests {
   public void wake(WaitNotices.Command command) {
     SequencedSet<Request> repeats = byCommand.get(command);
     if (repeats != null) {
-      waiters.wake(repeats.getFirst());
+      scheduler.wake(repeats.getFirst());
       pass.add(dispatch);
     }
   }
 
   void received(int shard, Row notification) {
-    waiters.received(shard, notification);
+    scheduler.received(shard, notification);
     pass.add(dispatch);
   }
 
@@ -309,7 +309,7 @@ public final class WaitingRequests {
     if (path.nowMillis() - sweptMillis >= SWEEP_MILLIS) {
       sweptMillis = path.nowMillis();
       requests.stream()
-          .filter(one -> one.hasLeft() && waiters.isParked(one))
+          .filter(one -> one.hasLeft() && scheduler.isParked(one))
           .toList()
           .forEach(gone -> end(gone, LEFT));
       requests.stream()
@@ -317,16 +317,16 @@ public final class WaitingRequests {
           .toList()
           .forEach(late -> end(late, UNANSWERED));
       if (path.isForwarding()) {
-        waiters.poll();
+        scheduler.poll();
       }
     }
-    waiters.advance();
+    scheduler.advance();
   }
 
   /** Ends all waits, and lets no later request wait. */
   public void drain() {
     isDraining = true;
-    requests.stream().filter(waiters::isParked).toList().forEach(this::dismiss);
+    requests.stream().filter(scheduler::isParked).toList().forEach(this::dismiss);
     pass.add(dispatch);
   }
 
@@ -335,10 +335,10 @@ public final class WaitingRequests {
    * gets the reply that waits.
    */
   private void dismiss(Request request) {
-    if (request.submission.waiter() instanceof Retirable && !request.isUncertain) {
+    if (request.submission.requester() instanceof Retirable && !request.isUncertain) {
       end(request, Answer.Refused.STOPPING);
     } else {
-      waiters.expire(request);
+      scheduler.expire(request);
     }
   }
 

@@ -15,7 +15,7 @@ import dev.dedalus.router.request.RangeViolation;
 import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.Submission;
-import dev.dedalus.router.request.Waiter;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.transport.forwarding.Forward;
 import dev.dedalus.transport.forwarding.ForwardResult;
 import io.netty.buffer.ByteBuf;
@@ -109,11 +109,11 @@ public final class PredecessorConnection extends SimpleChannelInboundHandler<Fra
     long ticket = request.ticket();
     Optional<RangeViolation> violation = RangeViolation.find(entry, fields);
     if (violation.isEmpty()) {
-      Waiter waiter = (_, answer) -> answer(ticket, answer);
+      Requester requester = (_, answer) -> answer(ticket, answer);
       sink.submit(
           request.session(),
           entry,
-          new Submission(request.id(), request.low(), fields, request.timeoutMillis(), waiter));
+          new Submission(request.id(), request.low(), fields, request.timeoutMillis(), requester));
     } else if (request.again()) {
       String detail = "; an earlier attempt may have taken effect before the program changed";
       answer(

@@ -28,7 +28,7 @@ class CutoverTest {
 
   private final List<String> atNodes = new ArrayList<>();
   private final List<String> ended = new ArrayList<>();
-  private final Waiter waiter =
+  private final Requester requester =
       (id, answer) ->
           ended.add(id + " " + (answer instanceof Refused refused ? refused.reason() : "replied"));
   private final FakeSuccessors successors = new FakeSuccessors();
@@ -84,7 +84,7 @@ class CutoverTest {
         request.equals("put")
             ? Value.of(5)
             : request.equals("note") ? Value.of("a") : Value.bytes("a");
-    return new Submission(id, 1, SampleProgram.fields(request, field), 5_000, waiter);
+    return new Submission(id, 1, SampleProgram.fields(request, field), 5_000, requester);
   }
 
   private void submit(String request, long id) {

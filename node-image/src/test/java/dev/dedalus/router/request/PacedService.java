@@ -63,20 +63,20 @@ final class PacedService {
   /** Submits equal requests without idempotency keys, each on its own connection. */
   void submit(int count, String type, long key, int bytes) {
     for (int i = 0; i < count; i++) {
-      submit(type, key, bytes, 10_000, new Origin(null), router.waiter);
+      submit(type, key, bytes, 10_000, new Origin(null), router.requester);
     }
   }
 
-  void submit(String type, long key, int bytes, long timeoutMillis, Origin origin, Waiter waiter) {
+  void submit(String type, long key, int bytes, long timeoutMillis, Origin origin, Requester requester) {
     router.tracker.submitNext(
         router.session(),
         router.entry(type),
         fields(key, bytes),
         timeoutMillis,
-        new Waiter() {
+        new Requester() {
           @Override
           public void ended(long id, Answer answer) {
-            waiter.ended(id, answer);
+            requester.ended(id, answer);
           }
 
           @Override

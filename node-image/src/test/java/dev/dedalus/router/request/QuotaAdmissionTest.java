@@ -109,7 +109,7 @@ class QuotaAdmissionTest {
   }
 
   private void submit(RequestType entry, long id, long timeoutMillis, Value field) {
-    Waiter waiter =
+    Requester requester =
         (ended, answer) -> {
           if (answer instanceof Answer.Refused refusal) {
             refused.add(ended + " " + refusal.reason());
@@ -120,7 +120,7 @@ class QuotaAdmissionTest {
         tracker.session(CLIENT).orElseThrow(),
         entry,
         new Submission(
-            id, id, SampleProgram.fields(entry.form().name(), field), timeoutMillis, waiter));
+            id, id, SampleProgram.fields(entry.form().name(), field), timeoutMillis, requester));
   }
 
   private void write(long... ids) {

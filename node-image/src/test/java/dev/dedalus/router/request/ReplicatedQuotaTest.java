@@ -91,7 +91,7 @@ class ReplicatedQuotaTest {
     router.tracker.submit(
         router.tracker.session(client).orElseThrow(),
         router.entry(request),
-        new Submission(id, low, fields(request, shard), 60_000, router.waiter));
+        new Submission(id, low, fields(request, shard), 60_000, router.requester));
     return outcome();
   }
 
@@ -171,7 +171,7 @@ class ReplicatedQuotaTest {
         router.entry("put"),
         fields("put", 0),
         1_000,
-        router.waiter);
+        router.requester);
     assertEquals("sent", outcome());
   }
 

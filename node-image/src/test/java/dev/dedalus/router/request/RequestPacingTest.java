@@ -123,7 +123,7 @@ class RequestPacingTest {
   @Test
   void shortTimeoutsDoNotBypassTheWindow() {
     for (int i = 0; i < 18; i++) {
-      service.submit("put", 1, MB, 1, new Origin(null), router.waiter);
+      service.submit("put", 1, MB, 1, new Origin(null), router.requester);
       router.advance(50);
     }
     assertEquals(9, sent.size());
@@ -135,7 +135,7 @@ class RequestPacingTest {
       router.tracker.submit(
           router.session(),
           router.entry("put"),
-          new Submission(2, 2, service.fields(1, MB), 10_000, router.waiter));
+          new Submission(2, 2, service.fields(1, MB), 10_000, router.requester));
     }
     assertEquals(6, sent.size());
     service.done(sent.getFirst());
@@ -236,7 +236,7 @@ class RequestPacingTest {
           1,
           ShardedTracker.CLIENT,
           router.entry("put"),
-          new Submission(id, 1, service.fields(1, MB), 10_000, router.waiter));
+          new Submission(id, 1, service.fields(1, MB), 10_000, router.requester));
     }
     assertEquals(2, service.ended("BUSY"));
     forwarder.giveUp();

@@ -22,7 +22,7 @@ class RequestTrackerTest {
   private final Set<String> lost = new HashSet<>();
   private final List<Runnable> onBreak = new ArrayList<>();
   private long nanos;
-  private final Waiter waiter =
+  private final Requester requester =
       (id, answer) ->
           ended.add(
               switch (answer) {
@@ -73,11 +73,11 @@ class RequestTrackerTest {
     at.submit(
         session,
         SampleProgram.entry("command"),
-        new Submission(id, id, payload(), timeoutMillis, waiter));
+        new Submission(id, id, payload(), timeoutMillis, requester));
   }
 
   private void put(Session session, long id) {
-    Submission request = new Submission(id, id, key(), 10_000, waiter);
+    Submission request = new Submission(id, id, key(), 10_000, requester);
     tracker.submit(session, SampleProgram.entry("put"), request);
   }
 
@@ -200,7 +200,7 @@ class RequestTrackerTest {
   }
 
   @Test
-  void repeatedRequestIsSentAgainAndAnswersEveryWaiter() {
+  void repeatedRequestIsSentAgainAndAnswersEveryRequester() {
     Session session = tracker.session(ANNA).orElseThrow();
     command(tracker, session, 1, 100);
     List<String> other = new ArrayList<>();
@@ -237,7 +237,7 @@ class RequestTrackerTest {
     tracker.stop();
     command(tracker, session, 2, 100);
     command(tracker, session, 1, 100);
-    tracker.submitNext(session, SampleProgram.entry("note"), text(), 100, waiter);
+    tracker.submitNext(session, SampleProgram.entry("note"), text(), 100, requester);
     assertEquals(List.of("2 STOPPING", "1 STOPPING"), ended);
     assertEquals(2, sent.size());
     committed(tracker, 1);
@@ -264,10 +264,10 @@ class RequestTrackerTest {
     Session session = tracker.session(ANNA).orElseThrow();
     session.connect(reply -> {}, false);
     for (int i = 0; i < 3; i++) {
-      tracker.submitNext(session, SampleProgram.entry("put"), key(), 100_000, waiter);
+      tracker.submitNext(session, SampleProgram.entry("put"), key(), 100_000, requester);
     }
     stored(1);
-    tracker.submitNext(session, SampleProgram.entry("put"), key(), 100_000, waiter);
+    tracker.submitNext(session, SampleProgram.entry("put"), key(), 100_000, requester);
     List<String> rows = sent.stream().map(text -> text.substring(text.indexOf(','))).toList();
     assertEquals(List.of(", 1, 1, 5)", ", 2, 1, 5)", ", 3, 1, 5)", ", 4, 2, 5)"), rows);
   }
@@ -275,7 +275,7 @@ class RequestTrackerTest {
   @Test
   void tryingAnotherInstanceAfterATimeOut() {
     Session session = tracker.session(ANNA).orElseThrow();
-    tracker.submitNext(session, SampleProgram.entry("put"), key(), 2_500, waiter);
+    tracker.submitNext(session, SampleProgram.entry("put"), key(), 2_500, requester);
     tracker.advance(1_000);
     tracker.advance(2_000);
     tracker.advance(3_000);
@@ -287,7 +287,7 @@ class RequestTrackerTest {
   void aBrokenLinkSendsOnlyItsRequestsElsewhereAtOnce() {
     Session session = tracker.session(ANNA).orElseThrow();
     for (int i = 0; i < 3; i++) {
-      tracker.submitNext(session, SampleProgram.entry("put"), key(), 2_500, waiter);
+      tracker.submitNext(session, SampleProgram.entry("put"), key(), 2_500, requester);
     }
     lost.add(node(sent.getFirst()));
 
@@ -371,7 +371,7 @@ class RequestTrackerTest {
   void requestsWithoutASessionOfTheirOwnTakeTurnsAtInstances() {
     Session session = tracker.session(ANNA).orElseThrow();
     for (int i = 0; i < 3; i++) {
-      tracker.submitNext(session, SampleProgram.entry("put"), key(), 2_500, waiter);
+      tracker.submitNext(session, SampleProgram.entry("put"), key(), 2_500, requester);
     }
     assertEquals(3, sent.stream().map(RequestTrackerTest::node).distinct().count());
   }
@@ -419,7 +419,7 @@ class RequestTrackerTest {
   @Test
   void sendsToAllInstancesWithoutWaiting() {
     Session session = tracker.session(ANNA).orElseThrow();
-    tracker.submitNext(session, SampleProgram.entry("note"), text(), 100, waiter);
+    tracker.submitNext(session, SampleProgram.entry("note"), text(), 100, requester);
     assertEquals(
         List.of("store-0-0", "store-1-0", "store-2-0"),
         sent.stream().map(RequestTrackerTest::node).toList());

@@ -28,7 +28,7 @@ class ReusedIdTest {
 
   private final List<String> ended = new ArrayList<>();
   private int sent;
-  private final Waiter waiter =
+  private final Requester requester =
       (id, answer) ->
           ended.add(
               switch (answer) {
@@ -217,7 +217,7 @@ class ReusedIdTest {
     tracker.submit(
         tracker.session(client).orElseThrow(),
         type,
-        new Submission(id, low, type.rows().fields().bytes(Row.of(field)), TIMEOUT_MILLIS, waiter));
+        new Submission(id, low, type.rows().fields().bytes(Row.of(field)), TIMEOUT_MILLIS, requester));
   }
 
   private void stored(ClientValue client, long id) {

@@ -73,7 +73,7 @@ class ShardIsolationTest {
                 1,
                 ShardedTracker.CLIENT,
                 router.entry("put"),
-                new Submission(id, id, router.fields(shard, 1), 100, router.waiter));
+                new Submission(id, id, router.fields(shard, 1), 100, router.requester));
     IntStream.rangeClosed(1, 4).forEach(id -> put.accept(id, 0));
     put.accept(5, 1);
     assertEquals(List.of("4 BUSY"), router.ended);
@@ -95,7 +95,7 @@ class ShardIsolationTest {
     IntConsumer put =
         shard ->
             router.tracker.submitNext(
-                router.session(), router.entry("put"), router.fields(shard, 1), 100, router.waiter);
+                router.session(), router.entry("put"), router.fields(shard, 1), 100, router.requester);
     IntStream.of(0, 1, 1, 1).forEach(put);
     router.stored(3, 1);
     put.accept(1);

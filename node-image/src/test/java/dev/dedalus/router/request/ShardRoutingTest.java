@@ -45,7 +45,7 @@ class ShardRoutingTest {
               ? Value.of("é".repeat(5_000))
               : values.next(put.form().fields().getLast().type());
       WireInput fields = put.rows().fields().bytes(Row.of(value, key));
-      other.tracker.submit(other.session(), put, new Submission(id, 1, fields, 100, other.waiter));
+      other.tracker.submit(other.session(), put, new Submission(id, 1, fields, 100, other.requester));
 
       Shard shard = Shard.ofKey(key, Shard.COUNT_MAX);
       Row row = Row.of(CLIENT, Value.of(id), Value.of(1), value, key);
@@ -61,7 +61,7 @@ class ShardRoutingTest {
   void requestToAllGoesToItsShardAtEveryInstance() {
     RequestType get = router.entry("get");
     WireInput key = get.rows().fields().bytes(Row.of(ShardedSample.keyOf(new Shard(7, 8))));
-    router.tracker.submitNext(router.session(), get, key, 100, router.waiter);
+    router.tracker.submitNext(router.session(), get, key, 100, router.requester);
     assertEquals(List.of(7, 7), router.sent.stream().map(ShardedTracker.Sent::shard).toList());
     assertEquals(List.of("1 store-0-2", "1 store-1-2"), router.takeSent());
   }

@@ -44,7 +44,7 @@ final class ShardedTracker implements NodeLinks {
   /** The outcomes that clients have received, each as the id and the reply's name or the reason. */
   final List<String> ended = new ArrayList<>();
 
-  final Waiter waiter =
+  final Requester requester =
       (id, answer) ->
           ended.add(
               switch (answer) {
@@ -106,7 +106,7 @@ final class ShardedTracker implements NodeLinks {
 
   void put(long id, int shard, int valueBytes) {
     tracker.submit(
-        session(), entry("put"), new Submission(id, id, fields(shard, valueBytes), 60_000, waiter));
+        session(), entry("put"), new Submission(id, id, fields(shard, valueBytes), 60_000, requester));
   }
 
   void stored(long id, int shard) {

@@ -76,7 +76,7 @@ service s {
     waiting.submit(
         Optional.of(ShardedTracker.CLIENT),
         router.entry("take"),
-        new Submission(7, 7, new WireInput(new byte[0], 0, 0), 500, router.waiter),
+        new Submission(7, 7, new WireInput(new byte[0], 0, 0), 500, router.requester),
         60_000);
     router.advance(1_000);
     assertEquals(List.of(), router.ended);

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  *
  * @param <W> the owner's state of one request, compared by identity
  */
-public final class Waiters<W> {
+public final class WaitScheduler<W> {
   static final long PERIOD_MILLIS = 250;
 
   /**
@@ -191,7 +191,7 @@ public final class Waiters<W> {
     public List<W> finished() {
       group.successes = Math.min(group.successes + weight, ATTEMPTS_MAX);
       List<W> done = end().stream().map(one -> one.waiter).toList();
-      done.forEach(Waiters.this::remove);
+      done.forEach(WaitScheduler.this::remove);
       return done;
     }
 
@@ -205,7 +205,7 @@ public final class Waiters<W> {
     }
   }
 
-  public Waiters(
+  public WaitScheduler(
       Topics topics, int shards, ServerLinks links, LongSupplier clock, Consumer<Attempt> sender) {
     this.topics = topics;
     this.links = links;

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class WaitersTest {
+class WaitSchedulerTest {
   private static final Topics TOPICS =
       new Topics(
           Tested.program(
@@ -35,11 +35,11 @@ class WaitersTest {
               }
               """));
 
-  private final Deque<Waiters<Integer>.Attempt> attempts = new ArrayDeque<>();
+  private final Deque<WaitScheduler<Integer>.Attempt> attempts = new ArrayDeque<>();
   private long now;
   private long issue;
-  private final Waiters<Integer> waiters =
-      new Waiters<>(TOPICS, 1, (_, _, _, _) -> {}, () -> now, attempts::add);
+  private final WaitScheduler<Integer> scheduler =
+      new WaitScheduler<>(TOPICS, 1, (_, _, _, _) -> {}, () -> now, attempts::add);
 
   @BeforeEach
   void subscribe() {
@@ -52,14 +52,14 @@ class WaitersTest {
 
   private void park(int count, IntFunction<Fact> request) {
     for (int waiter = 0; waiter < count; waiter++) {
-      waiters.add(waiter, request.apply(waiter), 0, 30_000);
+      scheduler.add(waiter, request.apply(waiter), 0, 30_000);
       attempts.remove().mustWait();
     }
   }
 
   private void publish(long topic, long time) {
     Value news = new Value.TupleValue(List.of(Value.of(0), Value.of(topic), Value.of(time)));
-    waiters.received(
+    scheduler.received(
         0,
         Row.of(
             Value.of(1),
@@ -75,7 +75,7 @@ class WaitersTest {
   }
 
   private String tried() {
-    waiters.advance();
+    scheduler.advance();
     return attempts.stream()
         .map(attempt -> attempt.waiters().toString())
         .collect(Collectors.joining());
@@ -97,16 +97,16 @@ class WaitersTest {
   @Test
   void equalReadsShareAnAttemptThatALaterOneDoesNotJoin() {
     park(3, _ -> request("peek", 1));
-    waiters.remove(1);
+    scheduler.remove(1);
     write(1);
     assertEquals("[0, 2]", tried());
-    waiters.add(3, request("peek", 1), 0, 1_000);
+    scheduler.add(3, request("peek", 1), 0, 1_000);
     assertEquals("[0, 2][3]", tried());
   }
 
   @Test
   void aChangeDuringAnAttemptIsNotLost() {
-    waiters.add(0, request("take", 1), 0, 1_000);
+    scheduler.add(0, request("take", 1), 0, 1_000);
     write(1);
     attempts.remove().mustWait();
     assertEquals("[0]", tried());
@@ -131,8 +131,8 @@ class WaitersTest {
     issue += isDeadline ? 0 : 1;
     write(-1);
     Set<Integer> served = new HashSet<>();
-    for (waiters.advance(); !attempts.isEmpty(); waiters.dispatch()) {
-      assertTrue(attempts.size() <= Waiters.ATTEMPTS_MAX);
+    for (scheduler.advance(); !attempts.isEmpty(); scheduler.dispatch()) {
+      assertTrue(attempts.size() <= WaitScheduler.ATTEMPTS_MAX);
       assertEquals(isDeadline, attempts.element().isLast());
       served.addAll(attempts.remove().finished());
     }
@@ -142,9 +142,9 @@ class WaitersTest {
   @Test
   void aWokenWaiterIsTriedOnceOutOfTurnEvenIfItsAttemptIsInFlight() {
     park(3, _ -> request("take", 1));
-    waiters.wake(2);
+    scheduler.wake(2);
     assertEquals("[2]", tried());
-    waiters.wake(2);
+    scheduler.wake(2);
     attempts.remove().mustWait();
     assertEquals("[2]", tried());
     attempts.remove().mustWait();

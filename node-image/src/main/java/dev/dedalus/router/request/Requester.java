@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A party that waits for a request's outcome: a connection, an HTTP exchange or another router. */
 @FunctionalInterface
-public interface Waiter {
+public interface Requester {
   /** Receives the outcome of the request with this id. Called once for each accepted request. */
   void ended(long id, Answer answer);
 
