@@ -28,8 +28,8 @@ final class ClientRequest {
   /** Whether an earlier attempt may have taken effect. */
   boolean isUncertain;
 
-  private final long beganNanos = System.nanoTime();
-  private final long beganEpochMillis = System.currentTimeMillis();
+  private long beganNanos;
+  private long beganEpochMillis;
   private long pauseMillis = 25;
 
   ClientRequest(
@@ -43,6 +43,12 @@ final class ClientRequest {
     this.details = details;
     this.fields = fields;
     this.future = future;
+  }
+
+  /** Starts the request's age. Only waits and retries depend on it. */
+  void startClocks() {
+    beganNanos = System.nanoTime();
+    beganEpochMillis = System.currentTimeMillis();
   }
 
   long ageMillis() {

@@ -137,14 +137,14 @@ final class ClientSession {
         lanes.set(request.lane);
         waiters.put(request.id, request);
       }
-      submit(request);
+      begin(request);
     }
   }
 
   /** Sends a request whose outcome is ignored, or drops it if there is no room or connection. */
   void post(RequestForm form, FieldDetails details, Row fields) {
     if (closedWhy.isEmpty() && (current.link != null || unsent.size() < options.outstandingMax())) {
-      submit(new ClientRequest(++lastId, form, details, fields, null));
+      begin(new ClientRequest(++lastId, form, details, fields, null));
     }
   }
 
@@ -158,6 +158,13 @@ final class ClientSession {
   private boolean hasTypesOf(ClientRequest request) {
     return request.details.types().isEmpty()
         || request.details.types().equals(description().details(request.form.name()).types());
+  }
+
+  private void begin(ClientRequest request) {
+    if (retries.areEnabled() || request.lane >= 0) {
+      request.startClocks();
+    }
+    submit(request);
   }
 
   private void submit(ClientRequest request) {
@@ -264,6 +271,7 @@ final class ClientSession {
         retries.repeatable().contains(name)
             || (request.details.isDeduplicated() && description().details(name).isDeduplicated());
     return closedWhy.isEmpty()
+        && retries.areEnabled()
         && request.millisLeft(retries) > 0
         && (isRepeatable || !request.isUncertain);
   }
