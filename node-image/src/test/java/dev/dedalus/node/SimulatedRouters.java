@@ -2,6 +2,7 @@ package dev.dedalus.node;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.router.request.Low;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.cutover.RouterCommands;
 import dev.dedalus.frame.MalformedFrameException;
@@ -321,7 +322,7 @@ final class SimulatedRouters implements RouterCommands.Router {
       Submission submission =
           new Submission(
               request.id(),
-              request.low(),
+              Low.fromRouter(request.low(), type),
               request.fields(),
               request.timeoutMillis(),
               (_, answer) -> from.tracker().cutover().answered(request.ticket(), answer));

@@ -34,7 +34,8 @@ import java.util.stream.LongStream;
 /**
  * Runs a router's {@link Courier}, {@link WaitScheduler} and {@link ReplyMerger} in a test of a service.
  * It reacts after each action, and resends a request when its client does. A split replaces it, as
- * a migration does.
+ * a migration does. It has no admission, and refuses no request
+ * (docs/decisions/0075-routers-are-couriers.md).
  */
 final class SimulatedRouter {
   /** After this many messages and firings, the courier rests, because periodic work never ends. */
@@ -167,7 +168,7 @@ final class SimulatedRouter {
     Fact request = attempt.waiters().getFirst();
     Fact own = topics.isRead(request.relation()) ? inOwnSession(request) : request;
     Fact sent =
-        attempt.isLast() ? own : with(own, 2, Value.of(RouterProtocol.MAY_WAIT_LOW - ++lastNumber));
+        attempt.isLast() ? own : with(own, 2, Value.of(RouterProtocol.lowOfAttempt(++lastNumber)));
     attempts.put(id(sent), new Sent(attempt, sent));
     run.narration.note(() ->
         "the router tries "

@@ -11,7 +11,7 @@ import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.request.Answer;
-import dev.dedalus.router.request.AnswerSize;
+import dev.dedalus.router.request.Low;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.RequestTracker;
 import dev.dedalus.router.request.RequestType;
@@ -186,10 +186,8 @@ public final class BinaryApi {
               () -> sink.submit(lane, entry, request));
       return;
     }
-    // Only a router may let an attempt wait.
-    boolean isReserved = low < 0 && entry.answerSize() != AnswerSize.NONE;
     sink.submit(
-        client, entry, new Submission(id, isReserved ? 0 : low, fields, timeoutMillis, requester));
+        client, entry, new Submission(id, Low.fromClient(low, entry), fields, timeoutMillis, requester));
   }
 
   /** Unbinds a closed connection from its session. */

@@ -226,7 +226,7 @@ public final class Cutover implements Destination {
               request.session().client(),
               entry.number(),
               request.id(),
-              request.low(),
+              request.low().encoded(),
               (int) request.remainingMillis(clock.nowMillis()),
               again,
               entry.rows().fieldsOf(request.row())));

@@ -1,8 +1,6 @@
 package dev.dedalus.router.request;
 
 import dev.dedalus.router.pacing.PacedRequest;
-import dev.dedalus.semantics.RouterProtocol;
-import dev.dedalus.semantics.StoredAnswers;
 import dev.dedalus.transport.RowBytes;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -21,6 +19,7 @@ final class InFlightRequest extends PacedRequest {
   private static final int ROW_BYTES_KEPT = 1024;
 
   private static final int NONE = -1;
+  private static final Low NO_LOW = new Low.LowestOpenId(0);
 
   /** A tick that is never reached. */
   static final long NEVER = Long.MAX_VALUE;
@@ -39,7 +38,7 @@ final class InFlightRequest extends PacedRequest {
   private long arrivedNanos;
   private long retryTick = NEVER;
   private long fingerprint;
-  private long low;
+  private Low low = NO_LOW;
   private int lowOffset;
   private boolean retryOnly;
   private TimerWheel.@Nullable Deadline mismatch;
@@ -121,32 +120,28 @@ final class InFlightRequest extends PacedRequest {
     fingerprint = ofSubmission;
     progress.admit();
     row.clear();
-    // Only the router may make a request retry-only.
-    low =
-        entry.answerSize() == AnswerSize.NONE || RouterProtocol.mayWait(submission.low())
-            ? submission.low()
-            : Math.max(0, submission.low());
-    lowOffset = entry.rows().write(row, session.client(), id, low, submission.fields());
+    low = submission.low();
+    lowOffset = entry.rows().write(row, session.client(), id, low.encoded(), submission.fields());
     retryOnly = false;
     reservedBytes = 0;
     replyBytes = -1;
   }
 
   /** Gives a request that has not been sent another id and {@code low}. */
-  void renumber(long newId, long newLow) {
+  void renumber(long newId, long lowestOpenId) {
     id = newId;
-    low = newLow;
-    entry.rows().renumber(row, id, low);
+    low = new Low.LowestOpenId(lowestOpenId);
+    entry.rows().renumber(row, id, lowestOpenId);
   }
 
-  /** Returns the {@code low} that the client sent. */
-  long low() {
+  /** Returns the {@code low} of the submission, even if the row is retry-only. */
+  Low low() {
     return low;
   }
 
   /** Whether a retry can share the outcome. "Not yet" holds only for the attempt that has asked. */
   boolean canAnswer(Submission retry) {
-    return !entry.details().canWait() || !RouterProtocol.mayWait(low) || retry.low() == low;
+    return !entry.details().canWait() || !(low instanceof Low.WaitAttempt) || retry.low().equals(low);
   }
 
   boolean hasIdempotencyKey() {
@@ -158,7 +153,7 @@ final class InFlightRequest extends PacedRequest {
     retryOnly = true;
     ByteBuffer.wrap(row.array())
         .order(ByteOrder.LITTLE_ENDIAN)
-        .putLong(lowOffset, StoredAnswers.RETRY_ONLY - (hasIdempotencyKey() ? 0 : 1));
+        .putLong(lowOffset, new Low.RetryOnly(hasIdempotencyKey()).encoded());
   }
 
   boolean isRetryOnly() {

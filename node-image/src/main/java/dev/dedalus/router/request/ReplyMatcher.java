@@ -145,13 +145,13 @@ final class ReplyMatcher {
     }
   }
 
-  /** Handles the notice that the attempt with this {@code low} has to wait. */
-  void withheld(String from, int shard, ClientValue client, long id, long low) {
+  /** Handles the notice that an attempt has to wait. */
+  void withheld(String from, int shard, ClientValue client, long id, Low.WaitAttempt attempt) {
     InFlightRequest request = open.find(client, id);
     if (request != null
         && request.shard() == shard
         && request.progress.isAtNodes()
-        && request.low() == low) {
+        && request.low().equals(attempt)) {
       request.replyBytes = 0;
       delivery.replied(request, from);
       pacing.answered(request, 0);

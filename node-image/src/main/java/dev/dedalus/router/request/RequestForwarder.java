@@ -215,7 +215,7 @@ public final class RequestForwarder {
                   one.client,
                   Value.of(one.entry.number()),
                   Value.of(request.id()),
-                  Value.of(request.low()),
+                  Value.of(request.low().encoded()),
                   Value.of(one.remainingMillis()),
                   BytesValue.wrap(one.fields())));
       case HERE -> {

@@ -37,6 +37,6 @@ public interface RequestPath {
       long timeoutMillis,
       Requester requester);
 
-  /** Handles a node's notice that the attempt with this {@code low} has to wait. */
-  void withheld(String from, int shard, ClientValue client, long id, long low);
+  /** Handles a node's notice that an attempt has to wait. */
+  void withheld(String from, int shard, ClientValue client, long id, Low.WaitAttempt attempt);
 }

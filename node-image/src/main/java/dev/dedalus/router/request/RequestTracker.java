@@ -115,9 +115,8 @@ public final class RequestTracker implements RequestPath {
       Requester requester) {
     GeneratedIds ids = session.generatedIds();
     long id = ids.next();
-    long low = ids.low(shard);
-    if (admit(session, entry, shard, low, fields, requester)) {
-      Submission submission = new Submission(id, low, fields, timeoutMillis, requester);
+    if (admit(session, entry, shard, id, fields, requester)) {
+      Submission submission = new Submission(id, ids.low(shard), fields, timeoutMillis, requester);
       InFlightRequest request =
           begin(session, entry, shard, submission, RequestFingerprints.UNKNOWN);
       ids.assigned(request);
@@ -285,8 +284,8 @@ public final class RequestTracker implements RequestPath {
   }
 
   @Override
-  public void withheld(String from, int shard, ClientValue client, long id, long low) {
-    replies.withheld(from, shard, client, id, low);
+  public void withheld(String from, int shard, ClientValue client, long id, Low.WaitAttempt attempt) {
+    replies.withheld(from, shard, client, id, attempt);
   }
 
   /** Runs due retries and timeouts. Call at least every {@link TimerWheel#TICK_MILLIS} ms. */

@@ -1,5 +1,6 @@
 package dev.dedalus.router.service;
 
+import dev.dedalus.router.request.Low;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.courier.Columns;
@@ -186,8 +187,9 @@ public final class ServiceSink implements RequestSink {
   /** Handles a reply of the {@link RouterProtocol} from the node with this name. */
   public void received(String from, int shard, ClientValue session, String reply, Row row) {
     if (reply.equals(RouterProtocol.NOT_YET)) {
-      Columns attempt = new Columns(row.values());
-      path.withheld(from, shard, session, attempt.number(0), attempt.number(1));
+      Columns notice = new Columns(row.values());
+      Low.WaitAttempt attempt = new Low.WaitAttempt(RouterProtocol.attemptOfLow(notice.number(1)));
+      path.withheld(from, shard, session, notice.number(0), attempt);
     } else if (!session.equals(self)) {
       deadLetters.ifPresent(letters -> letters.received(session, row));
     } else if (reply.equals(RouterProtocol.NOTIFICATION)) {

@@ -1,5 +1,6 @@
 package dev.dedalus.router.service;
 
+import dev.dedalus.router.request.Low;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.courier.ServerLinks;
@@ -17,7 +18,6 @@ import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
 import dev.dedalus.router.request.TimerWheel;
 import dev.dedalus.router.request.Requester;
-import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Type;
@@ -75,7 +75,7 @@ public final class WaitingRequests {
   private final Deque<ClientValue> spareSessions = new ArrayDeque<>();
 
   private long lastId = SessionNumbers.IDEMPOTENCY_KEY_ID;
-  private long lastLow;
+  private long lastAttempt;
   private long sweptMillis;
   private boolean isDraining;
 
@@ -134,7 +134,7 @@ public final class WaitingRequests {
         new WaitScheduler<>(topics, path.counters().shards.size(), links, path::nowMillis, this::send);
     this.dispatch = scheduler::dispatch;
     // Several routers can hold the same request.
-    this.lastLow = RouterProtocol.MAY_WAIT_LOW - (numbers.draw().low() >>> 4);
+    this.lastAttempt = numbers.draw().low() >>> 4;
   }
 
   /**
@@ -220,11 +220,12 @@ public final class WaitingRequests {
     long timeoutMillis =
         Math.max(
             1, Math.min(request.submission.timeoutMillis(), request.endMillis - path.nowMillis()));
+    Low low = attempt.isLast() ? new Low.LowestOpenId(id) : new Low.WaitAttempt(++lastAttempt);
     sink.submit(
         session,
         request.entry,
         new Submission(
-            id, attempt.isLast() ? id : --lastLow, request.input(), timeoutMillis, outcome));
+            id, low, request.input(), timeoutMillis, outcome));
   }
 
   private void answered(WaitScheduler<Request>.Attempt attempt, Request sent, Answer answer) {

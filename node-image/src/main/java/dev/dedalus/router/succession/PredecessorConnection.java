@@ -1,5 +1,6 @@
 package dev.dedalus.router.succession;
 
+import dev.dedalus.router.request.Low;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.Opened;
 import dev.dedalus.client.RefusalReason;
@@ -113,7 +114,7 @@ public final class PredecessorConnection extends SimpleChannelInboundHandler<Fra
       sink.submit(
           request.session(),
           entry,
-          new Submission(request.id(), request.low(), fields, request.timeoutMillis(), requester));
+          new Submission(request.id(), Low.fromRouter(request.low(), entry), fields, request.timeoutMillis(), requester));
     } else if (request.again()) {
       String detail = "; an earlier attempt may have taken effect before the program changed";
       answer(
