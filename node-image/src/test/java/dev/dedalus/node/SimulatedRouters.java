@@ -2,7 +2,6 @@ package dev.dedalus.node;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.router.request.Low;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.cutover.RouterCommands;
 import dev.dedalus.frame.MalformedFrameException;
@@ -12,6 +11,7 @@ import dev.dedalus.node.SimulatedMigration.Mistake;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.RouterCore;
+import dev.dedalus.router.request.Low;
 import dev.dedalus.router.request.NodeLinks;
 import dev.dedalus.router.request.RequestTracker;
 import dev.dedalus.router.request.RequestType;

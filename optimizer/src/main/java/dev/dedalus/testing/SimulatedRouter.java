@@ -32,9 +32,9 @@ import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
 /**
- * Runs a router's {@link Courier}, {@link WaitScheduler} and {@link ReplyMerger} in a test of a service.
- * It reacts after each action, and resends a request when its client does. A split replaces it, as
- * a migration does. It has no admission, and refuses no request
+ * Runs a router's {@link Courier}, {@link WaitScheduler} and {@link ReplyMerger} in a test of a
+ * service. It reacts after each action, and resends a request when its client does. A split
+ * replaces it, as a migration does. It has no admission, and refuses no request
  * (docs/decisions/0075-routers-are-couriers.md).
  */
 final class SimulatedRouter {
@@ -104,7 +104,8 @@ final class SimulatedRouter {
                     links,
                     this::space,
                     run.cluster::nowMillis));
-    scheduler = new WaitScheduler<>(topics, networks.size(), links, run.cluster::nowMillis, this::attempt);
+    scheduler =
+        new WaitScheduler<>(topics, networks.size(), links, run.cluster::nowMillis, this::attempt);
     attempts.clear();
     reads.clear();
     deadlines.keySet().forEach(this::await);

@@ -11,15 +11,15 @@ import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.request.Answer;
-import dev.dedalus.router.request.Low;
 import dev.dedalus.router.request.ClientCounters;
+import dev.dedalus.router.request.Low;
 import dev.dedalus.router.request.RequestTracker;
 import dev.dedalus.router.request.RequestType;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.Session;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
-import dev.dedalus.router.request.Requester;
 import dev.dedalus.router.service.ServiceSink;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.List;
@@ -187,7 +187,9 @@ public final class BinaryApi {
       return;
     }
     sink.submit(
-        client, entry, new Submission(id, Low.fromClient(low, entry), fields, timeoutMillis, requester));
+        client,
+        entry,
+        new Submission(id, Low.fromClient(low, entry), fields, timeoutMillis, requester));
   }
 
   /** Unbinds a closed connection from its session. */

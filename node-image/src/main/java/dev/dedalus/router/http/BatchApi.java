@@ -1,7 +1,6 @@
 package dev.dedalus.router.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.admin.failure.Causes;
@@ -16,7 +15,6 @@ import io.netty.handler.codec.http.FullHttpRequest;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -81,8 +79,7 @@ final class BatchApi {
     // The connection has counted the call as one request.
     counters.httpRequests.add(Math.max(0, lines.size() - 1));
     exchange.writeIntegersAs(batch.integers());
-    BatchResponse response =
-        new BatchResponse(exchange, request.protocolVersion(), path, pass);
+    BatchResponse response = new BatchResponse(exchange, request.protocolVersion(), path, pass);
     response.expect(lines.size());
     for (int index = 0; index < lines.size(); index++) {
       BatchResponse.Line outcome = response.new Line(index);

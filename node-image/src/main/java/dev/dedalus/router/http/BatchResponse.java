@@ -4,8 +4,8 @@ import dev.dedalus.client.FlushPass;
 import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.RequestPath;
-import dev.dedalus.router.request.TimerWheel;
 import dev.dedalus.router.request.Requester;
+import dev.dedalus.router.request.TimerWheel;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpContent;
@@ -43,11 +43,7 @@ final class BatchResponse implements FlushPass.Flushable {
   private TimerWheel.@Nullable Deadline heartbeat;
   private int missing;
 
-  BatchResponse(
-      HttpExchange exchange,
-      HttpVersion version,
-      RequestPath clock,
-      FlushPass pass) {
+  BatchResponse(HttpExchange exchange, HttpVersion version, RequestPath clock, FlushPass pass) {
     this.exchange = exchange;
     this.version = version;
     this.clock = clock;
@@ -77,7 +73,8 @@ final class BatchResponse implements FlushPass.Flushable {
       }
       switch (answer) {
         case Answer.Replied replied ->
-            exchange.json(replied)
+            exchange
+                .json(replied)
                 .ifPresentOrElse(
                     json -> write(replied.reply().status(), ",", json),
                     () -> refuse(Problem.replyTooLarge(replied.reply().name())));

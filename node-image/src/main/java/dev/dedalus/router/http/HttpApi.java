@@ -1,14 +1,12 @@
 package dev.dedalus.router.http;
 
-import io.netty.util.AsciiString;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.router.request.ClientCounters;
-import dev.dedalus.router.request.RequestPath;
-import dev.dedalus.router.request.SessionNumbers;
-import dev.dedalus.client.Catalogue;
 import dev.dedalus.router.request.ReplyType;
+import dev.dedalus.router.request.RequestPath;
 import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.RouterLimits;
+import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.service.ServiceSink;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.FullHttpRequest;
@@ -16,6 +14,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.util.AsciiString;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -162,7 +161,8 @@ public final class HttpApi {
     if (batch.headers().contains(IDEMPOTENCY_KEY)) {
       throw new ProblemException(
           Problem.parameter(
-              IDEMPOTENCY_KEY.toString(), "a batch has no key of its own; give each line the member key"));
+              IDEMPOTENCY_KEY.toString(),
+              "a batch has no key of its own; give each line the member key"));
     }
   }
 

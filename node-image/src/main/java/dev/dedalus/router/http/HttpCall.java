@@ -5,9 +5,9 @@ import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.request.RangeViolation;
 import dev.dedalus.router.request.RequestType;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
-import dev.dedalus.router.request.Requester;
 import dev.dedalus.router.service.ServiceSink;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Value.ClientValue;
@@ -81,7 +81,9 @@ record HttpCall(
     } else if (identity.isPresent()) {
       Identity own = identity.get();
       sink.submit(
-          session(own), type, new Submission(own.id(), own.low(), values, timeoutMillis, requester));
+          session(own),
+          type,
+          new Submission(own.id(), own.low(), values, timeoutMillis, requester));
     } else if (caller == null) {
       sink.submit(type, values, timeoutMillis, requester);
     } else {

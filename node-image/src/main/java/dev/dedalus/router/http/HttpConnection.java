@@ -1,6 +1,5 @@
 package dev.dedalus.router.http;
 
-import java.net.SocketAddress;
 import dev.dedalus.admin.failure.Causes;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.router.memory.BufferPool;
@@ -25,6 +24,7 @@ import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.timeout.IdleStateEvent;
 import io.netty.util.AsciiString;
+import java.net.SocketAddress;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

@@ -1,10 +1,5 @@
 package dev.dedalus.router.http;
 
-import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpHeadersFactory;
-import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
-import io.netty.handler.codec.http.EmptyHttpHeaders;
-import io.netty.handler.codec.http.HttpHeaderValues;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
@@ -12,9 +7,14 @@ import dev.dedalus.router.request.Requester;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultFullHttpResponse;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.FullHttpResponse;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpHeaders;
+import io.netty.handler.codec.http.HttpHeadersFactory;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
@@ -181,9 +181,11 @@ final class HttpExchange implements Requester {
     return document(status, mediaType, Unpooled.wrappedBuffer(text));
   }
 
-  static FullHttpResponse document(HttpResponseStatus status, CharSequence mediaType, ByteBuf body) {
+  static FullHttpResponse document(
+      HttpResponseStatus status, CharSequence mediaType, ByteBuf body) {
     HttpHeaders headers =
-        HEADERS.newHeaders()
+        HEADERS
+            .newHeaders()
             .add(HttpHeaderNames.CONTENT_TYPE, mediaType)
             .addInt(HttpHeaderNames.CONTENT_LENGTH, body.readableBytes());
     return new DefaultFullHttpResponse(

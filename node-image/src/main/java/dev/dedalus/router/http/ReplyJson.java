@@ -1,6 +1,5 @@
 package dev.dedalus.router.http;
 
-import java.io.UncheckedIOException;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.ByteArrayBuilder;
@@ -17,6 +16,7 @@ import dev.dedalus.value.DeclaredType;
 import dev.dedalus.value.Type;
 import dev.dedalus.value.Value.ClientValue;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,95 +62,95 @@ final class ReplyJson {
 
   /** The conversion of one reply. */
   private final class Document {
-  private final WireInput in;
-  private final NodeCodec nodes;
-  private final IntegerFormat integers;
+    private final WireInput in;
+    private final NodeCodec nodes;
+    private final IntegerFormat integers;
 
-  Document(Answer.Replied replied, IntegerFormat integers) {
-    WireInput row = replied.row();
-    this.integers = integers;
-    this.in = new WireInput(row.array(), row.position(), row.position() + row.left());
-    this.nodes = replied.reply().codec().nodes();
-  }
-
-  void reply(ReplyType reply) throws IOException, MalformedFrameException {
-    List<Field> columns = reply.form().columns();
-    out.writeStartObject();
-    out.writeStringField("reply", reply.name());
-    out.writeObjectFieldStart("fields");
-    for (int i = 0; i < columns.size(); i++) {
-      out.writeFieldName(columns.get(i).name());
-      value(reply.types().get(i));
+    Document(Answer.Replied replied, IntegerFormat integers) {
+      WireInput row = replied.row();
+      this.integers = integers;
+      this.in = new WireInput(row.array(), row.position(), row.position() + row.left());
+      this.nodes = replied.reply().codec().nodes();
     }
-    out.writeEndObject();
-    out.writeEndObject();
-  }
 
-  private void value(DeclaredType type) throws IOException, MalformedFrameException {
-    if (text.size() > BYTES_MAX) {
-      throw new TooLargeException();
-    }
-    switch (type.kind()) {
-      case BASIC -> basic((Type.Basic) type.stored());
-      case OPTIONAL -> optional(type.part(0));
-      case RECORD -> {
-        out.writeStartObject();
-        for (int i = 0; i < type.parts().size(); i++) {
-          out.writeFieldName(type.names().get(i));
-          value(type.part(i));
-        }
-        out.writeEndObject();
+    void reply(ReplyType reply) throws IOException, MalformedFrameException {
+      List<Field> columns = reply.form().columns();
+      out.writeStartObject();
+      out.writeStringField("reply", reply.name());
+      out.writeObjectFieldStart("fields");
+      for (int i = 0; i < columns.size(); i++) {
+        out.writeFieldName(columns.get(i).name());
+        value(reply.types().get(i));
       }
-      case TUPLE, SET, LIST -> {
-        int count = type.isCollection() ? in.readIntLe() : type.parts().size();
-        out.writeStartArray();
-        for (int i = 0; i < count; i++) {
-          in.skip(type.kind() == DeclaredType.Kind.LIST ? Long.BYTES : 0);
-          value(type.part(i));
-        }
-        out.writeEndArray();
+      out.writeEndObject();
+      out.writeEndObject();
+    }
+
+    private void value(DeclaredType type) throws IOException, MalformedFrameException {
+      if (text.size() > BYTES_MAX) {
+        throw new TooLargeException();
       }
-    }
-  }
-
-  /** A function can return a larger set for an optional column. Its least element then counts. */
-  private void optional(DeclaredType element) throws IOException, MalformedFrameException {
-    int count = in.readIntLe();
-    if (count == 0) {
-      out.writeNull();
-    } else {
-      value(element);
-    }
-    for (int left = count - 1; left > 0; left--) {
-      new RowCodec(List.of(element.stored()), nodes).skip(in, 0, 1);
-    }
-  }
-
-  private void basic(Type.Basic type) throws IOException, MalformedFrameException {
-    switch (type) {
-      case INT -> {
-        if (integers == IntegerFormat.STRINGS) {
-          out.writeString(Long.toString(in.readLongLe()));
-        } else {
-          out.writeNumber(in.readLongLe());
+      switch (type.kind()) {
+        case BASIC -> basic((Type.Basic) type.stored());
+        case OPTIONAL -> optional(type.part(0));
+        case RECORD -> {
+          out.writeStartObject();
+          for (int i = 0; i < type.parts().size(); i++) {
+            out.writeFieldName(type.names().get(i));
+            value(type.part(i));
+          }
+          out.writeEndObject();
+        }
+        case TUPLE, SET, LIST -> {
+          int count = type.isCollection() ? in.readIntLe() : type.parts().size();
+          out.writeStartArray();
+          for (int i = 0; i < count; i++) {
+            in.skip(type.kind() == DeclaredType.Kind.LIST ? Long.BYTES : 0);
+            value(type.part(i));
+          }
+          out.writeEndArray();
         }
       }
-      case BOOL -> out.writeBoolean(in.readUnsignedByte() != 0);
-      case STRING -> {
-        int length = in.readIntLe();
-        out.writeUTF8String(in.array(), in.position(), length);
-        in.skip(length);
-      }
-      case BYTES -> {
-        int length = in.readIntLe();
-        out.writeBinary(in.array(), in.position(), length);
-        in.skip(length);
-      }
-      case NODE -> out.writeString(nodes.node(in.readUnsignedShortLe(), in.readIntLe()).toString());
-      case CLIENT -> out.writeString(new ClientValue(in.readLong(), in.readLong()).toString());
     }
-  }
 
+    /** A function can return a larger set for an optional column. Its least element then counts. */
+    private void optional(DeclaredType element) throws IOException, MalformedFrameException {
+      int count = in.readIntLe();
+      if (count == 0) {
+        out.writeNull();
+      } else {
+        value(element);
+      }
+      for (int left = count - 1; left > 0; left--) {
+        new RowCodec(List.of(element.stored()), nodes).skip(in, 0, 1);
+      }
+    }
+
+    private void basic(Type.Basic type) throws IOException, MalformedFrameException {
+      switch (type) {
+        case INT -> {
+          if (integers == IntegerFormat.STRINGS) {
+            out.writeString(Long.toString(in.readLongLe()));
+          } else {
+            out.writeNumber(in.readLongLe());
+          }
+        }
+        case BOOL -> out.writeBoolean(in.readUnsignedByte() != 0);
+        case STRING -> {
+          int length = in.readIntLe();
+          out.writeUTF8String(in.array(), in.position(), length);
+          in.skip(length);
+        }
+        case BYTES -> {
+          int length = in.readIntLe();
+          out.writeBinary(in.array(), in.position(), length);
+          in.skip(length);
+        }
+        case NODE ->
+            out.writeString(nodes.node(in.readUnsignedShortLe(), in.readIntLe()).toString());
+        case CLIENT -> out.writeString(new ClientValue(in.readLong(), in.readLong()).toString());
+      }
+    }
   }
 
   private static final class TooLargeException extends IOException {}

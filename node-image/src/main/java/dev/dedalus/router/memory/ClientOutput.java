@@ -1,7 +1,5 @@
 package dev.dedalus.router.memory;
 
-import org.jspecify.annotations.Nullable;
-import io.netty.util.ReferenceCountUtil;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -10,7 +8,9 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import io.netty.channel.CoalescingBufferQueue;
+import io.netty.util.ReferenceCountUtil;
 import java.nio.channels.ClosedChannelException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queues a connection's output on the heap, charges it to a pool, and passes it on one chunk at a
@@ -86,7 +86,10 @@ public final class ClientOutput extends ChannelOutboundHandlerAdapter {
       lone = null;
       enqueue(earlier, ctx.voidPromise());
       write(ctx, bytes, promise);
-    } else if (promise.isVoid() && !writing && queue.isEmpty() && bytes.capacity() <= LONE_BYTES_MAX) {
+    } else if (promise.isVoid()
+        && !writing
+        && queue.isEmpty()
+        && bytes.capacity() <= LONE_BYTES_MAX) {
       lone = bytes;
     } else {
       enqueue(bytes, promise);

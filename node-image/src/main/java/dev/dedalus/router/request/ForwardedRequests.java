@@ -38,7 +38,12 @@ public final class ForwardedRequests {
     tracker.submit(
         (ClientValue) row.get(2),
         entry,
-        new Submission(number(row, 4), Low.fromRouter(number(row, 5), entry), fields, number(row, 6), requester));
+        new Submission(
+            number(row, 4),
+            Low.fromRouter(number(row, 5), entry),
+            fields,
+            number(row, 6),
+            requester));
   }
 
   /** Tells a router to send no further request, because this router is about to exit. */

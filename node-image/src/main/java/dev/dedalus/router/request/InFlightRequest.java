@@ -141,7 +141,9 @@ final class InFlightRequest extends PacedRequest {
 
   /** Whether a retry can share the outcome. "Not yet" holds only for the attempt that has asked. */
   boolean canAnswer(Submission retry) {
-    return !entry.details().canWait() || !(low instanceof Low.WaitAttempt) || retry.low().equals(low);
+    return !entry.details().canWait()
+        || !(low instanceof Low.WaitAttempt)
+        || retry.low().equals(low);
   }
 
   boolean hasIdempotencyKey() {

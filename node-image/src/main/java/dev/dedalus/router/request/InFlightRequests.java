@@ -53,7 +53,10 @@ final class InFlightRequests {
     return used;
   }
 
-  /** Returns a requester with its timeout. Consecutive equal entries, such as those of one frame, are shared. */
+  /**
+   * Returns a requester with its timeout. Consecutive equal entries, such as those of one frame,
+   * are shared.
+   */
   InFlightRequest.TimedRequester timed(Requester requester, long untilTick, long waitMillis) {
     InFlightRequest.TimedRequester known = latest;
     if (known == null

@@ -101,7 +101,11 @@ public final class RequestTracker implements RequestPath {
    * round-robin.
    */
   void submitNext(
-      Session session, RequestType entry, WireInput fields, long timeoutMillis, Requester requester) {
+      Session session,
+      RequestType entry,
+      WireInput fields,
+      long timeoutMillis,
+      Requester requester) {
     submitNext(session, entry, shard(entry, fields), fields, timeoutMillis, requester);
   }
 
@@ -126,8 +130,8 @@ public final class RequestTracker implements RequestPath {
 
   /**
    * Sends a request with an id that the client chose. If a request with this id is already in
-   * flight, it is resent and gains another requester. Without shards or a known leader, all {@code to
-   * any} requests of a session go to the same instance while that instance is reachable.
+   * flight, it is resent and gains another requester. Without shards or a known leader, all {@code
+   * to any} requests of a session go to the same instance while that instance is reachable.
    *
    * <p>A request is rejected if its id is known to belong to a different request. A request without
    * replies is never compared, because its sender may already have been told that it was sent.
@@ -177,7 +181,12 @@ public final class RequestTracker implements RequestPath {
 
   /** Returns true if a new request may begin, and rejects it otherwise. */
   private boolean admit(
-      Session session, RequestType entry, int shard, long id, WireInput fields, Requester requester) {
+      Session session,
+      RequestType entry,
+      int shard,
+      long id,
+      WireInput fields,
+      Requester requester) {
     Refused refusal = admission.check(destination(), entry, shard, fields.left());
     if (refusal != null) {
       refuse(session, id, requester, refusal);
@@ -284,7 +293,8 @@ public final class RequestTracker implements RequestPath {
   }
 
   @Override
-  public void withheld(String from, int shard, ClientValue client, long id, Low.WaitAttempt attempt) {
+  public void withheld(
+      String from, int shard, ClientValue client, long id, Low.WaitAttempt attempt) {
     replies.withheld(from, shard, client, id, attempt);
   }
 
@@ -419,7 +429,8 @@ public final class RequestTracker implements RequestPath {
       destination().retry(request);
     }
     for (InFlightRequest.TimedRequester over : request.takeOverdue(tick)) {
-      over.requester().ended(request.id(), timeOutOf(request, "within " + over.waitMillis() + " ms"));
+      over.requester()
+          .ended(request.id(), timeOutOf(request, "within " + over.waitMillis() + " ms"));
     }
     open.plan(request);
     closeIfAbandoned(request);

@@ -9,8 +9,8 @@ import dev.dedalus.router.memory.RouterMemory;
  *     busy. See also {@link #windowPerShard}.
  * @param payloadBytes the maximum size of an HTTP body or of a binary request's fields
  * @param sessions the maximum of sessions that are connected or have a request in flight
- * @param requestersPerRequest the maximum of requesters for one request, such as retries with the same
- *     idempotency key
+ * @param requestersPerRequest the maximum of requesters for one request, such as retries with the
+ *     same idempotency key
  * @param connections the limits on client connections
  * @param unreadMillis how long an HTTP client with a full output buffer may read nothing before it
  *     is disconnected

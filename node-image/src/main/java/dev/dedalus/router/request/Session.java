@@ -60,7 +60,10 @@ public final class Session {
 
   /** Returns whether a shard may have answers of this session, and this low frees all of them. */
   boolean freesAnswers(int shard, Low low) {
-    return low instanceof Low.LowestOpenId(long id) && shard < highestStored.length && highestStored[shard] > 0 && id > highestStored[shard];
+    return low instanceof Low.LowestOpenId(long id)
+        && shard < highestStored.length
+        && highestStored[shard] > 0
+        && id > highestStored[shard];
   }
 
   /** Counts a new in-flight request. */

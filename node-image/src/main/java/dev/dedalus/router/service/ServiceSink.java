@@ -1,6 +1,5 @@
 package dev.dedalus.router.service;
 
-import dev.dedalus.router.request.Low;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.courier.Columns;
@@ -13,14 +12,15 @@ import dev.dedalus.health.SingleWriterCounter;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.request.Answer;
+import dev.dedalus.router.request.Low;
 import dev.dedalus.router.request.NodeLinks;
 import dev.dedalus.router.request.RequestPath;
 import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestType;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.router.request.Session;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
-import dev.dedalus.router.request.Requester;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.Declaration;

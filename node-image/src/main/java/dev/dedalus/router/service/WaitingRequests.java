@@ -1,6 +1,5 @@
 package dev.dedalus.router.service;
 
-import dev.dedalus.router.request.Low;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.courier.ServerLinks;
@@ -10,14 +9,15 @@ import dev.dedalus.frame.Bytes;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
+import dev.dedalus.router.request.Low;
 import dev.dedalus.router.request.RequestPath;
 import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestType;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.router.request.Retirable;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
 import dev.dedalus.router.request.TimerWheel;
-import dev.dedalus.router.request.Requester;
 import dev.dedalus.value.Fact;
 import dev.dedalus.value.Row;
 import dev.dedalus.value.Type;
@@ -131,7 +131,8 @@ public final class WaitingRequests {
     this.sink = sink;
     this.pass = pass;
     this.scheduler =
-        new WaitScheduler<>(topics, path.counters().shards.size(), links, path::nowMillis, this::send);
+        new WaitScheduler<>(
+            topics, path.counters().shards.size(), links, path::nowMillis, this::send);
     this.dispatch = scheduler::dispatch;
     // Several routers can hold the same request.
     this.lastAttempt = numbers.draw().low() >>> 4;
@@ -222,10 +223,7 @@ public final class WaitingRequests {
             1, Math.min(request.submission.timeoutMillis(), request.endMillis - path.nowMillis()));
     Low low = attempt.isLast() ? new Low.LowestOpenId(id) : new Low.WaitAttempt(++lastAttempt);
     sink.submit(
-        session,
-        request.entry,
-        new Submission(
-            id, low, request.input(), timeoutMillis, outcome));
+        session, request.entry, new Submission(id, low, request.input(), timeoutMillis, outcome));
   }
 
   private void answered(WaitScheduler<Request>.Attempt attempt, Request sent, Answer answer) {

@@ -1,6 +1,5 @@
 package dev.dedalus.router.succession;
 
-import dev.dedalus.router.request.Low;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.Opened;
 import dev.dedalus.client.RefusalReason;
@@ -12,11 +11,12 @@ import dev.dedalus.router.memory.BufferPool;
 import dev.dedalus.router.memory.ClientOutput;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.Answer.Refused;
+import dev.dedalus.router.request.Low;
 import dev.dedalus.router.request.RangeViolation;
 import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestType;
-import dev.dedalus.router.request.Submission;
 import dev.dedalus.router.request.Requester;
+import dev.dedalus.router.request.Submission;
 import dev.dedalus.transport.forwarding.Forward;
 import dev.dedalus.transport.forwarding.ForwardResult;
 import io.netty.buffer.ByteBuf;
@@ -114,7 +114,12 @@ public final class PredecessorConnection extends SimpleChannelInboundHandler<Fra
       sink.submit(
           request.session(),
           entry,
-          new Submission(request.id(), Low.fromRouter(request.low(), entry), fields, request.timeoutMillis(), requester));
+          new Submission(
+              request.id(),
+              Low.fromRouter(request.low(), entry),
+              fields,
+              request.timeoutMillis(),
+              requester));
     } else if (request.again()) {
       String detail = "; an earlier attempt may have taken effect before the program changed";
       answer(

@@ -19,10 +19,11 @@ class OpenApiTest {
         new ObjectMapper()
             .readTree(
                 OpenApi.describe(
-                    "sample",
-                    SampleProgram.entries(),
-                    SampleProgram.replies(),
-                    RouterLimits.standard()).open());
+                        "sample",
+                        SampleProgram.entries(),
+                        SampleProgram.replies(),
+                        RouterLimits.standard())
+                    .open());
     JsonNode command = document.at("/paths/~1v1~1requests~1command/post");
     assertEquals(
         "{\"type\":\"object\",\"properties\":{\"payload\":{\"type\":\"string\","

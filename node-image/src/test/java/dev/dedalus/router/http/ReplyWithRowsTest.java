@@ -3,9 +3,6 @@ package dev.dedalus.router.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -29,7 +26,10 @@ import io.netty.handler.codec.http.FullHttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Over HTTP, the rows of a reply are an array of objects. */
 class ReplyWithRowsTest {
@@ -51,7 +51,8 @@ class ReplyWithRowsTest {
   void theResponseNamesTheColumnsOfEachRow() {
     ReplyType page = replies.getFirst();
     Row row = Row.of(Value.of(1), new Value.SetValue(List.of(Value.of("b"), Value.of("a"))));
-    HttpExchange exchange = new HttpExchange(KeepAlive.ENDS, new Origin(null), new ReplyJson(), _ -> {});
+    HttpExchange exchange =
+        new HttpExchange(KeepAlive.ENDS, new Origin(null), new ReplyJson(), _ -> {});
 
     exchange.ended(1, new Answer.Replied(page, page.codec().bytes(row)));
 
@@ -129,7 +130,8 @@ class ReplyWithRowsTest {
             200,
             codec);
     byte[] json =
-        new ReplyJson().of(new Answer.Replied(reply, codec.bytes(Row.of(value))), IntegerFormat.NUMBERS)
+        new ReplyJson()
+            .of(new Answer.Replied(reply, codec.bytes(Row.of(value))), IntegerFormat.NUMBERS)
             .orElseThrow();
     assertEquals(
         "{\"reply\":\"r\",\"fields\":{\"v\":" + JsonValues.write(value) + "}}",

@@ -67,7 +67,8 @@ final class PacedService {
     }
   }
 
-  void submit(String type, long key, int bytes, long timeoutMillis, Origin origin, Requester requester) {
+  void submit(
+      String type, long key, int bytes, long timeoutMillis, Origin origin, Requester requester) {
     router.tracker.submitNext(
         router.session(),
         router.entry(type),

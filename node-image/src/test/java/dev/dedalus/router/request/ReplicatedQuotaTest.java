@@ -91,7 +91,12 @@ class ReplicatedQuotaTest {
     router.tracker.submit(
         router.tracker.session(client).orElseThrow(),
         router.entry(request),
-        new Submission(id, Low.fromClient(low, router.entry(request)), fields(request, shard), 60_000, router.requester));
+        new Submission(
+            id,
+            Low.fromClient(low, router.entry(request)),
+            fields(request, shard),
+            60_000,
+            router.requester));
     return outcome();
   }
 

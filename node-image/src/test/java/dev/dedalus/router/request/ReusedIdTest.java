@@ -217,7 +217,8 @@ class ReusedIdTest {
     tracker.submit(
         tracker.session(client).orElseThrow(),
         type,
-        new Submission(id, low, type.rows().fields().bytes(Row.of(field)), TIMEOUT_MILLIS, requester));
+        new Submission(
+            id, low, type.rows().fields().bytes(Row.of(field)), TIMEOUT_MILLIS, requester));
   }
 
   private void stored(ClientValue client, long id) {

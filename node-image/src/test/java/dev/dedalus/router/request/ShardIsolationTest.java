@@ -95,7 +95,11 @@ class ShardIsolationTest {
     IntConsumer put =
         shard ->
             router.tracker.submitNext(
-                router.session(), router.entry("put"), router.fields(shard, 1), 100, router.requester);
+                router.session(),
+                router.entry("put"),
+                router.fields(shard, 1),
+                100,
+                router.requester);
     IntStream.of(0, 1, 1, 1).forEach(put);
     router.stored(3, 1);
     put.accept(1);

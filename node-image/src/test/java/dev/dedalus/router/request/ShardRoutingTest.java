@@ -45,7 +45,8 @@ class ShardRoutingTest {
               ? Value.of("é".repeat(5_000))
               : values.next(put.form().fields().getLast().type());
       WireInput fields = put.rows().fields().bytes(Row.of(value, key));
-      other.tracker.submit(other.session(), put, new Submission(id, 1, fields, 100, other.requester));
+      other.tracker.submit(
+          other.session(), put, new Submission(id, 1, fields, 100, other.requester));
 
       Shard shard = Shard.ofKey(key, Shard.COUNT_MAX);
       Row row = Row.of(CLIENT, Value.of(id), Value.of(1), value, key);

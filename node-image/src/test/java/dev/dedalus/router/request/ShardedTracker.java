@@ -106,7 +106,9 @@ final class ShardedTracker implements NodeLinks {
 
   void put(long id, int shard, int valueBytes) {
     tracker.submit(
-        session(), entry("put"), new Submission(id, id, fields(shard, valueBytes), 60_000, requester));
+        session(),
+        entry("put"),
+        new Submission(id, id, fields(shard, valueBytes), 60_000, requester));
   }
 
   void stored(long id, int shard) {
