@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,13 +24,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The clients of all languages raise counters while routers die, all processes restart in turn, and
- * the service splits. The HTTP clients also do so behind nginx. No call may fail or count twice.
+ * the service splits. Each client also does so behind nginx, which proxies HTTP for Go and Python,
+ * and TCP for Java. No call may fail or count twice.
  */
 @Tag("slow-clients")
 @Timeout(900)
 class ClientFaultsIT {
   private static final int CALLERS = 8;
   private static final int TIMEOUT_SECONDS = 220;
+
+  /** Debian packages the TCP proxy separately. Other builds of nginx include it. */
+  private static final Path STREAM_MODULE = Path.of("/usr/lib/nginx/modules/ngx_stream_module.so");
 
   @TempDir private Path temporary = Path.of("");
   @TempDir private Path work = Path.of("");
@@ -60,22 +65,28 @@ class ClientFaultsIT {
   @Test
   void countersEndExact() throws Exception {
     CliProcess.assumeInstalled("nginx");
-    int port;
+    int httpPort;
+    int tcpPort;
     try (Running service = Running.start(temporary, "--data", work + "/data", manifest(4))) {
-      try (ServerSocket free = new ServerSocket(0)) {
-        port = free.getLocalPort();
+      try (ServerSocket first = new ServerSocket(0);
+          ServerSocket second = new ServerSocket(0)) {
+        httpPort = first.getLocalPort();
+        tcpPort = second.getLocalPort();
       }
       Path configuration =
-          Files.writeString(work.resolve("nginx.conf"), nginxConfiguration(port, service.url()));
+          Files.writeString(
+              work.resolve("nginx.conf"),
+              nginxConfiguration(httpPort, tcpPort, URI.create(service.url())));
       Process nginx =
           new ProcessBuilder("nginx", "-p", work.toString(), "-c", configuration.toString())
               .redirectError(ProcessBuilder.Redirect.INHERIT)
               .start();
       try {
-        connect("java", service.url());
-        for (String language : List.of("go", "python")) {
+        // nginx writes this file after it has bound its ports.
+        service.command().await(() -> Files.exists(work.resolve("nginx.pid")), "nginx");
+        for (String language : List.of("java", "go", "python")) {
           connect(language, service.url());
-          connect(language, "http://127.0.0.1:" + port);
+          connect(language, "http://127.0.0.1:" + (language.equals("java") ? tcpPort : httpPort));
         }
         breakRouters(service);
         updateAndSplit(service);
@@ -164,16 +175,24 @@ class ClientFaultsIT {
     return Files.writeString(work.resolve("counters.yaml"), text).toString();
   }
 
-  private static String nginxConfiguration(int port, String router) {
+  private static String nginxConfiguration(int httpPort, int tcpPort, URI router) {
     return """
+    %s
     daemon off; master_process off; pid nginx.pid; error_log stderr crit;
     events {}
     http {
       access_log off;
       client_body_temp_path .; proxy_temp_path .; fastcgi_temp_path .; uwsgi_temp_path .; scgi_temp_path .;
+      proxy_set_header X-Forwarded-For $remote_addr;
       server { listen 127.0.0.1:%d; location / { proxy_pass %s; proxy_read_timeout 8s; } }
     }
+    stream { server { listen 127.0.0.1:%d; proxy_pass %s; proxy_timeout 8s; } }
     """
-        .formatted(port, router);
+        .formatted(
+            Files.exists(STREAM_MODULE) ? "load_module " + STREAM_MODULE + ";" : "",
+            httpPort,
+            router,
+            tcpPort,
+            router.getAuthority());
   }
 }
