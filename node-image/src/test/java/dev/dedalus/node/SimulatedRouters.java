@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.client.FlushPass;
+import dev.dedalus.courier.Low;
 import dev.dedalus.cutover.RouterCommands;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
@@ -11,7 +12,6 @@ import dev.dedalus.node.SimulatedMigration.Mistake;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.RouterCore;
-import dev.dedalus.router.request.Low;
 import dev.dedalus.router.request.NodeLinks;
 import dev.dedalus.router.request.RequestTracker;
 import dev.dedalus.router.request.RequestType;
@@ -322,7 +322,7 @@ final class SimulatedRouters implements RouterCommands.Router {
       Submission submission =
           new Submission(
               request.id(),
-              Low.fromRouter(request.low(), type),
+              Low.fromRouter(request.low(), type.storesAnswer()),
               request.fields(),
               request.timeoutMillis(),
               (_, answer) -> from.tracker().cutover().answered(request.ticket(), answer));

@@ -63,7 +63,7 @@ public final class RouterProtocol {
   public static final String DEAD_LETTERS = "dead_letters";
 
   /** The highest {@code low} of an attempt that may wait. */
-  private static final long MAY_WAIT_LOW = -16;
+  public static final long MAY_WAIT_LOW = -16;
 
   private static final Set<String> REPLIES =
       Set.of(NOTIFICATION, NOT_YET, STATUS, TIMER_DUE, MAIL, RECEIPT, PARKED_PAGE);
@@ -106,16 +106,6 @@ public final class RouterProtocol {
   /** Whether a request with this {@code low} may wait. */
   public static boolean mayWait(long low) {
     return low <= MAY_WAIT_LOW && low > StoredAnswers.RETRY_ONLY;
-  }
-
-  /** Returns the {@code low} of an attempt that may wait, given a number from 0 to 2^61. */
-  public static long lowOfAttempt(long number) {
-    return MAY_WAIT_LOW - number;
-  }
-
-  /** The inverse of {@link #lowOfAttempt}. */
-  public static long attemptOfLow(long low) {
-    return MAY_WAIT_LOW - low;
   }
 
   /** Returns the names that an access rule can allow. */

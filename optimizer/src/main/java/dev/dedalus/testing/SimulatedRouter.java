@@ -2,6 +2,7 @@ package dev.dedalus.testing;
 
 import dev.dedalus.courier.Courier;
 import dev.dedalus.courier.Handlers;
+import dev.dedalus.courier.Low;
 import dev.dedalus.courier.NodeSpace;
 import dev.dedalus.courier.ReplyMerger;
 import dev.dedalus.courier.ServerLinks;
@@ -169,7 +170,9 @@ final class SimulatedRouter {
     Fact request = attempt.waiters().getFirst();
     Fact own = topics.isRead(request.relation()) ? inOwnSession(request) : request;
     Fact sent =
-        attempt.isLast() ? own : with(own, 2, Value.of(RouterProtocol.lowOfAttempt(++lastNumber)));
+        attempt.isLast()
+            ? own
+            : with(own, 2, Value.of(new Low.WaitAttempt(++lastNumber).encoded()));
     attempts.put(id(sent), new Sent(attempt, sent));
     run.narration.note(() ->
         "the router tries "

@@ -7,12 +7,12 @@ import dev.dedalus.client.Opened;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Refused;
 import dev.dedalus.client.Wait;
+import dev.dedalus.courier.Low;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.ClientCounters;
-import dev.dedalus.router.request.Low;
 import dev.dedalus.router.request.RequestTracker;
 import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.Requester;
@@ -189,7 +189,8 @@ public final class BinaryApi {
     sink.submit(
         client,
         entry,
-        new Submission(id, Low.fromClient(low, entry), fields, timeoutMillis, requester));
+        new Submission(
+            id, Low.fromClient(low, entry.storesAnswer()), fields, timeoutMillis, requester));
   }
 
   /** Unbinds a closed connection from its session. */

@@ -3,6 +3,7 @@ package dev.dedalus.router.request;
 import static dev.dedalus.router.request.RequestForwarder.number;
 
 import dev.dedalus.client.RefusalReason;
+import dev.dedalus.courier.Low;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.transport.RouterRelations;
@@ -40,7 +41,7 @@ public final class ForwardedRequests {
         entry,
         new Submission(
             number(row, 4),
-            Low.fromRouter(number(row, 5), entry),
+            Low.fromRouter(number(row, 5), entry.storesAnswer()),
             fields,
             number(row, 6),
             requester));

@@ -1,5 +1,6 @@
 package dev.dedalus.router.request;
 
+import dev.dedalus.courier.Low;
 import dev.dedalus.router.pacing.PacedRequest;
 import dev.dedalus.transport.RowBytes;
 import java.nio.ByteBuffer;

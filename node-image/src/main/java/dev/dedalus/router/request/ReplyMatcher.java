@@ -1,6 +1,7 @@
 package dev.dedalus.router.request;
 
 import dev.dedalus.client.RefusalReason;
+import dev.dedalus.courier.Low;
 import dev.dedalus.frame.FrameLayout;
 import dev.dedalus.router.request.Answer.Refused;
 import dev.dedalus.value.Value.ClientValue;

@@ -1,6 +1,7 @@
 package dev.dedalus.router.request;
 
 import dev.dedalus.client.RefusalReason;
+import dev.dedalus.courier.Low;
 import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Placement;

@@ -100,6 +100,11 @@ public record RequestType(
     return RangeViolation.find(this, given).map(RangeViolation::refusal);
   }
 
+  /** Returns whether the program may store the answer to such a request. */
+  public boolean storesAnswer() {
+    return answerSize != AnswerSize.NONE;
+  }
+
   /** Returns whether the router may send a request again whose outcome is unknown. */
   boolean isRepeatable() {
     return request.target() == Target.ANY;

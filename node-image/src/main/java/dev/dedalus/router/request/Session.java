@@ -1,5 +1,6 @@
 package dev.dedalus.router.request;
 
+import dev.dedalus.courier.Low;
 import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.Arrays;

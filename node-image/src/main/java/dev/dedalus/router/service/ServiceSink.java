@@ -4,6 +4,7 @@ import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.courier.Columns;
 import dev.dedalus.courier.Courier;
+import dev.dedalus.courier.Low;
 import dev.dedalus.courier.ReplyMerger;
 import dev.dedalus.courier.ShardStatus;
 import dev.dedalus.courier.Topics;
@@ -12,7 +13,6 @@ import dev.dedalus.health.SingleWriterCounter;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.quota.CreditLedger;
 import dev.dedalus.router.request.Answer;
-import dev.dedalus.router.request.Low;
 import dev.dedalus.router.request.NodeLinks;
 import dev.dedalus.router.request.RequestPath;
 import dev.dedalus.router.request.RequestSink;
@@ -188,7 +188,7 @@ public final class ServiceSink implements RequestSink {
   public void received(String from, int shard, ClientValue session, String reply, Row row) {
     if (reply.equals(RouterProtocol.NOT_YET)) {
       Columns notice = new Columns(row.values());
-      Low.WaitAttempt attempt = new Low.WaitAttempt(RouterProtocol.attemptOfLow(notice.number(1)));
+      Low.WaitAttempt attempt = Low.WaitAttempt.decode(notice.number(1));
       path.withheld(from, shard, session, notice.number(0), attempt);
     } else if (!session.equals(self)) {
       deadLetters.ifPresent(letters -> letters.received(session, row));

@@ -2,6 +2,7 @@ package dev.dedalus.router.service;
 
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.RefusalReason;
+import dev.dedalus.courier.Low;
 import dev.dedalus.courier.ServerLinks;
 import dev.dedalus.courier.Topics;
 import dev.dedalus.courier.WaitScheduler;
@@ -9,7 +10,6 @@ import dev.dedalus.frame.Bytes;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
-import dev.dedalus.router.request.Low;
 import dev.dedalus.router.request.RequestPath;
 import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestType;

@@ -3,6 +3,7 @@ package dev.dedalus.router.succession;
 import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.Opened;
 import dev.dedalus.client.RefusalReason;
+import dev.dedalus.courier.Low;
 import dev.dedalus.frame.Frame;
 import dev.dedalus.frame.FrameType;
 import dev.dedalus.frame.MalformedFrameException;
@@ -11,7 +12,6 @@ import dev.dedalus.router.memory.BufferPool;
 import dev.dedalus.router.memory.ClientOutput;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.Answer.Refused;
-import dev.dedalus.router.request.Low;
 import dev.dedalus.router.request.RangeViolation;
 import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestType;
@@ -116,7 +116,7 @@ public final class PredecessorConnection extends SimpleChannelInboundHandler<Fra
           entry,
           new Submission(
               request.id(),
-              Low.fromRouter(request.low(), entry),
+              Low.fromRouter(request.low(), entry.storesAnswer()),
               fields,
               request.timeoutMillis(),
               requester));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.client.RefusalReason;
+import dev.dedalus.courier.Low;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.StoredAnswers;
@@ -93,7 +94,7 @@ class ReplicatedQuotaTest {
         router.entry(request),
         new Submission(
             id,
-            Low.fromClient(low, router.entry(request)),
+            Low.fromClient(low, router.entry(request).storesAnswer()),
             fields(request, shard),
             60_000,
             router.requester));

@@ -1,12 +1,12 @@
-package dev.dedalus.router.request;
+package dev.dedalus.courier;
 
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.semantics.StoredAnswers;
 
 /**
  * The meaning of a request's {@code low}. Frames and rows encode all cases in one integer, whose
- * negative values are reserved if the program stores answers. A client's own wish to wait, a {@link
- * dev.dedalus.client.Wait}, is decoded before this and never reaches the request path.
+ * negative values are reserved if the program stores answers. A binary client also sends its wish
+ * to wait in this place, which the router decodes first.
  */
 public sealed interface Low {
   /** Returns the integer that nodes and other routers receive. */
@@ -26,9 +26,13 @@ public sealed interface Low {
    * @param number identifies the attempt in the service's notice that it has to wait
    */
   record WaitAttempt(long number) implements Low {
+    public static WaitAttempt decode(long encoded) {
+      return new WaitAttempt(RouterProtocol.MAY_WAIT_LOW - encoded);
+    }
+
     @Override
     public long encoded() {
-      return RouterProtocol.lowOfAttempt(number);
+      return RouterProtocol.MAY_WAIT_LOW - number;
     }
   }
 
@@ -44,14 +48,14 @@ public sealed interface Low {
   }
 
   /** Decodes the integer of a client, which cannot use the reserved values. */
-  static Low fromClient(long encoded, RequestType type) {
-    return new LowestOpenId(type.answerSize() == AnswerSize.NONE ? encoded : Math.max(0, encoded));
+  static Low fromClient(long encoded, boolean storesAnswer) {
+    return new LowestOpenId(storesAnswer ? Math.max(0, encoded) : encoded);
   }
 
   /** Decodes the integer of another router, which may hold a waiter. */
-  static Low fromRouter(long encoded, RequestType type) {
+  static Low fromRouter(long encoded, boolean storesAnswer) {
     return RouterProtocol.mayWait(encoded)
-        ? new WaitAttempt(RouterProtocol.attemptOfLow(encoded))
-        : fromClient(encoded, type);
+        ? WaitAttempt.decode(encoded)
+        : fromClient(encoded, storesAnswer);
   }
 }

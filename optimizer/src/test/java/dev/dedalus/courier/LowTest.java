@@ -1,4 +1,4 @@
-package dev.dedalus.router.request;
+package dev.dedalus.courier;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -8,19 +8,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class LowTest {
   private static final long RETRY_ONLY = -(1L << 62);
-
-  private final RequestType plain = SampleProgram.entry("put");
-  private final RequestType storing =
-      new RequestType(
-          plain.number(),
-          plain.form(),
-          plain.details(),
-          plain.request(),
-          plain.part(),
-          plain.instances(),
-          plain.rows(),
-          AnswerSize.FIXED,
-          plain.isConsumer());
 
   @Test
   void theEncodingIsThatOfEarlierReleases() {
@@ -33,20 +20,20 @@ class LowTest {
   @ParameterizedTest
   @ValueSource(longs = {-1, -16, RETRY_ONLY + 1, RETRY_ONLY, Long.MIN_VALUE})
   void aClientCannotUseTheReservedValues(long encoded) {
-    assertEquals(new Low.LowestOpenId(0), Low.fromClient(encoded, storing));
+    assertEquals(new Low.LowestOpenId(0), Low.fromClient(encoded, true));
   }
 
   @ParameterizedTest
   @ValueSource(longs = {7, -1, -16, RETRY_ONLY, Long.MIN_VALUE})
   void aProgramWithoutStoredAnswersGetsTheValueUnchanged(long encoded) {
-    assertEquals(encoded, Low.fromClient(encoded, plain).encoded());
-    assertEquals(encoded, Low.fromRouter(encoded, plain).encoded());
+    assertEquals(encoded, Low.fromClient(encoded, false).encoded());
+    assertEquals(encoded, Low.fromRouter(encoded, false).encoded());
   }
 
   @Test
   void anotherRouterCanSendAnAttemptButNotMakeARequestRetryOnly() {
-    assertEquals(new Low.LowestOpenId(7), Low.fromRouter(7, storing));
-    assertEquals(new Low.WaitAttempt(5), Low.fromRouter(-21, storing));
-    assertEquals(new Low.LowestOpenId(0), Low.fromRouter(RETRY_ONLY, storing));
+    assertEquals(new Low.LowestOpenId(7), Low.fromRouter(7, true));
+    assertEquals(new Low.WaitAttempt(5), Low.fromRouter(-21, true));
+    assertEquals(new Low.LowestOpenId(0), Low.fromRouter(RETRY_ONLY, true));
   }
 }
