@@ -3,6 +3,7 @@ package dev.dedalus.node;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.client.FlushPass;
+import dev.dedalus.courier.Low;
 import dev.dedalus.cutover.RouterCommands;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
@@ -321,7 +322,7 @@ final class SimulatedRouters implements RouterCommands.Router {
       Submission submission =
           new Submission(
               request.id(),
-              request.low(),
+              Low.fromRouter(request.low(), type.storesAnswer()),
               request.fields(),
               request.timeoutMillis(),
               (_, answer) -> from.tracker().cutover().answered(request.ticket(), answer));

@@ -7,19 +7,19 @@ import dev.dedalus.client.Opened;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.Refused;
 import dev.dedalus.client.Wait;
+import dev.dedalus.courier.Low;
 import dev.dedalus.frame.MalformedFrameException;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.router.request.Answer;
-import dev.dedalus.router.request.AnswerSize;
 import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.RequestTracker;
 import dev.dedalus.router.request.RequestType;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.router.request.RouterLimits;
 import dev.dedalus.router.request.Session;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
-import dev.dedalus.router.request.Waiter;
 import dev.dedalus.router.service.ServiceSink;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.List;
@@ -154,14 +154,14 @@ public final class BinaryApi {
       long low,
       WireInput fields,
       long timeoutMillis,
-      Waiter waiter)
+      Requester requester)
       throws MalformedFrameException {
     counters.binaryRequests.increment();
     if (fields.left() > limits.payloadBytes()) {
       counters.tooLarge.increment();
       String detail =
           "the request's fields exceed the limit of " + limits.payloadBytes() + " bytes";
-      waiter.ended(id, new Answer.Refused(RefusalReason.TOO_LARGE, detail));
+      requester.ended(id, new Answer.Refused(RefusalReason.TOO_LARGE, detail));
       return;
     }
     RequestType entry = entries.get(number);
@@ -173,23 +173,24 @@ public final class BinaryApi {
     fields.between(from, fields.position());
     Optional<Answer.Refused> violation = entry.refusal(fields);
     if (violation.isPresent()) {
-      waiter.ended(id, violation.get());
+      requester.ended(id, violation.get());
       return;
     }
     if (Wait.is(low)) {
       Wait wait = Wait.of(low);
       ClientValue lane = SessionNumbers.ofLane(wait.lane(), client);
-      Submission request = new Submission(id, id, fields, timeoutMillis, waiter);
+      Submission request = new Submission(id, id, fields, timeoutMillis, requester);
       sink.waiting(entry)
           .ifPresentOrElse(
               waiting -> waiting.submit(Optional.of(lane), entry, request, wait.millis()),
               () -> sink.submit(lane, entry, request));
       return;
     }
-    // Only a router may let an attempt wait.
-    boolean isReserved = low < 0 && entry.answerSize() != AnswerSize.NONE;
     sink.submit(
-        client, entry, new Submission(id, isReserved ? 0 : low, fields, timeoutMillis, waiter));
+        client,
+        entry,
+        new Submission(
+            id, Low.fromClient(low, entry.storesAnswer()), fields, timeoutMillis, requester));
   }
 
   /** Unbinds a closed connection from its session. */

@@ -17,9 +17,9 @@ import dev.dedalus.router.access.ConnectionAccess;
 import dev.dedalus.router.access.Rejection;
 import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.router.request.Retirable;
 import dev.dedalus.router.request.Session;
-import dev.dedalus.router.request.Waiter;
 import dev.dedalus.value.Value.ClientValue;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFutureListener;
@@ -28,7 +28,6 @@ import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.timeout.IdleStateEvent;
-import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
@@ -42,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * (docs/reference/client-api.md).
  */
 public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
-    implements FlushPass.Flushable, Waiter, Session.Listener, Retirable {
+    implements FlushPass.Flushable, Requester, Session.Listener, Retirable {
   private static final int BATCH_BYTES = 256 * 1024;
   private static final int FIRST_BYTES = 4 * 1024;
 
@@ -150,8 +149,6 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     session = admission.session();
     timeoutMillis = requests.timeoutMillis(open);
     decoder.limit(FrameLayout.BODY_BYTES_MAX);
-    // A session may stay idle for any time.
-    ctx.pipeline().remove(IdleStateHandler.class);
     ByteBuf out = ctx.alloc().buffer();
     new Opened(
             admission.number(),
@@ -337,7 +334,7 @@ public final class BinaryConnection extends SimpleChannelInboundHandler<Frame>
     } else if (event instanceof ClientFrames.Discarded
         || event instanceof ChannelInputShutdownEvent
         || event instanceof SslCloseCompletionEvent
-        || event instanceof IdleStateEvent) {
+        || (event instanceof IdleStateEvent && session == null)) {
       var _ = ctx.close();
     } else {
       super.userEventTriggered(ctx, event);

@@ -4,8 +4,8 @@ import dev.dedalus.client.FlushPass;
 import dev.dedalus.router.pacing.Origin;
 import dev.dedalus.router.request.Answer;
 import dev.dedalus.router.request.RequestPath;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.router.request.TimerWheel;
-import dev.dedalus.router.request.Waiter;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpContent;
@@ -36,7 +36,6 @@ final class BatchResponse implements FlushPass.Flushable {
 
   private final HttpExchange exchange;
   private final HttpVersion version;
-  private final IntegerFormat integers;
   private final RequestPath clock;
   private final FlushPass pass;
   private final Origin origin;
@@ -44,22 +43,16 @@ final class BatchResponse implements FlushPass.Flushable {
   private TimerWheel.@Nullable Deadline heartbeat;
   private int missing;
 
-  BatchResponse(
-      HttpExchange exchange,
-      HttpVersion version,
-      IntegerFormat integers,
-      RequestPath clock,
-      FlushPass pass) {
+  BatchResponse(HttpExchange exchange, HttpVersion version, RequestPath clock, FlushPass pass) {
     this.exchange = exchange;
     this.version = version;
-    this.integers = integers;
     this.clock = clock;
     this.pass = pass;
     this.origin = exchange.origin().pooled();
   }
 
   /** The outcome of one request. Only the first one counts. */
-  final class Line implements Waiter {
+  final class Line implements Requester {
     private final int index;
     private boolean hasEnded;
 
@@ -80,7 +73,8 @@ final class BatchResponse implements FlushPass.Flushable {
       }
       switch (answer) {
         case Answer.Replied replied ->
-            ReplyJson.of(replied, integers)
+            exchange
+                .json(replied)
                 .ifPresentOrElse(
                     json -> write(replied.reply().status(), ",", json),
                     () -> refuse(Problem.replyTooLarge(replied.reply().name())));

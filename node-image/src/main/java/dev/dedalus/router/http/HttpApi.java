@@ -1,9 +1,12 @@
 package dev.dedalus.router.http;
 
-import dev.dedalus.client.Catalogue;
+import dev.dedalus.client.FlushPass;
+import dev.dedalus.router.request.ClientCounters;
 import dev.dedalus.router.request.ReplyType;
+import dev.dedalus.router.request.RequestPath;
 import dev.dedalus.router.request.RequestType;
 import dev.dedalus.router.request.RouterLimits;
+import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.service.ServiceSink;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.codec.http.FullHttpRequest;
@@ -11,6 +14,7 @@ import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpMethod;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.util.AsciiString;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,37 +23,44 @@ import java.util.OptionalLong;
 /** Routes HTTP paths to the protocol's requests and to their description. */
 public final class HttpApi {
   private static final String PREFIX = "/v1/requests/";
-  private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
-  private static final String PREFER = "Prefer";
+  private static final AsciiString IDEMPOTENCY_KEY = AsciiString.cached("Idempotency-Key");
+  private static final AsciiString PREFER = AsciiString.cached("Prefer");
 
-  private final Catalogue catalogue;
-  private final List<RequestType> entries;
+  private final RequestTypes types;
+  private final HttpFields fields = new HttpFields();
+  private final ReplyJson replyJson = new ReplyJson();
   private final ServiceSink sink;
   private final BatchApi batches;
   private final RouterLimits limits;
-  private final String openApi;
-  private final String openApiWithSecurity;
-  private final HttpFields fields = new HttpFields();
+  private final OpenApi.Documents openApi;
+
+  /** The parts of a router that execute and count the requests. */
+  public record Backend(
+      ServiceSink sink,
+      RequestPath path,
+      SessionNumbers numbers,
+      FlushPass pass,
+      ClientCounters counters) {}
 
   public HttpApi(
       String title,
-      Catalogue catalogue,
-      List<RequestType> entries,
+      List<RequestType> requests,
       List<ReplyType> replies,
-      ServiceSink sink,
-      BatchApi batches,
+      Backend backend,
       RouterLimits limits) {
-    this.catalogue = catalogue;
-    this.entries = List.copyOf(entries);
-    this.sink = sink;
-    this.batches = batches;
+    this.types = new RequestTypes(requests);
+    this.sink = backend.sink();
+    this.batches = new BatchApi(types, fields, backend);
     this.limits = limits;
-    this.openApi = OpenApi.describe(title, entries, replies, limits);
-    this.openApiWithSecurity = OpenApi.describeWithSecurity(title, entries, replies, limits);
+    this.openApi = OpenApi.describe(title, requests, replies, limits);
   }
 
   public RouterLimits limits() {
     return limits;
+  }
+
+  ReplyJson replyJson() {
+    return replyJson;
   }
 
   /** Returns whether the router rejects new requests, because it is about to exit. */
@@ -87,7 +98,7 @@ public final class HttpApi {
         exchange.complete(
             HttpResponseStatus.OK,
             "application/json",
-            authentication.isPresent() ? openApiWithSecurity : openApi);
+            authentication.isPresent() ? openApi.secured() : openApi.open());
       } else {
         throw new ProblemException(Problem.noPath(path));
       }
@@ -125,14 +136,10 @@ public final class HttpApi {
       Optional<HttpAuthentication> authentication,
       HttpExchange exchange)
       throws ProblemException {
-    int number = catalogue.requestNumber(name);
-    if (number < 0) {
-      throw new ProblemException(Problem.noRequest(name, catalogue.requestNames()));
-    }
+    RequestType entry = types.named(name);
     String caller = authentication.isPresent() ? authentication.get().authorize(name) : null;
     requireDecoded(request);
     long timeoutMillis = timeoutMillis(uri, request);
-    RequestType entry = entries.get(number);
     IntegerFormat integers = IntegerFormat.of(uri);
     String mediaType = header(request, HttpHeaderNames.CONTENT_TYPE);
     List<String> waits = uri.parameters().get("wait");
@@ -141,7 +148,7 @@ public final class HttpApi {
             entry,
             fields.read(entry, mediaType, ByteBufUtil.getBytes(request.content()), integers),
             caller,
-            HttpCall.Identity.ofKey(IDEMPOTENCY_KEY, header(request, IDEMPOTENCY_KEY)),
+            HttpCall.Identity.ofKey(IDEMPOTENCY_KEY.toString(), header(request, IDEMPOTENCY_KEY)),
             HttpCall.parseWait(entry, waits == null ? null : waits.getFirst()))
         .submit(sink, timeoutMillis, exchange);
     if (!entry.form().answered()) {
@@ -154,7 +161,8 @@ public final class HttpApi {
     if (batch.headers().contains(IDEMPOTENCY_KEY)) {
       throw new ProblemException(
           Problem.parameter(
-              IDEMPOTENCY_KEY, "a batch has no key of its own; give each line the member key"));
+              IDEMPOTENCY_KEY.toString(),
+              "a batch has no key of its own; give each line the member key"));
     }
   }
 

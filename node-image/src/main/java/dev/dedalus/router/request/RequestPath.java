@@ -1,5 +1,6 @@
 package dev.dedalus.router.request;
 
+import dev.dedalus.courier.Low;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.router.memory.MemoryPools;
 import dev.dedalus.value.Value.ClientValue;
@@ -35,8 +36,8 @@ public interface RequestPath {
       int shard,
       WireInput fields,
       long timeoutMillis,
-      Waiter waiter);
+      Requester requester);
 
-  /** Handles a node's notice that the attempt with this {@code low} has to wait. */
-  void withheld(String from, int shard, ClientValue client, long id, long low);
+  /** Handles a node's notice that an attempt has to wait. */
+  void withheld(String from, int shard, ClientValue client, long id, Low.WaitAttempt attempt);
 }

@@ -1,5 +1,6 @@
 package dev.dedalus.router.request;
 
+import dev.dedalus.courier.Low;
 import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.value.Value.ClientValue;
 import java.util.Arrays;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class Session {
   /** Receives the replies of a session that match no in-flight request. */
   public interface Listener {
-    /** Receives an unmatched reply. A matched reply goes to its request's waiters instead. */
+    /** Receives an unmatched reply. A matched reply goes to its request's requesters instead. */
     void further(Answer.Replied reply);
   }
 
@@ -59,8 +60,11 @@ public final class Session {
   }
 
   /** Returns whether a shard may have answers of this session, and this low frees all of them. */
-  boolean freesAnswers(int shard, long low) {
-    return shard < highestStored.length && highestStored[shard] > 0 && low > highestStored[shard];
+  boolean freesAnswers(int shard, Low low) {
+    return low instanceof Low.LowestOpenId(long id)
+        && shard < highestStored.length
+        && highestStored[shard] > 0
+        && id > highestStored[shard];
   }
 
   /** Counts a new in-flight request. */

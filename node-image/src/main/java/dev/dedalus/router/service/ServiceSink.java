@@ -4,6 +4,7 @@ import dev.dedalus.client.FlushPass;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.courier.Columns;
 import dev.dedalus.courier.Courier;
+import dev.dedalus.courier.Low;
 import dev.dedalus.courier.ReplyMerger;
 import dev.dedalus.courier.ShardStatus;
 import dev.dedalus.courier.Topics;
@@ -16,10 +17,10 @@ import dev.dedalus.router.request.NodeLinks;
 import dev.dedalus.router.request.RequestPath;
 import dev.dedalus.router.request.RequestSink;
 import dev.dedalus.router.request.RequestType;
+import dev.dedalus.router.request.Requester;
 import dev.dedalus.router.request.Session;
 import dev.dedalus.router.request.SessionNumbers;
 import dev.dedalus.router.request.Submission;
-import dev.dedalus.router.request.Waiter;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.RouterProtocol;
 import dev.dedalus.syntax.Declaration;
@@ -105,34 +106,34 @@ public final class ServiceSink implements RequestSink {
   }
 
   @Override
-  public void submit(RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter) {
-    if (!intercept(entry, 1, fields, timeoutMillis, waiter)) {
-      next.submit(entry, fields, timeoutMillis, waiter);
+  public void submit(RequestType entry, WireInput fields, long timeoutMillis, Requester requester) {
+    if (!intercept(entry, 1, fields, timeoutMillis, requester)) {
+      next.submit(entry, fields, timeoutMillis, requester);
     }
   }
 
   @Override
   public void submit(ClientValue client, RequestType entry, Submission request) {
     if (!intercept(
-        entry, request.id(), request.fields(), request.timeoutMillis(), request.waiter())) {
+        entry, request.id(), request.fields(), request.timeoutMillis(), request.requester())) {
       next.submit(client, entry, request);
     }
   }
 
   @Override
   public void submitFor(
-      String caller, RequestType entry, WireInput fields, long timeoutMillis, Waiter waiter) {
-    if (!intercept(entry, 1, fields, timeoutMillis, waiter)) {
-      next.submitFor(caller, entry, fields, timeoutMillis, waiter);
+      String caller, RequestType entry, WireInput fields, long timeoutMillis, Requester requester) {
+    if (!intercept(entry, 1, fields, timeoutMillis, requester)) {
+      next.submitFor(caller, entry, fields, timeoutMillis, requester);
     }
   }
 
   /** Serves or refuses a request, or returns false. */
   private boolean intercept(
-      RequestType entry, long id, WireInput fields, long timeoutMillis, Waiter waiter) {
+      RequestType entry, long id, WireInput fields, long timeoutMillis, Requester requester) {
     if (reads != null && spanning.get(entry.number())) {
       new AllShardsRead(
-              path, reads, entry, new Submission(id, id, fields, timeoutMillis, waiter), replies)
+              path, reads, entry, new Submission(id, id, fields, timeoutMillis, requester), replies)
           .start();
       return true;
     }
@@ -141,7 +142,7 @@ public final class ServiceSink implements RequestSink {
     }
     if (exceededQuota.isPresent() && !entry.request().exemptFromQuota()) {
       path.counters().errors(RefusalReason.QUOTA).increment();
-      waiter.ended(
+      requester.ended(
           id,
           new Answer.Refused(
               RefusalReason.QUOTA,
@@ -154,7 +155,7 @@ public final class ServiceSink implements RequestSink {
             || courier.orElseThrow().status(path.shard(entry, fields)).isOutboxFull();
     if (isFull) {
       path.counters().refused.increment();
-      waiter.ended(id, OUTBOX_FULL);
+      requester.ended(id, OUTBOX_FULL);
     }
     return isFull;
   }
@@ -186,8 +187,9 @@ public final class ServiceSink implements RequestSink {
   /** Handles a reply of the {@link RouterProtocol} from the node with this name. */
   public void received(String from, int shard, ClientValue session, String reply, Row row) {
     if (reply.equals(RouterProtocol.NOT_YET)) {
-      Columns attempt = new Columns(row.values());
-      path.withheld(from, shard, session, attempt.number(0), attempt.number(1));
+      Columns notice = new Columns(row.values());
+      Low.WaitAttempt attempt = Low.WaitAttempt.decode(notice.number(1));
+      path.withheld(from, shard, session, notice.number(0), attempt);
     } else if (!session.equals(self)) {
       deadLetters.ifPresent(letters -> letters.received(session, row));
     } else if (reply.equals(RouterProtocol.NOTIFICATION)) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.client.RefusalReason;
+import dev.dedalus.courier.Low;
 import dev.dedalus.frame.WireInput;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.semantics.StoredAnswers;
@@ -91,7 +92,12 @@ class ReplicatedQuotaTest {
     router.tracker.submit(
         router.tracker.session(client).orElseThrow(),
         router.entry(request),
-        new Submission(id, low, fields(request, shard), 60_000, router.waiter));
+        new Submission(
+            id,
+            Low.fromClient(low, router.entry(request).storesAnswer()),
+            fields(request, shard),
+            60_000,
+            router.requester));
     return outcome();
   }
 
@@ -171,7 +177,7 @@ class ReplicatedQuotaTest {
         router.entry("put"),
         fields("put", 0),
         1_000,
-        router.waiter);
+        router.requester);
     assertEquals("sent", outcome());
   }
 
