@@ -34,15 +34,22 @@ public final class ObservedCosts {
   }
 
   private MachineProfile profile() {
+    double skew =
+        plan.placement().parts().stream()
+            .filter(part -> part.partitions() > 1)
+            .mapToDouble(part -> skew(part.name()))
+            .reduce(1, Math::max);
+    // The observed time of the busiest node includes the skew, so its prediction must too.
     SortedMap<String, Double> loads =
-        ExplainedPlan.of(plan).shown().prediction().loadMicrosPerRequest();
+        ExplainedPlan.of(plan, MachineProfile.SHIPPED.times(1, 1, skew))
+            .shown()
+            .prediction()
+            .loadMicrosPerRequest();
     double predicted = 0;
     double seen = 0;
-    double skew = 1;
     for (Part part : plan.placement().parts()) {
       predicted += loads.getOrDefault(part.name(), 0.0);
       seen += busiestMicros(part.name());
-      skew = Math.max(skew, part.partitions() > 1 ? skew(part.name()) : 1);
     }
     double router = loads.getOrDefault(ROUTER, 0.0);
     return MachineProfile.SHIPPED.times(

@@ -1,0 +1,57 @@
+package dev.dedalus.cli.calibrate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.dedalus.cli.bench.BenchReport;
+import dev.dedalus.cli.bench.ProcessWork;
+import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.inputs.ManifestInputs;
+import dev.dedalus.inputs.PlanningOutcome;
+import dev.dedalus.inputs.ReadResult;
+import dev.dedalus.placement.Part;
+import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.explain.ExplainedPlan;
+import dev.dedalus.syntax.SourceText;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+class ObservedCostsTest {
+  private static final String MANIFEST =
+      """
+      apiVersion: dedalus.dev/v1alpha1
+      kind: DedalusProtocol
+      metadata: {name: items}
+      spec: {program: {library: quorum-write}, goals: {maxPods: 14}}
+      """;
+
+  @Test
+  void skewIsNotAlsoCountedAsASlowerMachine() {
+    ReadResult reading = ManifestInputs.read(new SourceText("items", MANIFEST));
+    Plan plan =
+        PlanningOutcome.search(reading, reading.inputs().orElseThrow()).plan().orElseThrow();
+    Map<String, Double> loads =
+        ExplainedPlan.of(plan, MachineProfile.SHIPPED.times(2, 2, 1.5))
+            .shown()
+            .prediction()
+            .loadMicrosPerRequest();
+    List<BenchReport.Node> nodes = new ArrayList<>();
+    for (Part part : plan.placement().parts()) {
+      double busiest = Objects.requireNonNull(loads.get(part.name()));
+      nodes.add(node(part.name(), busiest, 1.5));
+      nodes.add(node(part.name(), busiest / 3, 0.5));
+    }
+
+    MachineProfile observed = ObservedCosts.of(plan, nodes);
+
+    assertEquals(1.5, observed.skew(), 1e-9);
+    assertEquals(2, observed.messageMicros() / MachineProfile.SHIPPED.messageMicros(), 0.01);
+  }
+
+  private static BenchReport.Node node(String part, double cpuMicros, double received) {
+    ProcessWork work = new ProcessWork(cpuMicros, 0, received, 0, 0, 0, 0, 0, 0, 0);
+    return new BenchReport.Node(part, part, cpuMicros, 0, 0, 0, 0, work);
+  }
+}
