@@ -789,6 +789,11 @@ spec:
                         - Follow
                         - Keep
                       type: string
+                    profile:
+                      additionalProperties:
+                        x-kubernetes-preserve-unknown-fields: true
+                      description: "The machine profile with which the planner predicts costs: the contents of the file that `dedalus calibrate` writes. If omitted, the planner uses its default profile. A change that leads to another plan starts a live migration."
+                      type: object
                     rewrites:
                       description: "Restricts the rewrites that the planner may use. By default, it may use all of them."
                       properties:

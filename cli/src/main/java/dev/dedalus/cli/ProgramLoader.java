@@ -126,8 +126,9 @@ final class ProgramLoader {
               Optional.empty()));
     }
     ReadResult reading = InputReader.read(text, source.parameters());
-    MachineProfile profile = source.profile();
-    Optional<Inputs> inputs = accept(reading).map(change).map(read -> read.on(profile));
+    Optional<MachineProfile> profile = source.profile();
+    Optional<Inputs> inputs =
+        accept(reading).map(change).map(read -> read.on(profile.orElse(read.profile())));
     if (inputs.isEmpty()) {
       return Optional.empty();
     }

@@ -41,14 +41,14 @@ final class SourceArguments {
     return parameters;
   }
 
-  /** What things cost on the machines that are planned for. */
-  MachineProfile profile() throws CommandException {
+  /** Returns the profile of the option, which takes precedence over that of a manifest. */
+  Optional<MachineProfile> profile() throws CommandException {
     if (profile.isEmpty()) {
-      return MachineProfile.SHIPPED;
+      return Optional.empty();
     }
     SourceText text = TextFile.read(profile.get());
     try {
-      return ProfileJson.read(text.text());
+      return Optional.of(ProfileJson.read(text.text()));
     } catch (IllegalArgumentException e) {
       throw CommandException.input(text.name() + " is not a machine profile: " + e.getMessage());
     }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.cost.ProfileJson;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.rewrite.Refusal;
@@ -160,6 +162,22 @@ class PlanCommandTest {
     assertEquals(
         "dedalus: " + SMALL + " is not a machine profile: it is not valid JSON\n", wrong.errors());
     assertEquals(1, wrong.status());
+  }
+
+  @Test
+  void theOptionTakesPrecedenceOverTheProfileOfAManifest(@TempDir Path directory)
+      throws IOException {
+    Path dear = FOLDER.resolve("dear-routers-in.json");
+    String manifest = Files.readString(Path.of(SMALL)) + "  plan: {profile: %s}\n";
+    Path file = directory.resolve("voting.yaml");
+    Files.writeString(file, manifest.formatted(Files.readString(dear).replace('\n', ' ')));
+    assertEquals(done("plan", "--profile", dear.toString(), SMALL), done("plan", file.toString()));
+
+    Path shipped = directory.resolve("shipped.json");
+    Files.writeString(shipped, ProfileJson.write(MachineProfile.SHIPPED));
+    assertEquals(
+        done("plan", "--profile", shipped.toString(), SMALL),
+        done("plan", "--profile", shipped.toString(), file.toString()));
   }
 
   /** As text on standard error, as JSON on standard output. */

@@ -1,9 +1,14 @@
 package dev.dedalus.crds;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.fabric8.generator.annotation.Default;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** How the operator makes and applies plans. */
 public record PlanPolicy(
@@ -37,8 +42,15 @@ public record PlanPolicy(
                 + " the pods stay on their current image. With `Follow`, the operator moves them"
                 + " to its own node image in a rolling update.")
         @Default("Keep")
-        NodeImage nodeImage) {
+        NodeImage nodeImage,
+    @JsonPropertyDescription(
+            "The machine profile with which the planner predicts costs: the contents of the file"
+                + " that `dedalus calibrate` writes. If omitted, the planner uses its default"
+                + " profile. A change that leads to another plan starts a live migration.")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        Map<String, JsonNode> profile) {
   public PlanPolicy {
+    profile = Collections.unmodifiableMap(new TreeMap<>(profile));
     discard = List.copyOf(discard);
   }
 

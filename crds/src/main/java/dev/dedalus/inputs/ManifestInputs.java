@@ -114,6 +114,7 @@ public final class ManifestInputs {
 
   private Optional<Inputs> inputs() {
     add(ManifestGoals.check(manifest));
+    add(ManifestProfile.check(manifest));
     checkVolumeSize();
     Optional<CheckedProgram> program = program();
     program.ifPresent(checked -> add(ManifestWorkload.check(manifest, checked)));
@@ -127,7 +128,8 @@ public final class ManifestInputs {
                 ? program.get().logged()
                 : program.get().ephemeral(),
             ManifestWorkload.of(manifest, program.get()),
-            ManifestGoals.of(manifest.protocol())));
+            ManifestGoals.of(manifest.protocol()),
+            ManifestProfile.of(manifest.protocol().spec().plan().profile())));
   }
 
   /** Only a warning, because a protocol whose volumes already exist runs with any size. */

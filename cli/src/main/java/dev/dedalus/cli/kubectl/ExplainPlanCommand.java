@@ -1,5 +1,6 @@
 package dev.dedalus.cli.kubectl;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.advice.source.ProgramTexts;
 import dev.dedalus.cli.input.StoredPlan;
 import dev.dedalus.cli.table.Explanation;
@@ -7,9 +8,12 @@ import dev.dedalus.cli.table.ExplanationOptions;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.inputs.ManifestProfile;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,11 +64,25 @@ final class ExplainPlanCommand implements Callable<Integer> {
       terminal.print(
           Explanation.of(
               whole,
-              MachineProfile.SHIPPED,
+              profile(connected),
               Optional.of(ProgramTexts.of(whole.program())),
               Optional.empty(),
               output));
       return ExitStatus.DONE;
+    }
+  }
+
+  private MachineProfile profile(Cluster connected) throws CommandException {
+    JsonNode spec = connected.protocol(name).getSpec();
+    Map<String, JsonNode> fields = new TreeMap<>();
+    if (spec != null) {
+      spec.at("/plan/profile").forEachEntry(fields::put);
+    }
+    try {
+      return ManifestProfile.of(fields);
+    } catch (IllegalArgumentException invalid) {
+      throw CommandException.input(
+          "spec.plan.profile of " + name + " is not a machine profile: " + invalid.getMessage());
     }
   }
 }

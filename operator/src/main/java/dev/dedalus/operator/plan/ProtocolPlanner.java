@@ -74,7 +74,7 @@ public final class ProtocolPlanner {
 
   private static Inputs inputs(ReadResult reading, Goals goals) {
     Inputs read = reading.inputs().orElseThrow();
-    return new Inputs(read.name(), read.program(), read.workload(), goals);
+    return new Inputs(read.name(), read.program(), read.workload(), goals, read.profile());
   }
 
   /** What is applied: a plan whose certificate holds, and that fits into a ConfigMap. */

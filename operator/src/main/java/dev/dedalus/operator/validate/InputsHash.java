@@ -51,6 +51,9 @@ final class InputsHash {
     if (spec.durability().mode() == Durability.Mode.Log) {
       inputs.put("durability", Durability.Mode.Log);
     }
+    if (!spec.plan().profile().isEmpty()) {
+      inputs.put("profile", spec.plan().profile());
+    }
     return hash(inputs);
   }
 
