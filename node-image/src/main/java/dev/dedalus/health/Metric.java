@@ -349,6 +349,12 @@ public enum Metric implements Registrable {
       "shard",
       "Messages and timers whose transactions have failed"),
   ROUTER_SESSIONS(ROUTER, GAUGE, "dedalus.router.sessions", "Sessions in use"),
+  ROUTER_KEY_SAMPLES(
+      ROUTER,
+      COUNTER,
+      "dedalus.router.key.samples",
+      "range",
+      "One in 16 requests, by the hash of its key in 64 ranges. Absent without `sharded by`"),
   ROUTER_SHARD_REQUESTS(
       SHARDED_ROUTER,
       COUNTER,

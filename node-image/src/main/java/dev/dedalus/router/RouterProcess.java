@@ -160,6 +160,9 @@ final class RouterProcess
 
   private void registerMetrics(PrometheusMeterRegistry registry, ClientCounters counters) {
     RouterMetrics.register(registry, tracker, counters, peers.passes());
+    if (settings.placement().program().sharding().isDeclared()) {
+      tracker.counters().keyRanges.register(registry);
+    }
     RouterMetrics.registerSecurity(registry, settings.security(), counters);
     Thread thread = CompletableFuture.supplyAsync(Thread::currentThread, loop).join();
     ProcessMetrics.registerWork(registry, List.of(thread));

@@ -153,6 +153,23 @@ class ShardedRouterIT {
   }
 
   @Test
+  void aHotKeyIsSampledInItsOwnRange() {
+    Value key = ShardedSample.keyOf(new Shard(SHARDS - 1, SHARDS));
+    try (DedalusClient client = connect(0, ClientOptions.newSession())) {
+      for (int i = 0; i < 100; i++) {
+        client.send("put", Value.bytes(""), key).join();
+      }
+    }
+    Map<String, Double> samples =
+        MetricsText.ask(loopback(routers.getFirst().announcement().healthPort()), 30_000)
+            .sums("dedalus_router_key_samples_total", "range");
+    samples.values().removeIf(count -> count == 0);
+    assertEquals(
+        List.of(String.valueOf(Shard.ofKey(key, Shard.COUNT_MAX).index())),
+        List.copyOf(samples.keySet()));
+  }
+
+  @Test
   void clientsGetOnlyTheOwnShardsReplyAtAnyRouter() {
     ClientValue session;
     try (DedalusClient atHome = connect(0, ClientOptions.newSession())) {

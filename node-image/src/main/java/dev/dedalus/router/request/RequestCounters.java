@@ -1,6 +1,7 @@
 package dev.dedalus.router.request;
 
 import dev.dedalus.client.RefusalReason;
+import dev.dedalus.health.KeyRangeSamples;
 import dev.dedalus.health.SingleWriterCounter;
 import dev.dedalus.health.SingleWriterHistogram;
 import java.util.EnumMap;
@@ -55,6 +56,9 @@ public final class RequestCounters {
 
   /** Sessions in use, as of the last tick. */
   public final SingleWriterCounter sessions = new SingleWriterCounter();
+
+  /** A sample of the admitted requests that have a {@code sharded by} key. */
+  public final KeyRangeSamples keyRanges = new KeyRangeSamples();
 
   private final Map<RefusalReason, SingleWriterCounter> errors = new EnumMap<>(RefusalReason.class);
 

@@ -345,6 +345,7 @@ public final class RequestTracker implements RequestPath {
       fingerprints.put(session.client(), submission.id(), fingerprint);
     }
     counters.shards.get(shard).requests.increment();
+    shardKeys.sample(request, counters.keyRanges);
     return request;
   }
 

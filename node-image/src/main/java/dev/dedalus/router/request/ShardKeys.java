@@ -2,6 +2,7 @@ package dev.dedalus.router.request;
 
 import dev.dedalus.encoding.CanonicalBytes;
 import dev.dedalus.frame.WireInput;
+import dev.dedalus.health.KeyRangeSamples;
 import dev.dedalus.placement.Key;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.placement.Shard;
@@ -38,6 +39,14 @@ final class ShardKeys {
   long hash(InFlightRequest request) {
     KeySlot key = keys[request.entry().number()];
     return key == null ? request.digest() : key.of(request.row());
+  }
+
+  /** Counts a request by its key, if it has one and belongs to the sample. */
+  void sample(InFlightRequest request, KeyRangeSamples samples) {
+    KeySlot key = keys[request.entry().number()];
+    if (key != null && samples.advance()) {
+      samples.add(key.of(request.row()));
+    }
   }
 
   /** Returns the index of a request's shard, without consuming the fields. */
