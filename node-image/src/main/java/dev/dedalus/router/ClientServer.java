@@ -7,6 +7,7 @@ import dev.dedalus.router.binary.BinaryApi;
 import dev.dedalus.router.binary.BinaryConnection;
 import dev.dedalus.router.binary.ClientFrames;
 import dev.dedalus.router.http.BodyAggregator;
+import dev.dedalus.router.http.ConnectionAge;
 import dev.dedalus.router.http.CorsPolicy;
 import dev.dedalus.router.http.HttpApi;
 import dev.dedalus.router.http.HttpAuthentication;
@@ -323,6 +324,7 @@ final class ClientServer implements AutoCloseable {
           .addLast(new HttpContentDecompressor(true, UNPACKED * http.limits().payloadBytes()))
           .addLast(new BodyAggregator(http.limits().payloadBytes(), input, memory.bodies()));
       cors.handler().ifPresent(pipeline::addLast);
+      pipeline.addLast(new ConnectionAge(System::nanoTime));
       pipeline.addLast(
           new HttpConnection(
               pipeline.channel(), input, memory, http, cors, authentication, pass, counters));

@@ -20,6 +20,9 @@ final class KeyedPuts {
   private static final int KEYS = 10_000;
   private static final String LENGTH = "content-length: ";
 
+  /** A router may close a connection after this many requests. */
+  private static final int PUTS_PER_CONNECTION = 1_000;
+
   private KeyedPuts() {}
 
   /** Fails unless every put is stored. */
@@ -28,17 +31,23 @@ final class KeyedPuts {
         CONNECTIONS,
         CONNECTIONS,
         (_, first) -> {
-          try (Socket socket = new Socket(router.getAddress(), router.getPort());
-              BufferedReader in =
-                  new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII))) {
-            for (int number = first; number < count; number += CONNECTIONS) {
-              socket.getOutputStream().write(request(number).getBytes(US_ASCII));
-              String status = in.readLine();
-              String body = readBody(in);
-              assertTrue(status.contains(" 200 "), "put " + number + ": " + body);
-            }
+          for (int from = first; from < count; from += CONNECTIONS * PUTS_PER_CONNECTION) {
+            send(router, from, Math.min(count, from + CONNECTIONS * PUTS_PER_CONNECTION));
           }
         });
+  }
+
+  private static void send(InetSocketAddress router, int first, int end) throws IOException {
+    try (Socket socket = new Socket(router.getAddress(), router.getPort());
+        BufferedReader in =
+            new BufferedReader(new InputStreamReader(socket.getInputStream(), US_ASCII))) {
+      for (int number = first; number < end; number += CONNECTIONS) {
+        socket.getOutputStream().write(request(number).getBytes(US_ASCII));
+        String status = in.readLine();
+        String body = readBody(in);
+        assertTrue(status.contains(" 200 "), "put " + number + ": " + body);
+      }
+    }
   }
 
   private static String request(int number) {
