@@ -664,7 +664,7 @@ spec:
                   description: "What the planner optimizes for: a pod budget, a CPU budget, a throughput, or autoscaling. Without goals, the program runs unoptimized, with one pod for each logical node. A change that leads to another plan starts a live migration."
                   properties:
                     autoscale:
-                      description: "Enables autoscaling. The operator derives a throughput target from the CPU use of the pods, and applies each new plan by live migration. Autoscaling requires `spec.durability.mode: Log`, and cannot be combined with `throughput` or `maxPods`."
+                      description: "Enables autoscaling. The operator adds pods where they are saturated and removes idle ones. It changes the nodes by live migration. Autoscaling requires `spec.durability.mode: Log`, and cannot be combined with `throughput` or `maxPods`."
                       properties:
                         maxPods:
                           description: "The maximum number of pods, including routers. It must be at least `minPods`. The autoscaler never exceeds it."
@@ -1327,6 +1327,12 @@ spec:
                       type: object
                     routers:
                       description: "The number of routers of the active plan, or `spec.access.routers.min` if no plan is active yet."
+                      type: integer
+                    routersMin:
+                      description: The smallest number of routers with which the plan for the autoscaler's current target starts.
+                      type: integer
+                    shardsMax:
+                      description: The largest number of shards that the autoscaler allows in the plan for its current target.
                       type: integer
                     throughput:
                       description: "The autoscaler's current throughput target, in predicted requests per second. The field is absent until the autoscaler has chosen a target."

@@ -61,8 +61,8 @@ public record Goals(
         @Default("Routers")
         Entry entry,
     @JsonPropertyDescription(
-            "Enables autoscaling. The operator derives a throughput target from the CPU use of the"
-                + " pods, and applies each new plan by live migration. Autoscaling requires"
+            "Enables autoscaling. The operator adds pods where they are saturated and removes idle"
+                + " ones. It changes the nodes by live migration. Autoscaling requires"
                 + " `spec.durability.mode: Log`, and cannot be combined with `throughput` or"
                 + " `maxPods`.")
         @Nullable
@@ -100,6 +100,11 @@ public record Goals(
           Integer maxShards) {
     /** Not a default of the schema, which would change the inputs of stored protocols. */
     public static final int SHARDS_MAX_DEFAULT = 16;
+
+    /** Returns {@link #maxShards}, or its default. */
+    public int shardsLimit() {
+      return maxShards == null ? SHARDS_MAX_DEFAULT : maxShards;
+    }
   }
 
   /** How requests enter the protocol. */

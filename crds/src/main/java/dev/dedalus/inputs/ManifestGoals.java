@@ -1,7 +1,6 @@
 package dev.dedalus.inputs;
 
 import dev.dedalus.crds.DedalusProtocol;
-import dev.dedalus.crds.Goals.Autoscale;
 import dev.dedalus.crds.manifest.Manifest;
 import dev.dedalus.crds.manifest.ManifestCode;
 import dev.dedalus.crds.manifest.ManifestProblem;
@@ -12,7 +11,6 @@ import dev.dedalus.rewrite.RewriteCatalogue;
 import dev.dedalus.syntax.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -61,10 +59,7 @@ final class ManifestGoals {
         routers.min(),
         routers.max(),
         new TreeSet<>(protocol.spec().plan().rewrites().disabled()),
-        range == null
-            ? ShardBounds.ANY
-            : new ShardBounds(
-                1, Objects.requireNonNullElse(range.maxShards(), Autoscale.SHARDS_MAX_DEFAULT)));
+        range == null ? ShardBounds.ANY : new ShardBounds(1, range.shardsLimit()));
   }
 
   /** The path of the field that a goal of the planner comes from. */

@@ -1,5 +1,7 @@
 package dev.dedalus.e2e;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.testcluster.Capability;
@@ -13,22 +15,28 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Pods follow a load that rises in steps and, ten minutes later, one that has fallen; each decision
- * is an event with its figures.
+ * A light load changes nothing. Saturated nodes grow once, and shrink ten minutes after the load
+ * has fallen. Each decision is an event with its figures.
  */
 @Tag("slow-cluster-autoscale")
 @NeedsCluster(nodes = 3)
 class AutoscaleE2E {
   private static final String NAMESPACE = "autoscale";
   private static final String NAME = "store";
-  private static final int[] RATES = {4_000, 12_000};
-
-  /** A fast host serves a rate with the pods that it has, so the rate rises by half this often. */
-  private static final long RAISE_NANOS = TimeUnit.SECONDS.toNanos(100);
-
-  private static final int RAISES_MAX = 4;
   private static final int PODS_MAX = 14;
-  private static final int LITTLE = 100;
+  private static final int LITTLE = 20;
+
+  /** Keeps a small node busy with small steps. */
+  private static final int LIGHT = 400;
+
+  /** More than the pods can serve, so that the load always has all its requests in flight. */
+  private static final int UNLIMITED = 1_000_000;
+
+  /** Twice the time for which a node must be saturated. */
+  private static final long LIGHT_NANOS = TimeUnit.MINUTES.toNanos(4);
+
+  /** A throttled pod must finish JIT compilation before it counts as saturated. */
+  private static final long SCALE_UP_NANOS_MAX = TimeUnit.MINUTES.toNanos(15);
 
   /** During a migration, up to 28 pods and the load share the cores of one host. */
   private static final long FOLLOWED_NANOS_MAX = TimeUnit.MINUTES.toNanos(15);
@@ -37,18 +45,19 @@ class AutoscaleE2E {
   private static final long QUIET_SECONDS = 600;
 
   /** Until the migration to fewer pods begins. */
-  private static final long SCALE_DOWN_NANOS_MAX = TimeUnit.MINUTES.toNanos(15);
+  private static final long SCALE_DOWN_NANOS_MAX = TimeUnit.MINUTES.toNanos(20);
 
   /** Each poll starts kubectl, which takes CPU time from the pods. */
   private static final long LOOK_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-  /** Small pods: a load that this machine can make is one for them. */
+  /** The nodes are small enough for this host to saturate them, and the router is not. */
   private static final String SPEC =
       """
       program: {library: quorum-write}
         workload: {requests: [{name: put, payloadBytes: 16}]}
         goals: {autoscale: {minPods: 6, maxPods: %d}}
-        pods: {resources: {limits: {cpu: 300m}}}\
+        pods: {resources: {limits: {cpu: 200m}}}
+        access: {routers: {resources: {limits: {cpu: "1"}}}}\
       """
           .formatted(PODS_MAX);
 
@@ -78,30 +87,25 @@ class AutoscaleE2E {
     int before = pods();
     StringBuilder table = new StringBuilder("requests/s  pods  seconds until they are ready\n");
     try (OfferedLoad load = OfferedLoad.start(cluster, 1, address, 8080)) {
-      int rate = 0;
-      for (int least : RATES) {
-        rate = offerUntilThePlanChanges(load, Math.max(least, rate * 2), before);
-        long start = System.nanoTime();
-        int now = awaitOthers(before);
-        assertTrue(now > before, table::toString);
-        long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
-        table.append("%10d  %4d  %d%n".formatted(rate, now, seconds));
-        before = now;
-        if (now == PODS_MAX) {
-          // A pod that still compiles at its CPU limit counts as saturated, so one step may
-          // suffice.
-          break;
-        }
-      }
+      load.offer(LIGHT);
+      assertFalse(beginsToChange(before, LIGHT_NANOS), this::resource);
+
+      load.offer(UNLIMITED);
+      assertTrue(beginsToChange(before, SCALE_UP_NANOS_MAX), this::resource);
+      assertEquals("False NodesSaturated", goal(), this::resource);
       long start = System.nanoTime();
+      int grown = awaitOthers(before);
+      table.append("%10s  %4d  %d%n".formatted("unlimited", grown, secondsSince(start)));
+      assertTrue(grown > before && grown <= 2 * before, table::toString);
+
+      start = System.nanoTime();
       load.offer(LITTLE);
-      assertTrue(beginsToChange(before, SCALE_DOWN_NANOS_MAX), this::resource);
-      long decided = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
-      System.err.println("the scale-down began after " + decided + " s");
-      int now = awaitOthers(before);
-      long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start);
-      table.append("%10d  %4d  %d%n".formatted(LITTLE, now, seconds));
-      assertTrue(now < before && decided >= QUIET_SECONDS, table::toString);
+      assertTrue(beginsToChange(grown, SCALE_DOWN_NANOS_MAX), this::resource);
+      long decided = secondsSince(start);
+      assertEquals("True KeepingUp", goal(), this::resource);
+      int shrunk = awaitOthers(grown);
+      table.append("%10d  %4d  %d%n".formatted(LITTLE, shrunk, secondsSince(start)));
+      assertTrue(shrunk < grown && decided >= QUIET_SECONDS, table::toString);
     } finally {
       System.err.println(table);
       System.err.println(
@@ -116,16 +120,13 @@ class AutoscaleE2E {
     }
   }
 
-  /** Returns the rate at which the operator began to change the plan. */
-  private int offerUntilThePlanChanges(OfferedLoad load, int first, int before) {
-    int rate = first;
-    for (int raises = 0; raises <= RAISES_MAX; raises++, rate += rate / 2) {
-      load.offer(rate);
-      if (beginsToChange(before, RAISE_NANOS)) {
-        return rate;
-      }
-    }
-    throw new AssertionError("still " + before + " pods: " + resource());
+  private static long secondsSince(long startNanos) {
+    return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNanos);
+  }
+
+  private String goal() {
+    String condition = ".status.conditions[?(@.type==\"GoalMet\")]";
+    return store.field("ded/" + NAME, "{%s.status} {%<s.reason}".formatted(condition));
   }
 
   private boolean beginsToChange(int before, long nanosMax) {

@@ -76,7 +76,8 @@ final class OfferedLoad implements AutoCloseable {
             due = rate.get() == 0 ? System.nanoTime() : due;
             continue;
           }
-          due += SECOND_NANOS / rate.get();
+          // A backlog from a rate that was too high must not outlast that rate.
+          due = Math.max(due, System.nanoTime() - SECOND_NANOS) + SECOND_NANOS / rate.get();
           free.acquire();
           number++;
           var _ =

@@ -38,7 +38,7 @@ class MetricsPageTest {
       | Concern | Query | How to read it |
       | --- | --- | --- |
       | CPU bottleneck | `rate(process_cpu_seconds_total[1m])` | A node runs its rules on one core, so 1 is \
-      saturation. The busiest part limits the throughput. |
+      its limit. See [saturation](../operate/scaling.md#saturation). |
       | Partition skew | `rate(dedalus_requests_taken_total[1m])` | The partitions of one part should have \
       similar rates. |
       | Hot shards | `sum by (shard) (rate(dedalus_shard_step_seconds_total[1m]))` | One high rate usually \

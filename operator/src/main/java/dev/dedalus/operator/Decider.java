@@ -9,6 +9,7 @@ import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.decide.PlanSelector;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.decide.ReconcileAction.Commit.Kind;
+import dev.dedalus.operator.decide.RouterResize;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.migrate.Cutover;
 import dev.dedalus.operator.migrate.FencedCutover;
@@ -58,7 +59,7 @@ record Decider(
   private Decision decide(Observation observed, Validated validated) {
     Fetched fetched = observed.fetched();
     ProtocolResource protocol = observed.protocol();
-    ScaledSpec scaled = ScaledSpec.of(validated, fetched, autoscaler, observed.metrics());
+    ScaledSpec scaled = autoscaler.decide(validated, fetched, observed.metrics());
     PlanDrafts drafts = new PlanDrafts(fetched, observed.configMaps());
     PlanStore store = new PlanStore(drafts, drafts::configMap, settings);
     VolumeDecision selected = select(observed, scaled.validated(), drafts, store);
@@ -71,7 +72,8 @@ record Decider(
         plan -> store.blueprint(protocol, plan.getSpec(), spec);
     notice.observe(protocol);
     boolean isAnnounced = notice.hasElapsed(protocol);
-    ReconcileAction action = selected.action();
+    ReconcileAction action =
+        RouterResize.apply(selected.action(), scaled.routers(), fetched, store);
     if (action instanceof ReconcileAction.Recreate recreate && isAnnounced) {
       action =
           new ReconcileAction.Commit(

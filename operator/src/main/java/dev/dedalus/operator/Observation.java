@@ -27,7 +27,7 @@ import java.util.Optional;
  *
  * @param configMaps those with the protocol's labels, which include the full plans
  * @param stoppedRouters see {@link RouterStopCutover#readStoppedRouters}
- * @param metrics the latest sample, if the spec asks for autoscaling
+ * @param metrics a sample that no earlier reconcile has seen, if the spec has a goal to measure
  */
 record Observation(
     Fetched fetched,
@@ -48,8 +48,6 @@ record Observation(
     // The commit of a migration relies on the order of these two reads.
     List<StatefulSet> stoppedRouters = RouterStopCutover.readStoppedRouters(fetched, client);
     List<Pod> pods = Fetch.pods(client, id);
-    boolean isAutoscaled =
-        protocol.getSpec() != null && protocol.getSpec().path("goals").has("autoscale");
     PodAnswers answers =
         poller.answers(
             id,
@@ -73,9 +71,8 @@ record Observation(
         stoppedRouters,
         pods,
         answers,
-        isAutoscaled
-            ? poller.metrics(id, PodPoller.Reader.AUTOSCALER, Autoscaler.EVERY)
-            : Optional.empty());
+        Autoscaler.samplePeriod(protocol)
+            .flatMap(period -> poller.takeMetrics(id, PodPoller.Reader.AUTOSCALER, period)));
   }
 
   ProtocolResource protocol() {

@@ -17,7 +17,6 @@ import dev.dedalus.operator.plan.PlanningMetrics;
 import dev.dedalus.operator.poll.HttpPodProbe;
 import dev.dedalus.operator.poll.PodPoller;
 import dev.dedalus.operator.scale.Autoscaler;
-import dev.dedalus.operator.scale.PodMeter;
 import dev.dedalus.operator.tls.TlsServices;
 import dev.dedalus.operator.validate.ProgramChecks;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -106,7 +105,7 @@ final class OperatorBeans {
   @Produces
   @Singleton
   Autoscaler autoscaler(InstantSource clock) {
-    return new Autoscaler(clock, PodMeter::new);
+    return new Autoscaler(clock);
   }
 
   @Produces

@@ -8,9 +8,9 @@ import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.migrate.Fencing;
 import dev.dedalus.operator.migrate.StateTransfer;
-import dev.dedalus.operator.poll.MetricsSample;
 import dev.dedalus.operator.scale.Autoscaler;
-import dev.dedalus.operator.scale.PodLoad;
+import dev.dedalus.operator.scale.ReferenceLoad;
+import dev.dedalus.operator.scale.SimulatedLoad;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
 import io.fabric8.kubernetes.api.model.events.v1.Event;
@@ -19,20 +19,24 @@ import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
-/** Pods follow a load that rises and falls. No pod of this cluster runs: what they use is said. */
+/** Pods follow a load that rises and falls. No pod runs, so their metrics are simulated. */
 @NeedsCluster
 class AutoscaleIT {
   private static final String STORE =
-      "program: {library: quorum-write}\ngoals: {autoscale: {minPods: 6, maxPods: 12}}\n";
+      """
+      program: {library: quorum-write}
+      goals: {autoscale: {minPods: 6, maxPods: 12}}
+      pods: {resources: {limits: {cpu: 250m}}}
+      access: {routers: {resources: {limits: {cpu: "1"}}}}
+      """;
 
-  private final AtomicReference<PodLoad> load = new AtomicReference<>(share(0.01));
-  private final AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+  private final SimulatedLoad load = new SimulatedLoad();
+
+  /** Each sample moves the clock of the samples ahead, so that the next one is due at once. */
+  private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
 
   /** Nothing is kept here that would have to be handed over. */
   private static final class NoOpTransfer implements StateTransfer {
@@ -64,14 +68,6 @@ class AutoscaleIT {
     }
   }
 
-  private Instant later(Duration time) {
-    return now.updateAndGet(before -> before.plus(time));
-  }
-
-  private static PodLoad share(double share) {
-    return new PodLoad("store-replica-0-0", share, 1_000, false, 0);
-  }
-
   private static int pods(ProtocolResource protocol) {
     String pods = String.valueOf(protocol.getStatus().pods());
     return Integer.parseInt(pods.substring(pods.indexOf('/') + 1));
@@ -86,17 +82,18 @@ class AutoscaleIT {
       assertTrue(few >= 6, "pods: " + few);
       fixture.stopOperator();
       fixture.transfer = new NoOpTransfer(fixture);
-      fixture.autoscaler =
-          new Autoscaler(
-              () -> later(Autoscaler.EVERY),
-              () -> _ -> Optional.of(Objects.requireNonNull(load.get())));
+      fixture.sampleClock = () -> Instant.now().plus(ahead.get());
+      fixture.metricsProbe =
+          pods -> {
+            var readings = load.read(pods, fixture.sampleClock.instant());
+            ahead.updateAndGet(Autoscaler.EVERY::plus);
+            return readings;
+          };
+      load.demand = 1.05 * ReferenceLoad.sweep("limited", "leader").getLast().replies();
       fixture.startOperator();
-      load.set(share(1));
-      watch(fixture, small, Duration.ofMinutes(2));
       ProtocolResource large = awaitOther(fixture, small);
       assertTrue(pods(large) > few && pods(large) <= 12, "pods: " + pods(large));
-      load.set(share(0.02));
-      watch(fixture, large, Duration.ofMinutes(11));
+      load.demand = 0;
       ProtocolResource again = awaitOther(fixture, large);
       assertEquals(few, pods(again));
       List<String> events =
@@ -112,30 +109,8 @@ class AutoscaleIT {
               .filter(event -> event.getReason().startsWith("Load"))
               .map(Event::getNote)
               .toList();
-      assertTrue(events.getFirst().contains("store-replica-0-0 used"), events.toString());
+      assertTrue(events.getFirst().contains("is saturated at"), events.toString());
     }
-  }
-
-  /** So much time passes, in which the autoscaler samples the pods as often as ever. */
-  private void watch(OperatorFixture fixture, ProtocolResource protocol, Duration time) {
-    double planned =
-        Objects.requireNonNullElse(
-            Objects.requireNonNull(protocol.getStatus().effective()).throughput(), 0.0);
-    double predicted =
-        fixture
-            .plan(protocol.getStatus().activePlan())
-            .getSpec()
-            .current()
-            .predicted()
-            .throughputPerSecond();
-    Instant end = later(Duration.ZERO).plus(time);
-    while (later(Duration.ZERO).isBefore(end)) {
-      MetricsSample sample = new MetricsSample(later(Duration.ZERO), List.of(), Map.of());
-      var _ =
-          fixture.autoscaler.decide(
-              ResourceID.fromResource(protocol), Optional.of(sample), predicted, planned);
-    }
-    fixture.touch("store-peers");
   }
 
   /** Waits until another plan runs, with all pods ready. */

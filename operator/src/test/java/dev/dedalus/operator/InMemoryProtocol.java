@@ -9,8 +9,10 @@ import dev.dedalus.crds.status.ProtocolStatus;
 import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.build.DesiredObjects;
 import dev.dedalus.operator.build.ObjectKey;
+import dev.dedalus.operator.build.Owners;
 import dev.dedalus.operator.decide.PlanSelector;
 import dev.dedalus.operator.decide.ReconcileAction;
+import dev.dedalus.operator.decide.RouterResize;
 import dev.dedalus.operator.fetch.ClientExposure;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.ProgramText;
@@ -18,11 +20,19 @@ import dev.dedalus.operator.plan.AsyncPlanner;
 import dev.dedalus.operator.plan.OperatorSettings;
 import dev.dedalus.operator.plan.PlanStore;
 import dev.dedalus.operator.plan.PlanningMetrics;
+import dev.dedalus.operator.poll.MetricsSample;
+import dev.dedalus.operator.scale.Autoscaler;
+import dev.dedalus.operator.scale.ScaledSpec;
+import dev.dedalus.operator.status.GoalCondition;
 import dev.dedalus.operator.status.StatusBuilder;
 import dev.dedalus.operator.status.StatusInputs;
+import dev.dedalus.operator.validate.ScalingTarget;
 import dev.dedalus.operator.validate.Validated;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
+import io.fabric8.kubernetes.api.model.Pod;
+import io.fabric8.kubernetes.api.model.PodBuilder;
+import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetStatusBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -35,6 +45,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One protocol, taken through the operator's real stages without an API server. Maps stand in for
@@ -55,6 +67,12 @@ public final class InMemoryProtocol {
   private final ProtocolResource protocol;
   private List<HasMetadata> objects = List.of();
   private double throughput;
+  private List<Pod> pods = List.of();
+
+  /** The plan, routers and generation of the objects that {@link #reconcile} has built. */
+  private String built = "";
+
+  private @Nullable Validated validatedSpec;
 
   /** Creates a protocol from a manifest. */
   public InMemoryProtocol(String manifest) {
@@ -65,6 +83,7 @@ public final class InMemoryProtocol {
   public void edit(String manifest) {
     protocol.setSpec(Samples.resource(manifest).getSpec());
     protocol.getMetadata().setGeneration(protocol.getMetadata().getGeneration() + 1);
+    validatedSpec = null;
   }
 
   /** Validates and decides, without running a search that this starts. */
@@ -93,7 +112,7 @@ public final class InMemoryProtocol {
   private Validated validate(Fetched fetched) {
     Validated validated = Samples.validated(fetched);
     return validated instanceof Validated.Valid valid
-        ? valid.withThroughput(throughput)
+        ? valid.withTarget(new ScalingTarget(throughput, 0, 0))
         : validated;
   }
 
@@ -112,10 +131,84 @@ public final class InMemoryProtocol {
     ReconcileAction action = decide();
     ReconcileAction.Apply apply =
         assertInstanceOf(ReconcileAction.Apply.class, action, action.verdict()::toString);
-    objects = DesiredObjects.of(store().blueprint(protocol, apply.plan().getSpec(), apply.spec()));
-    objects.forEach(object -> object.getMetadata().setUid(ObjectKey.of(object).toString()));
+    build(apply);
     protocol.setStatus(status(apply));
     return apply;
+  }
+
+  private void build(ReconcileAction.Apply apply) {
+    objects = DesiredObjects.of(store().blueprint(protocol, apply.plan().getSpec(), apply.spec()));
+    objects.forEach(object -> object.getMetadata().setUid(ObjectKey.of(object).toString()));
+  }
+
+  /** Reconciles until nothing is left to do. Searches, migrations and pod starts take no time. */
+  public void reconcile(Autoscaler autoscaler, Optional<MetricsSample> sample, Instant now) {
+    Fetched fetched = fetch();
+    validatedSpec = Objects.requireNonNullElseGet(validatedSpec, () -> Samples.validated(fetched));
+    ScaledSpec scaled = autoscaler.decide(validatedSpec, fetched, sample);
+    ReconcileAction selected =
+        new PlanSelector(planner, PlanCache::plan, store(), settings, 1)
+            .select(fetched, scaled.validated());
+    ReconcileAction action = RouterResize.apply(selected, scaled.routers(), fetched, store());
+    boolean hasStarted = action instanceof ReconcileAction.Apply apply && start(apply);
+    protocol.setStatus(
+        GoalCondition.add(
+            status(action, scaled.validated()), protocol.getStatus(), scaled.goal(), now));
+
+    if (action instanceof ReconcileAction.Migrate migrate) {
+      protocol.setStatus(protocol.getStatus().withActivePlan(migrate.to().getMetadata().getName()));
+    } else if (!searches.isEmpty()) {
+      searches.remove().run();
+    } else if (!hasStarted) {
+      return;
+    }
+    reconcile(autoscaler, Optional.empty(), now);
+  }
+
+  /** Builds ready pods, unless they exist, and returns whether it has. */
+  private boolean start(ReconcileAction.Apply apply) {
+    String wanted =
+        apply.plan().getMetadata().getName()
+            + "/"
+            + apply.plan().getSpec().current().routers()
+            + "/"
+            + protocol.getMetadata().getGeneration();
+    if (wanted.equals(built)) {
+      return false;
+    }
+    built = wanted;
+    build(apply);
+    makeReady();
+    pods =
+        fetch().ownSets().stream()
+            .flatMap(set ->
+                IntStream.range(0, set.getSpec().getReplicas()).mapToObj(index -> pod(set, index)))
+            .toList();
+    return true;
+  }
+
+  private static Pod pod(StatefulSet set, int ordinal) {
+    PodTemplateSpec template = set.getSpec().getTemplate();
+    String name = set.getMetadata().getName() + "-" + ordinal;
+    return new PodBuilder()
+        .withNewMetadataLike(template.getMetadata())
+        .withName(name)
+        .withUid(name + "/" + template.hashCode())
+        .withOwnerReferences(Owners.controller(set))
+        .endMetadata()
+        .withSpec(template.getSpec())
+        .withNewStatus()
+        .addNewCondition()
+        .withType("Ready")
+        .withStatus("True")
+        .endCondition()
+        .endStatus()
+        .build();
+  }
+
+  /** The pods after {@link #reconcile}. A pod's UID changes with its template. */
+  public List<Pod> pods() {
+    return pods;
   }
 
   /** Commits the change that the spec asks for, which must recreate the pods, and deploys it. */
@@ -159,11 +252,15 @@ public final class InMemoryProtocol {
 
   /** The status after an action that wrote nothing. */
   public ProtocolStatus status(ReconcileAction action) {
+    return status(action, Samples.validated(fetch()));
+  }
+
+  private ProtocolStatus status(ReconcileAction action, Validated validated) {
     Fetched fetched = fetch();
     return StatusBuilder.of(
         StatusInputs.of(
             fetched,
-            Samples.validated(fetched),
+            validated,
             action,
             Applied.NOTHING,
             fetched.ownSets(),

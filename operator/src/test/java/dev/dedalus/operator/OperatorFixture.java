@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.admin.health.StorageStatus;
 import dev.dedalus.admin.health.TlsStatus;
+import dev.dedalus.admin.watch.HealthReading;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.Condition;
@@ -25,7 +26,6 @@ import dev.dedalus.operator.plan.PlanningMetrics;
 import dev.dedalus.operator.poll.PodPoller;
 import dev.dedalus.operator.poll.ScriptedProbe;
 import dev.dedalus.operator.scale.Autoscaler;
-import dev.dedalus.operator.scale.PodMeter;
 import dev.dedalus.operator.tls.TlsServices;
 import dev.dedalus.testcluster.Capability;
 import dev.dedalus.testcluster.TestCluster;
@@ -55,6 +55,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -125,8 +127,11 @@ final class OperatorFixture implements AutoCloseable {
   /** Takes effect when the operator starts. */
   PlanSearch search = PlanCache::plan;
 
-  /** What operators that are started from now on know of the load of pods. */
-  Autoscaler autoscaler = new Autoscaler(InstantSource.system(), PodMeter::new);
+  /** The clock of the poller and the autoscaler. */
+  InstantSource sampleClock = InstantSource.system();
+
+  volatile Function<List<Pod>, SortedMap<String, HealthReading>> metricsProbe =
+      _ -> new TreeMap<>();
 
   /** What nodes report about their disks, by pod. A pod without an entry does not answer. */
   final Map<String, StorageStatus> disks = new ConcurrentHashMap<>();
@@ -245,9 +250,10 @@ final class OperatorFixture implements AutoCloseable {
             new ScriptedProbe(
                 pod -> tlsProbe.apply(pod),
                 this::disk,
-                pod -> Optional.ofNullable(progress.get(pod.getMetadata().getName()))),
+                pod -> Optional.ofNullable(progress.get(pod.getMetadata().getName())),
+                pods -> metricsProbe.apply(pods)),
             workers,
-            InstantSource.system());
+            sampleClock);
     Metrics metrics =
         new Metrics() {
           @Override
@@ -278,7 +284,7 @@ final class OperatorFixture implements AutoCloseable {
             PlanCache.checks(),
             search,
             new MigrationTasks(workers, workers, clock, transfer),
-            autoscaler,
+            new Autoscaler(sampleClock),
             poller,
             new TlsServices(
                 new SimpleMeterRegistry(), () -> Instant.now().plus(certificateTimeShift)),

@@ -19,6 +19,9 @@ public enum ConditionType {
           + " does not affect readiness."),
   ZoneRedundant(
       "The protocol survives the loss of any one zone. This condition does not affect readiness."),
+  GoalMet(
+      "Measurements confirm `spec.goals.throughput`, or an autoscaled protocol keeps up with its"
+          + " load. The condition is absent with other goals, and does not affect readiness."),
   Paused("`spec.paused` is true, so the operator does not change the protocol."),
   Hibernated("`spec.hibernated` is true, and all pods have stopped."),
   Open(

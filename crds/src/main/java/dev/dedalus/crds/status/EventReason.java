@@ -45,14 +45,15 @@ public enum EventReason {
           + " message."),
   LoadRose(
       Type.NORMAL,
-      "The [autoscaler](../operate/scaling.md) has raised its throughput target. The message"
-          + " gives both targets and the load of the busiest pod."),
+      "The [autoscaler](../operate/scaling.md#scaling-algorithm) has raised its throughput target or"
+          + " added routers. The message gives the cause."),
   LoadFell(
       Type.NORMAL,
-      "The autoscaler has lowered its throughput target. The message has the same form."),
+      "The autoscaler has lowered its throughput target or removed routers. The message gives the"
+          + " cause."),
   LoadUnknown(
       Type.WARNING,
-      "The autoscaler has had no complete sample of the pods' metrics for five minutes. Allow"
+      "For five minutes, the autoscaler could not read the metrics of every ready pod. Allow"
           + " the operator to reach port 9400, also under a service mesh."),
   VolumesAbandoned(
       Type.NORMAL,

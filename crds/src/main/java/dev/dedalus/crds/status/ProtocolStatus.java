@@ -200,6 +200,11 @@ public record ProtocolStatus(
         .findFirst();
   }
 
+  /** Returns a condition, whatever its status. */
+  public Optional<Condition> condition(ConditionType type) {
+    return conditions.stream().filter(one -> one.type().equals(type.name())).findFirst();
+  }
+
   /** A condition; empty unless it is {@code True}. */
   public Optional<Condition> trueCondition(ConditionType type) {
     return conditions.stream()
@@ -252,6 +257,14 @@ public record ProtocolStatus(
               "The autoscaler's current throughput target, in predicted requests per second. The"
                   + " field is absent until the autoscaler has chosen a target.")
           @Nullable Double throughput,
+      @JsonPropertyDescription(
+              "The largest number of shards that the autoscaler allows in the plan for its current"
+                  + " target.")
+          @Nullable Integer shardsMax,
+      @JsonPropertyDescription(
+              "The smallest number of routers with which the plan for the autoscaler's current"
+                  + " target starts.")
+          @Nullable Integer routersMin,
       @JsonPropertyDescription("The revision of the library with which the active plan was made.")
           @Nullable Integer libraryRevision,
       @JsonPropertyDescription(

@@ -1,6 +1,7 @@
 package dev.dedalus.crds.status;
 
 import static dev.dedalus.crds.status.ConditionType.Degraded;
+import static dev.dedalus.crds.status.ConditionType.GoalMet;
 import static dev.dedalus.crds.status.ConditionType.HostRedundant;
 import static dev.dedalus.crds.status.ConditionType.Open;
 import static dev.dedalus.crds.status.ConditionType.Paused;
@@ -309,6 +310,51 @@ public enum Reason {
       "The zone of some pods is not known. The status is `Unknown`.",
       "Wait for the pods to start, or give every host the label"
           + " `topology.kubernetes.io/zone`."),
+  CapacitySufficient(
+      GoalMet,
+      "The request rate, divided by the utilization of the busiest pod, has reached the goal."),
+  KeepingUp(GoalMet, "The protocol is autoscaled, and no pod is saturated."),
+  NodesSaturated(
+      GoalMet,
+      "A node is [saturated](../operate/scaling.md#saturation) below the goal.",
+      "The message gives the [remedy](../operate/troubleshooting.md#a-goal-is-not-met)."),
+  RoutersSaturated(
+      GoalMet,
+      "A router is saturated below the goal.",
+      "Allow the number of routers that the message gives, or open more client connections."),
+  HotKey(
+      GoalMet,
+      "A node is saturated, and a split would leave most of its requests in one partition.",
+      "Spread the requests over more values of the `sharded by` key."),
+  ScalingIneffective(
+      GoalMet,
+      "A node is saturated, and the autoscaler's last growth did not raise the throughput.",
+      "Look for expensive requests on few keys. The autoscaler resumes when the load changes."),
+  SlowDisk(
+      GoalMet,
+      "A node mostly waits for fsyncs of 20 ms or more. The status is `Unknown`.",
+      "Use a faster StorageClass."),
+  CpuStarved(
+      GoalMet,
+      "A node's steps take much longer than their CPU time. The status is `Unknown`.",
+      "Raise the pod's CPU request, or add hosts."),
+  RequestsFailing(
+      GoalMet,
+      "Routers reject requests or time out, but no pod is saturated. The status is `Unknown`.",
+      "Check the condition `Degraded`, and the errors that the clients receive."),
+  LoadTooLow(
+      GoalMet,
+      "The load neither confirms the goal nor saturates a pod. The status is `Unknown`.",
+      "To find out, run a load test for at least two minutes."),
+  Measuring(
+      GoalMet,
+      "The plan or the spec is new, or a pod is missing or still compiling. The status is"
+          + " `Unknown`.",
+      "Wait."),
+  MetricsUnavailable(
+      GoalMet,
+      "A ready pod does not answer requests for its metrics. The status is `Unknown`.",
+      "Allow the operator to reach port 9400, also under a service mesh."),
   PausedBySpec(
       Paused, "`spec.paused` is true.", "Set `spec.paused: false` to resume reconciliation."),
   NotPaused(Paused, "`spec.paused` is false."),

@@ -58,6 +58,12 @@ class ConditionsPageTest {
           `spec.zones`. The condition describes where the pods run, whether or not they are ready. It
           keeps its value while a pod restarts.
           """;
+      case GoalMet ->
+          """
+
+          A protocol has this condition if it sets `goals.throughput` or `goals.autoscale`. See
+          [Check a goal](../operate/scaling.md#check-a-goal).
+          """;
       case Hibernated ->
           """
 

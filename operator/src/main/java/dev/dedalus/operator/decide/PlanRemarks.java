@@ -72,10 +72,11 @@ record PlanRemarks(
   private Optional<String> shardCap(PlanContent plan) {
     var goals = valid.goals();
     int shards = RecordedState.shards(plan);
-    if (!valid.isAutoscaled()
+    Goals.Autoscale range = valid.spec().goals().autoscale();
+    if (range == null
         || !valid.program().sharded()
         || goals.throughputPerSecond().isEmpty()
-        || shards < goals.shards().max()
+        || 2 * shards <= range.shardsLimit()
         || shards == Shard.COUNT_MAX) {
       return Optional.empty();
     }

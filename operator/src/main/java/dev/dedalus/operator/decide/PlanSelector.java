@@ -118,7 +118,7 @@ public final class PlanSelector {
             valid.inputsHash() + "/" + routers,
             cancellation -> search.plan(valid, settings.nodeImage(), routers, cancellation));
     if (outcome.isEmpty()) {
-      return hold(new Verdict.Waiting(Reason.Planning, "the planner is computing a plan"), running);
+      return whilePlanning(fetched, valid, running);
     }
     return switch (outcome.get()) {
       case PlanOutcome.Failed(Reason reason, String message) ->
@@ -132,6 +132,19 @@ public final class PlanSelector {
               .or(() -> inPlace(fetched, valid, made.content(), running))
               .orElseGet(() -> choose(fetched, valid, store.record(fetched, valid, made), running));
     };
+  }
+
+  /** If only the autoscaler's target is new, the running plan is still a plan for the spec. */
+  private ReconcileAction whilePlanning(
+      Fetched fetched, Validated.Valid valid, Optional<PlanResource> running) {
+    return running
+        .filter(plan -> valid.isAutoscaled() && valid.isSameSpec(PlanStore.inputs(plan)))
+        .filter(plan -> RecordedState.shards(plan.getSpec().plan()) >= backupShards)
+        .filter(fetched::hasConfigMap)
+        .filter(_ -> fetched.protocol().getStatus().migration() == null)
+        .map(plan -> apply(fetched, valid, plan))
+        .orElseGet(() ->
+            hold(new Verdict.Waiting(Reason.Planning, "the planner is computing a plan"), running));
   }
 
   /** Keeps the running plan if the next one would be slower for a cause that no goal states. */

@@ -6,6 +6,7 @@ import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.PlanSpec;
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.crds.resource.PlanSpec.PlannedObjects;
+import dev.dedalus.crds.resource.PlanSpec.Predicted;
 import dev.dedalus.crds.resource.PlanSpec.Sizing;
 import dev.dedalus.crds.resource.PlanStatus;
 import dev.dedalus.crds.resource.PlanStatus.State;
@@ -21,6 +22,7 @@ import dev.dedalus.operator.build.PlanConfigMap;
 import dev.dedalus.operator.build.PlanObject;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.validate.Validated;
+import dev.dedalus.plan.Prediction;
 import dev.dedalus.value.Sha256;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -33,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 public final class PlanStore {
   private static final int MIGRATION_ID_BYTES = 6;
   private static final int PART_NAMES_REVISION = 3;
+  private static final double MICROS_PER_SECOND = 1e6;
 
   private final Writer writer;
   private final Function<String, Optional<ConfigMap>> configMaps;
@@ -126,10 +130,40 @@ public final class PlanStore {
                     valid.inputsHash())));
   }
 
+  /** Stores another number of routers for a plan, and predicts that they share the same work. */
+  public PlanResource withRouters(
+      Fetched fetched, ProtocolSpec spec, PlanResource plan, int routers) {
+    Sizing now = Sizing.of(plan.getSpec().current());
+    double routerMicros = now.routerLoadMicrosPerRequest() * now.routers() / routers;
+    Map.Entry<String, Double> busiest =
+        Stream.concat(
+                now.loadMicrosPerRequest().entrySet().stream(),
+                Stream.of(Map.entry(Prediction.ROUTER, routerMicros)))
+            .max(Map.Entry.comparingByValue())
+            .orElseThrow();
+    Predicted predicted =
+        new Predicted(
+            busiest.getValue() > 0 ? Math.rint(MICROS_PER_SECOND / busiest.getValue()) : 0,
+            busiest.getValue() > 0 ? busiest.getKey() : now.predicted().busiest(),
+            now.predicted().addedHops(),
+            now.predicted().pods() + routers - now.routers());
+    return writer.write(
+        PlanObject.of(
+            blueprint(fetched.protocol(), plan.getSpec().plan(), spec, plan.getSpec().move()),
+            new Sizing(
+                routers, routerMicros, now.loadMicrosPerRequest(), predicted, now.nodeImage()),
+            inputs(plan)));
+  }
+
   /** Whether a plan was last made from inputs with this hash. */
   public static boolean hasInputs(PlanResource plan, String inputs) {
+    return inputs.equals(inputs(plan));
+  }
+
+  /** Returns the hash of the inputs from which a plan was last made; empty if it is unknown. */
+  public static String inputs(PlanResource plan) {
     Map<String, String> annotations = plan.getMetadata().getAnnotations();
-    return annotations != null && inputs.equals(annotations.get(PlanObject.INPUTS));
+    return annotations == null ? "" : annotations.getOrDefault(PlanObject.INPUTS, "");
   }
 
   /** The name under which a plan with this hash is stored. */

@@ -158,6 +158,21 @@ public final class PodPoller {
     return last;
   }
 
+  /**
+   * Like {@link #metrics}, but returns each sample only once and then forgets its contents, which
+   * would be too large to retain for every protocol.
+   */
+  public synchronized Optional<MetricsSample> takeMetrics(
+      ResourceID protocol, Reader reader, Duration period) {
+    Optional<MetricsSample> last = metrics(protocol, reader, period);
+    Optional<MetricsSample> emptied =
+        last.map(sample -> new MetricsSample(sample.time(), List.of(), Map.of()));
+    remember(samples, protocol, Samples::new)
+        .readers
+        .put(reader, new Subscription(period, clock.instant(), emptied));
+    return last.filter(sample -> !sample.pods().isEmpty());
+  }
+
   static <T> T remember(Map<ResourceID, T> protocols, ResourceID protocol, Supplier<T> first) {
     T known = protocols.computeIfAbsent(protocol, _ -> first.get());
     if (protocols.size() > PROTOCOLS_MAX) {

@@ -1,107 +1,135 @@
 package dev.dedalus.operator.scale;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.crds.resource.ProtocolResource;
+import dev.dedalus.crds.status.ConditionType;
+import dev.dedalus.crds.status.ProtocolStatus;
+import dev.dedalus.crds.status.Reason;
+import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.poll.MetricsSample;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import dev.dedalus.operator.validate.ScalingTarget;
+import dev.dedalus.operator.validate.Validated;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
-import java.util.Locale;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.SequencedMap;
 
 /**
- * Chooses the throughput for which autoscaled protocols are planned. It remembers the latest
- * {@value #KEPT_MAX} protocols.
+ * Measures and scales the {@value #KEPT_MAX} most recently reconciled protocols. Its decisions are
+ * stored in statuses and plans. Its measurements are lost when the operator restarts.
  */
 public final class Autoscaler {
-  /** The time between two samples of a protocol. */
+  /** The time between two samples of an autoscaled protocol. */
   public static final Duration EVERY = Duration.ofSeconds(15);
 
-  /** The number of failed samples in a row that cause a warning. They take five minutes. */
-  static final int FAILED_SAMPLES_MAX = 20;
+  /** The time between two samples of a protocol with a throughput goal. */
+  private static final Duration EVERY_FOR_GOAL = Duration.ofSeconds(30);
 
-  private static final int KEPT_MAX = 1_000;
+  static final int KEPT_MAX = 1_000;
 
   private final InstantSource clock;
-  private final Supplier<Meter> meters;
-  private final Map<ResourceID, Scale> scales = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<String, LoadMonitor> monitors = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** Says what the pods of one protocol use. For one thread at a time. */
-  @FunctionalInterface
-  public interface Meter {
-    /** What they have used since the last call; empty if that cannot be said. */
-    Optional<PodLoad> look(MetricsSample sample);
-  }
-
-  /**
-   * What to plan for.
-   *
-   * @param throughput requests per second; 0: as few pods as there may be
-   * @param why a clause that describes the measured load
-   * @param lacksSamples set once after every {@link #FAILED_SAMPLES_MAX} failed samples in a row
-   */
-  public record Decision(double throughput, String why, boolean lacksSamples) {}
-
-  private static final class Scale {
-    private final Meter meter;
-    private final DemandEstimator demand = new DemandEstimator();
-    private Instant sampled = Instant.MIN;
-    private int failedSamples;
-    private String why = "";
-
-    Scale(Meter meter) {
-      this.meter = meter;
-    }
-  }
-
-  /** Creates an autoscaler that takes one meter for each protocol. */
-  public Autoscaler(InstantSource clock, Supplier<Meter> meters) {
+  /** Creates an autoscaler that knows no protocol yet. */
+  public Autoscaler(InstantSource clock) {
     this.clock = clock;
-    this.meters = meters;
+  }
+
+  /** Returns the time between two samples of a protocol; empty if its spec needs none. */
+  public static Optional<Duration> samplePeriod(ProtocolResource protocol) {
+    JsonNode spec = protocol.getSpec();
+    if (spec == null || spec.path("paused").asBoolean() || spec.path("hibernated").asBoolean()) {
+      return Optional.empty();
+    }
+    return spec.path("goals").has("autoscale")
+        ? Optional.of(EVERY)
+        : Optional.of(EVERY_FOR_GOAL).filter(_ -> spec.path("goals").has("throughput"));
   }
 
   /**
-   * Decides for a protocol whose pods are all ready.
+   * Decides for one reconcile. A spec without {@code goals.autoscale} is only measured.
    *
-   * @param sample the latest one, which counts only once
-   * @param predicted throughput of its plan
-   * @param planned that for which the plan was made
+   * @param sample present if the pods have been sampled since the last reconcile
    */
-  public synchronized Decision decide(
-      ResourceID protocol, Optional<MetricsSample> sample, double predicted, double planned) {
-    Scale scale = scales.computeIfAbsent(protocol, _ -> new Scale(meters.get()));
-    if (scales.size() > KEPT_MAX) {
-      scales.remove(scales.keySet().iterator().next());
+  public synchronized ScaledSpec decide(
+      Validated validated, Fetched fetched, Optional<MetricsSample> sample) {
+    if (!(validated instanceof Validated.Valid valid)
+        || samplePeriod(fetched.protocol()).isEmpty()) {
+      return ScaledSpec.of(validated, Optional.empty());
     }
-    sample
-        .filter(one -> !one.time().equals(scale.sampled))
-        .ifPresent(one -> add(scale, one, predicted));
-    boolean lacksSamples = scale.failedSamples >= FAILED_SAMPLES_MAX;
-    if (lacksSamples) {
-      scale.failedSamples = 0;
+    ProtocolStatus status = fetched.protocol().getStatus();
+    ScalingTarget chosen = ScalingTarget.of(status);
+    PlanResource active = fetched.activePlan().orElse(null);
+    if (active == null) {
+      return ScaledSpec.of(valid.withTarget(chosen), Optional.of(GoalReport.measuring(false)));
     }
-    return new Decision(scale.demand.next(planned), scale.why, lacksSamples);
+    RunningPlan plan = new RunningPlan(active, valid);
+    Instant now = clock.instant();
+    long generation = fetched.protocol().getMetadata().getGeneration();
+    LoadMonitor monitor = monitor(fetched.protocol(), plan, now);
+    monitor.update(plan, generation, sample.map(all -> ofSets(all, fetched.setsOf(active))), now);
+    if (!valid.isAutoscaled()) {
+      return ScaledSpec.of(valid, Optional.of(monitor.assess(plan, false, now)));
+    }
+
+    Scaling scaling =
+        plan.isOfSpec()
+            ? monitor.decide(plan, chosen, Optional.ofNullable(status.migration()))
+            : Scaling.keep(withinRange(chosen, plan));
+    boolean isGrowing = !scaling.target().equals(plan.target());
+    return new ScaledSpec(
+        valid.withTarget(scaling.target()),
+        scaling.routers(),
+        scaling.event().or(monitor::takeWarning),
+        Optional.of(monitor.assess(plan, isGrowing, now)));
   }
 
-  private void add(Scale scale, MetricsSample sample, double predicted) {
-    Optional<PodLoad> load = scale.meter.look(sample);
-    scale.sampled = sample.time();
-    scale.failedSamples = load.isEmpty() ? scale.failedSamples + 1 : 0;
-    if (load.isPresent()) {
-      scale.demand.add(clock.instant(), predicted, load.get());
-      scale.why = why(load.get());
+  /** The UID is part of the key, so that a recreated protocol inherits nothing. */
+  private LoadMonitor monitor(ProtocolResource protocol, RunningPlan plan, Instant now) {
+    var metadata = protocol.getMetadata();
+    String key = metadata.getNamespace() + "/" + metadata.getName() + "/" + metadata.getUid();
+    boolean wasFutile =
+        protocol
+            .getStatus()
+            .condition(ConditionType.GoalMet)
+            .filter(goal -> goal.reason().equals(Reason.ScalingIneffective.name()))
+            .isPresent();
+    LoadMonitor monitor =
+        monitors.computeIfAbsent(
+            key,
+            _ -> new LoadMonitor(new GrowthMemory(wasFutile), plan, metadata.getGeneration(), now));
+    if (monitors.size() > KEPT_MAX) {
+      monitors.pollFirstEntry();
     }
+    return monitor;
   }
 
-  private static String why(PodLoad load) {
-    return String.format(
-        Locale.ROOT,
-        "%s used %.0f %% of its available CPU at %,.0f replies/s%s",
-        load.busiest(),
-        load.share() * 100,
-        load.repliesPerSecond(),
-        load.overloaded() ? ", and not all requests were answered" : "");
+  synchronized int size() {
+    return monitors.size();
+  }
+
+  /** Leaves out the pods of the other plan of a migration. */
+  private static MetricsSample ofSets(MetricsSample sample, List<StatefulSet> sets) {
+    return new MetricsSample(
+        sample.time(),
+        sample.pods().stream()
+            .filter(pod -> sets.stream().anyMatch(pod::hasOwnerReferenceFor))
+            .toList(),
+        sample.readings());
+  }
+
+  /** Drops the bounds of a target that could keep the planner from following an edited range. */
+  private static ScalingTarget withinRange(ScalingTarget chosen, RunningPlan plan) {
+    if (plan.pods() < plan.range().minPods()) {
+      return ScalingTarget.NONE;
+    }
+    return plan.pods() > plan.range().maxPods() && chosen.routersMin() > 1
+        ? new ScalingTarget(chosen.throughput(), chosen.shardsMax(), 1)
+        : chosen;
   }
 }

@@ -3,10 +3,9 @@ package dev.dedalus.operator.status;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.status.ProtocolStatus.Effective;
 import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.operator.validate.ScalingTarget;
 import dev.dedalus.operator.validate.Validated;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import org.jspecify.annotations.Nullable;
 
 /** Computes {@code status.effective}: the values in use where the spec leaves them out. */
 final class EffectiveValues {
@@ -16,6 +15,7 @@ final class EffectiveValues {
     if (!(validated instanceof Validated.Valid valid)) {
       return Optional.empty();
     }
+    ScalingTarget target = ScalingTarget.ofInputs(valid.inputsHash());
     return Optional.of(
         new Effective(
             valid.program().parameters(),
@@ -23,13 +23,10 @@ final class EffectiveValues {
             running
                 .map(plan -> plan.getSpec().current().routers())
                 .orElse(valid.spec().access().routers().min()),
-            throughput(valid),
+            target.throughput() == 0 ? null : target.throughput(),
+            target.shardsMax() == 0 ? null : target.shardsMax(),
+            target.routersMin() == 0 ? null : target.routersMin(),
             valid.library().running().number(),
             valid.library().hasUpdate() ? LibraryRevision.LATEST.number() : null));
-  }
-
-  private static @Nullable Double throughput(Validated.Valid valid) {
-    OptionalDouble chosen = valid.goals().throughputPerSecond();
-    return valid.isAutoscaled() && chosen.isPresent() ? chosen.getAsDouble() : null;
   }
 }

@@ -19,6 +19,7 @@ import dev.dedalus.operator.fetch.Fetch;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.PodZones;
 import dev.dedalus.operator.replicas.Assessment;
+import dev.dedalus.operator.scale.GoalReport;
 import dev.dedalus.operator.scale.ScaledSpec;
 import dev.dedalus.operator.tls.TlsReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -69,7 +70,8 @@ public final class ProtocolStatusWriter {
             addBackups.apply(
                 build(
                     StatusInputs.of(fetched, scaled.validated(), action, applied, sets, exposure()),
-                    tls));
+                    tls,
+                    scaled.goal()));
     ProtocolStatus status = build.apply(sets());
     if (isReady(status) && !isReady(protocol.getStatus())) {
       status = build.apply(TerminatingPods.exclude(context.getClient(), protocol, sets()));
@@ -166,16 +168,20 @@ public final class ProtocolStatusWriter {
             List.of(),
             Assessment.NONE,
             exposure());
-    ProtocolStatus status = build(inputs, Optional.empty());
+    Optional<GoalReport> unchanged =
+        before.condition(ConditionType.GoalMet).map(_ -> GoalReport.measuring(true));
+    ProtocolStatus status = build(inputs, Optional.empty(), unchanged);
     return hasChanged(status)
         ? ErrorStatusUpdateControl.patchStatus(patch(protocol, status))
         : ErrorStatusUpdateControl.noStatusUpdate();
   }
 
-  private ProtocolStatus build(StatusInputs inputs, Optional<TlsReport> tls) {
+  private ProtocolStatus build(
+      StatusInputs inputs, Optional<TlsReport> tls, Optional<GoalReport> goal) {
     Instant now = clock.instant();
     ProtocolStatus status = StatusBuilder.of(inputs, now);
     status = TlsCondition.add(status, inputs.before(), tls, specHas("logging"), now);
+    status = GoalCondition.add(status, inputs.before(), goal, now);
     PodZones zones = PodZones.of(context.getSecondaryResources(EndpointSlice.class));
     return ZoneCondition.add(status, inputs, zones, specHas("zones"), now);
   }

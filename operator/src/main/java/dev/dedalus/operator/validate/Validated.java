@@ -6,6 +6,7 @@ import dev.dedalus.crds.status.Reason;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.ShardBounds;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 
 /** The result of validating a spec. Later stages read this instead of the resource. */
 public sealed interface Validated {
@@ -41,18 +42,32 @@ public sealed interface Validated {
       return new Valid(spec, source, program, bounded, inputsHash + "/shards-" + shards, library);
     }
 
-    /**
-     * The same for a throughput that the operator has chosen.
-     *
-     * @param perSecond 0: with as few pods as there may be
-     */
-    public Valid withThroughput(double perSecond) {
+    /** Returns the spec with the autoscaler's target, as far as the spec's own bounds allow it. */
+    public Valid withTarget(ScalingTarget target) {
       Autoscale range = spec.goals().autoscale();
-      if (perSecond == 0 || range == null) {
+      if (target.throughput() == 0 || range == null) {
         return this;
       }
-      Goals chosen = goals.within(OptionalDouble.of(perSecond), range.maxPods());
-      return new Valid(spec, source, program, chosen, inputsHash + "/" + perSecond, library);
+      ShardBounds shards = goals.shards();
+      Goals chosen =
+          new Goals(
+              OptionalDouble.of(target.throughput()),
+              OptionalInt.of(range.maxPods()),
+              goals.maxCpu(),
+              goals.maxAddedHops(),
+              goals.entry(),
+              Math.clamp(target.routersMin(), goals.routersMin(), goals.routersMax()),
+              goals.routersMax(),
+              goals.disabled(),
+              target.shardsMax() == 0
+                  ? shards
+                  : new ShardBounds(shards.min(), Math.min(shards.max(), target.shardsMax())));
+      return new Valid(spec, source, program, chosen, inputsHash + target.suffix(), library);
+    }
+
+    /** Whether other inputs differ from these at most in the target and the bound on shards. */
+    public boolean isSameSpec(String otherInputsHash) {
+      return inputsHash.split("/", 2)[0].equals(otherInputsHash.split("/", 2)[0]);
     }
   }
 

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -177,6 +178,21 @@ class PodPollerTest {
         poller.metrics(STORE, PodPoller.Reader.AUTOSCALER, seldom).orElseThrow().time());
     pass(PodPoller.IDLE.plusSeconds(1));
     assertEquals(2, lists);
+  }
+
+  @Test
+  void aTakenSampleIsReturnedOnceAndStillDelaysTheNextPoll() {
+    Duration period = Duration.ofSeconds(15);
+    Supplier<Optional<MetricsSample>> take =
+        () -> poller.takeMetrics(STORE, PodPoller.Reader.AUTOSCALER, period);
+    assertEquals(Optional.empty(), take.get());
+    pass(Duration.ZERO);
+
+    assertEquals(pods, take.get().orElseThrow().pods());
+    pass(period.minusSeconds(1));
+    assertEquals(Optional.empty(), take.get());
+    pass(Duration.ofSeconds(1));
+    assertEquals(now, take.get().orElseThrow().time());
   }
 
   @Test

@@ -11,15 +11,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Answers for pods that do not run. No pod has metrics. */
+/** Answers for pods that do not run. */
 public record ScriptedProbe(
     Function<Pod, TlsStatus.Answer> tlsAnswers,
     Function<Pod, Optional<StorageStatus>> disks,
-    Function<Pod, Optional<ProgressStatus>> steps)
+    Function<Pod, Optional<ProgressStatus>> steps,
+    Function<List<Pod>, SortedMap<String, HealthReading>> readings)
     implements PodProbe {
   /** No pod answers. */
   public static final ScriptedProbe SILENT =
       new ScriptedProbe(_ -> new TlsStatus.Silent(), _ -> Optional.empty(), _ -> Optional.empty());
+
+  /** Creates a probe for pods without metrics. */
+  public ScriptedProbe(
+      Function<Pod, TlsStatus.Answer> tlsAnswers,
+      Function<Pod, Optional<StorageStatus>> disks,
+      Function<Pod, Optional<ProgressStatus>> steps) {
+    this(tlsAnswers, disks, steps, _ -> new TreeMap<>());
+  }
 
   @Override
   public TlsStatus.Answer tls(Pod pod) {
@@ -38,6 +47,6 @@ public record ScriptedProbe(
 
   @Override
   public SortedMap<String, HealthReading> metrics(List<Pod> pods) {
-    return new TreeMap<>();
+    return readings.apply(pods);
   }
 }

@@ -2,66 +2,125 @@ package dev.dedalus.operator.scale;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.operator.InMemoryProtocol;
+import dev.dedalus.operator.Samples;
+import dev.dedalus.operator.ShardedStore;
 import dev.dedalus.operator.apply.ProtocolEvent;
+import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.poll.MetricsSample;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
+import dev.dedalus.operator.validate.Validated;
+import io.fabric8.kubernetes.api.model.OwnerReferenceBuilder;
+import io.fabric8.kubernetes.api.model.Pod;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
+/** Events and limits. {@link AutoscalingTest} covers the decisions. */
 class AutoscalerTest {
-  private static final int LIMIT = Autoscaler.FAILED_SAMPLES_MAX;
-  private static final double THROUGHPUT = 1_000;
+  private static final int LIMIT = LoadMonitor.FAILED_SAMPLES_MAX;
 
+  private final InMemoryProtocol protocol =
+      new InMemoryProtocol(
+          ShardedStore.manifest(
+              ShardedStore.PROGRAM + ", goals: {autoscale: {minPods: 4, maxPods: 20}}"));
+  private final PlanResource plan = protocol.deploy().plan();
+  private final Fetched fetched = protocol.fetch();
+  private final Validated.Valid valid =
+      assertInstanceOf(Validated.Valid.class, Samples.validated(fetched));
+  private final List<Pod> pods = List.of(owned("store-0", "250m"), owned("router-0", "1"));
+  private final SimulatedLoad load = new SimulatedLoad();
   private Instant now = Instant.EPOCH;
-  private Optional<PodLoad> load = Optional.empty();
-  private final Autoscaler autoscaler = new Autoscaler(() -> now, () -> _ -> load);
+  private final Autoscaler autoscaler = new Autoscaler(() -> now);
+
+  private Pod owned(String name, String cpuLimit) {
+    Pod pod = TestPods.of(name, cpuLimit);
+    pod.addOwnerReference(
+        new OwnerReferenceBuilder()
+            .withUid(fetched.ownSets().getFirst().getMetadata().getUid())
+            .build());
+    return pod;
+  }
+
+  private List<ProtocolEvent> events(int samples) {
+    List<ProtocolEvent> events = new ArrayList<>();
+    for (int i = 0; i < samples; i++) {
+      now = now.plus(Autoscaler.EVERY);
+      MetricsSample sample = new MetricsSample(now, pods, load.read(pods, now));
+      autoscaler.decide(valid, fetched, Optional.of(sample)).event().ifPresent(events::add);
+    }
+    return events;
+  }
+
+  private List<String> reasons(int samples) {
+    return events(samples).stream().map(ProtocolEvent::reason).toList();
+  }
 
   @Test
   void warnsWhileItCannotReadThePods() {
-    assertEquals(List.of(), warnings(LIMIT - 1));
-    load = Optional.of(new PodLoad("store-0", 0.5, 500, false, 0));
-    assertEquals(List.of(), warnings(1));
-    load = Optional.empty();
-    assertEquals(List.of(), warnings(LIMIT - 1));
-    assertEquals(List.of("LoadUnknown"), warnings(1));
-    assertEquals(List.of("LoadUnknown"), warnings(LIMIT));
+    load.isSilent = _ -> true;
+    assertEquals(List.of(), reasons(LIMIT - 1));
+    load.isSilent = _ -> false;
+    assertEquals(List.of(), reasons(1));
+    load.isSilent = _ -> true;
+    assertEquals(List.of(), reasons(LIMIT - 1));
+    assertEquals(List.of("LoadUnknown"), reasons(1));
+    assertEquals(List.of("LoadUnknown"), reasons(LIMIT));
   }
 
   @Test
   void aNewTargetIsDistinguishedFromTheMeasuredLoad() {
-    Autoscaler.Decision decision = new Autoscaler.Decision(2_000, "router-0 was idle", false);
+    load.demand = Double.MAX_VALUE;
+    assertEquals(List.of(), reasons(8));
 
-    ProtocolEvent event = ScaledSpec.event(decision, 8_000).orElseThrow();
+    ProtocolEvent event = events(1).getFirst();
 
-    assertEquals("LoadFell", event.reason());
+    assertEquals("LoadRose", event.reason());
     assertEquals(
-        "router-0 was idle, so the planner's target changes from 8,000 to 2,000 (predicted requests/s, not measured)",
-        event.message());
+        "store-0 is saturated at N requests/s, so the planner's target changes from 0 to N"
+            + " (predicted requests/s, not measured)",
+        event.message().replaceAll("[0-9]+,[0-9,]+", "N"));
   }
 
-  private List<String> warnings(int samples) {
-    List<String> reasons = new ArrayList<>();
-    for (int i = 0; i < samples; i++) {
-      now = now.plus(Autoscaler.EVERY);
+  @Test
+  void aLoadFromBeforeAPauseDecidesNothing() {
+    load.demand = Double.MAX_VALUE;
+    assertFalse(events(9).isEmpty());
+    now = now.plus(LoadWindow.LENGTH);
 
-      ScaledSpec.event(decide(), THROUGHPUT)
-          .filter(ProtocolEvent::warning)
-          .ifPresent(event -> reasons.add(event.reason()));
-      assertFalse(decide().lacksSamples(), "a sample counts once");
+    assertEquals(Optional.empty(), autoscaler.decide(valid, fetched, Optional.empty()).event());
+  }
+
+  @Test
+  void theNumberOfProtocolsIsLimited() {
+    for (int i = 0; i <= Autoscaler.KEPT_MAX; i++) {
+      fetched.protocol().getMetadata().setName("p" + i);
+      var _ = autoscaler.decide(valid, fetched, Optional.empty());
     }
-    return reasons;
+    assertEquals(Autoscaler.KEPT_MAX, autoscaler.size());
   }
 
-  private Autoscaler.Decision decide() {
-    return autoscaler.decide(
-        new ResourceID("store", "shop"),
-        Optional.of(new MetricsSample(now, List.of(), Map.of())),
-        THROUGHPUT,
-        THROUGHPUT);
+  @Test
+  void theHistoryIsLimitedAndStartsAgainAfterAGap() {
+    LoadHistory history = new LoadHistory();
+    for (int i = 0; i < 1_000; i++) {
+      now = now.plus(LoadWindow.SPACING_MIN);
+      history.add(calm(), new RunningPlan(plan, valid));
+    }
+    assertEquals(61, history.size());
+    assertTrue(history.isCalm());
+
+    now = now.plus(LoadWindow.LENGTH).plusSeconds(1);
+    history.add(calm(), new RunningPlan(plan, valid));
+    assertFalse(history.isCalm());
+  }
+
+  private ProtocolLoad calm() {
+    return new ProtocolLoad(now, List.of(), true, 0, false, Optional.empty());
   }
 }

@@ -26,7 +26,7 @@ import dev.dedalus.operator.plan.PlanningMetrics;
 import dev.dedalus.operator.poll.PodPoller;
 import dev.dedalus.operator.poll.ScriptedProbe;
 import dev.dedalus.operator.scale.Autoscaler;
-import dev.dedalus.operator.scale.PodMeter;
+import dev.dedalus.operator.scale.SimulatedLoad;
 import dev.dedalus.operator.tls.TlsServices;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.fabric8.kubernetes.api.model.HasMetadata;
@@ -72,7 +72,7 @@ final class SimulatedCluster {
   static final String GROW = "goals: {maxPods: " + ShardedStore.LARGE + "}";
 
   private static final Duration STEP = Duration.ofSeconds(5);
-  private static final int STEPS_PER_MINUTE = 12;
+  static final int STEPS_PER_MINUTE = 12;
   private static final int STEPS_MAX = 120;
   private static final OperatorSettings SETTINGS =
       new OperatorSettings(
@@ -83,6 +83,10 @@ final class SimulatedCluster {
   final ObjectStore store = new ObjectStore(clock);
   final Controllers controllers = new Controllers(store, this::checkStop);
   final Servers servers;
+  final SimulatedLoad load = new SimulatedLoad();
+
+  /** The reconciles after which {@code Ready} was not true. */
+  int unreadyReconciles;
 
   private final InMemoryApi api = new InMemoryApi(store);
   private final Deque<Runnable> background = new ArrayDeque<>();
@@ -114,7 +118,10 @@ final class SimulatedCluster {
         new PodPoller(
             _ -> store.list(Pod.class),
             new ScriptedProbe(
-                _ -> new TlsStatus.Unsupported(), servers::storage, servers::progress),
+                _ -> new TlsStatus.Unsupported(),
+                servers::storage,
+                servers::progress,
+                pods -> load.read(pods, now)),
             background::add,
             clock);
     AsyncPlanner planner =
@@ -131,7 +138,7 @@ final class SimulatedCluster {
             PlanCache.checks(),
             PlanCache::plan,
             migrations,
-            new Autoscaler(clock, PodMeter::new),
+            new Autoscaler(clock),
             poller,
             new TlsServices(registry, clock),
             new InterruptionNotice(clock, InterruptionNotice.DEFAULT_PERIOD),
@@ -319,6 +326,7 @@ final class SimulatedCluster {
                 .getScheduleDelay()
                 .map(now::plusMillis)
                 .orElse(Instant.MAX);
+        unreadyReconciles += condition(ConditionType.Ready).isPresent() ? 0 : 1;
       } catch (KubernetesClientException failure) {
         if (api.writesLeft >= 0) {
           throw failure;

@@ -7,11 +7,11 @@ import dev.dedalus.crds.status.ProtocolStatus;
  * What Argo CD, Flux and {@code kubectl wait} make of a status of a kind that they do not know: the
  * algorithm of kstatus for custom resources, step by step.
  */
-final class Kstatus {
+public final class Kstatus {
   private Kstatus() {}
 
   /** {@code InProgress}, {@code Failed} or {@code Current}. */
-  static String of(ProtocolStatus status, long generation) {
+  public static String of(ProtocolStatus status, long generation) {
     if (status.observedGeneration() != generation) {
       return "InProgress";
     }
