@@ -214,6 +214,17 @@ groups:
       summary: "{{ $value | humanizePercentage }} of the requests to {{ $labels.namespace }}/{{ $labels.protocol }} time out."
       runbook_url: "docs/operate/troubleshooting.md#requests-fail"
 
+  - alert: DedalusGoalNotMet
+    expr: |
+      max by (namespace, protocol) (
+        dedalus_operator_protocol_condition{type="GoalMet", status="False"}
+      )
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.namespace }}/{{ $labels.protocol }} is saturated below its goal."
+      runbook_url: "docs/operate/troubleshooting.md#a-goal-is-not-met"
+
   - alert: DedalusScrapeFailing
     expr: max by (namespace, protocol) (up{protocol!="", role=~"node|router"}) == 0
     for: 15m

@@ -45,7 +45,11 @@ class PrometheusIT {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String NAMESPACE = "scraped";
   private static final String NAME = "shop";
-  private static final String SPEC = ShardedStore.withPods(8);
+
+  /** Autoscaled, so that it has the condition {@code GoalMet}. */
+  private static final String SPEC =
+      ShardedStore.PROGRAM + ", goals: {autoscale: {minPods: 8, maxPods: 8}}";
+
   private static final String BACKUP =
       "backup: {schedule: '0 0 29 2 *', destination: {url: 's3://backups/',"
           + " endpoint: 'https://store.invalid', secretName: s3}}";

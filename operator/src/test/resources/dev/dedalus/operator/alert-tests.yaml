@@ -87,6 +87,16 @@ tests:
     expr: count by (protocol) (ALERTS{alertname="DedalusQuorumInOneZone", alertstate="firing"})
     exp_samples: [{labels: '{protocol="bad"}', value: 1}]
 
+- name: goal
+  interval: 1m
+  input_series:
+  - {series: 'dedalus_operator_protocol_condition{namespace="shop", protocol="bad", type="GoalMet", status="False", reason="HotKey"}', values: 1+0x60}
+  - {series: 'dedalus_operator_protocol_condition{namespace="shop", protocol="idle", type="GoalMet", status="Unknown", reason="LoadTooLow"}', values: 1+0x60}
+  promql_expr_test:
+  - eval_time: 16m
+    expr: count by (protocol) (ALERTS{alertname="DedalusGoalNotMet", alertstate="firing"})
+    exp_samples: [{labels: '{protocol="bad"}', value: 1}]
+
 - name: lost disk
   interval: 1m
   input_series:
