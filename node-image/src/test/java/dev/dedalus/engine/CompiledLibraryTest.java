@@ -30,6 +30,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CompiledLibraryTest {
   private static final TestSeeds SEEDS = TestSeeds.of("engine", 0, 2).withDatedCount(1);
 
+  /** The steps whose gates are refused at durable parts. */
+  private static final List<String> WITHOUT_WAL = List.of("kv-acceptors", "set-partial");
+
   /** A library program, and the name of a file of steps in the samples. */
   record Rewritten(String name, String steps) {}
 
@@ -75,7 +78,9 @@ class CompiledLibraryTest {
   }
 
   private static Placement rewrite(String name, String steps) throws Exception {
-    Placement placement = Placement.asWritten(program(name));
+    CheckedProgram program = program(name);
+    Placement placement =
+        Placement.asWritten(WITHOUT_WAL.contains(steps) ? program.ephemeral() : program);
     int number = 0;
     for (Step step :
         StepsJson.read(Files.readString(Path.of("../crds/samples/steps", steps + "-steps.json")))) {

@@ -37,13 +37,13 @@ class GateStepsTest {
   private final StepFunction behind = function(1);
 
   private static Placement split() {
-    Placement written = Tested.placement(COUNTER);
+    Placement written = Placement.asWritten(Tested.placement(COUNTER).program().ephemeral());
     Step step =
         Step.moving("state-machine-decoupling", "counter", List.of("r3", "r4", "r5"), "behind");
-    return RewriteCatalogue.apply(written, step, 1)
-            instanceof RewriteResult.Applied(var next, var ignored)
-        ? next
-        : written;
+    return switch (RewriteCatalogue.apply(written, step, 1)) {
+      case RewriteResult.Applied(var next, _) -> next;
+      case RewriteResult.Refused(var refusal) -> throw new AssertionError(refusal);
+    };
   }
 
   private StepFunction function(int node) {

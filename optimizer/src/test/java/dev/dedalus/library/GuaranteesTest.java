@@ -46,7 +46,7 @@ class GuaranteesTest {
   @ParameterizedTest
   @ValueSource(strings = {"kv", "log", "lock"})
   void holdsWithSplitProposersAndAcceptors(String name) {
-    PaxosPlacements.durable(name).stream().skip(1).forEach(placement -> explore(placement, 1));
+    PaxosPlacements.all(name).stream().skip(1).forEach(placement -> explore(placement, 1));
   }
 
   @ParameterizedTest

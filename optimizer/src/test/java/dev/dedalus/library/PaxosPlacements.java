@@ -13,11 +13,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Three placements of a service on {@code lib/paxos}. The first is unoptimized. In the second, two
  * more nodes count the votes of each proposer. The third also splits each acceptor into one node
- * for ballots and two for slots.
+ * for ballots and two for slots. Its gate needs acceptors without a WAL: the size of a range in
+ * their rules depends on a message (docs/internals/gates.md#batches-that-cannot-fail).
  */
 final class PaxosPlacements {
   private static final Set<String> COUNTING =
@@ -33,22 +35,29 @@ final class PaxosPlacements {
 
   private PaxosPlacements() {}
 
+  /** Returns the first two placements, with a WAL. */
   static List<Placement> durable(String library) {
-    return DURABLE.computeIfAbsent(library, name -> of(LibraryVariant.asWritten(name)));
+    return DURABLE.computeIfAbsent(library, name -> withoutGate(LibraryVariant.asWritten(name)));
   }
 
   /** Returns the placements whose nodes restart empty. */
   static List<Placement> ephemeral(String library) {
     return EPHEMERAL.computeIfAbsent(
-        library, name -> of(LibraryVariant.ephemeral(LibraryVariant.asWritten(name))));
+        library, name -> withGate(LibraryVariant.ephemeral(LibraryVariant.asWritten(name))));
   }
 
-  /** Returns the durable placements for the runs of one thread. */
+  /** Returns the three placements, each with a WAL if it can have one. */
+  static List<Placement> all(String library) {
+    return Stream.concat(durable(library).stream(), Stream.of(ephemeral(library).getLast()))
+        .toList();
+  }
+
+  /** Returns the placements of {@link #all} for the runs of one thread. */
   static List<StepFunctionCache> compiled(String library) {
-    return durable(library).stream().map(StepFunctionCache::new).toList();
+    return all(library).stream().map(StepFunctionCache::new).toList();
   }
 
-  private static List<Placement> of(Placement written) {
+  private static List<Placement> withoutGate(Placement written) {
     List<String> counting = rules(written, "proposer", COUNTING::contains);
     assertEquals(5, counting.size());
     Placement counted =
@@ -59,6 +68,11 @@ final class PaxosPlacements {
                 1),
             Step.partitioning("co-hash-partitioning", "counting", new TreeMap<>(), 2),
             1);
+    return List.of(written, counted);
+  }
+
+  private static List<Placement> withGate(Placement written) {
+    Placement counted = withoutGate(written).getLast();
     List<String> ballots = rules(written, "acceptor", head -> !SLOTS.contains(head));
     return List.of(
         written,

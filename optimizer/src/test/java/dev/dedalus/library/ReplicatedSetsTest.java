@@ -46,13 +46,13 @@ class ReplicatedSetsTest {
   void isSplitByItsRewrite(String name, String rewrite) {
     List<Step> steps = StepsFile.read(name + "-steps.json");
     assertEquals(List.of(rewrite), steps.stream().map(Step::rewrite).toList());
-    assertAnswersAlike(name, steps, list -> BytesValue.wrap(new byte[] {list}));
+    assertAnswersAlike(written(name), steps, list -> BytesValue.wrap(new byte[] {list}));
   }
 
   @Test
   void theHashSetIsSplitByAll() {
     assertAnswersAlike(
-        "hash-set", StepsFile.read("hash-set-steps.json"), item -> Value.of("item " + item));
+        written("hash-set"), StepsFile.read("hash-set-steps.json"), item -> Value.of("item " + item));
   }
 
   /** Items have no common column with what is counted: without the function nothing fits. */
@@ -81,11 +81,12 @@ class ReplicatedSetsTest {
   @Test
   void itemsAndTheirEraAreSplitBehindAGate() {
     List<Step> steps = StepsFile.read("set-partial-steps.json");
+    Placement written = LibraryVariant.ephemeral(written("set-partial"));
     Placement split =
-        assertAnswersAlike("set-partial", steps, list -> BytesValue.wrap(new byte[] {list}));
+        assertAnswersAlike(written, steps, list -> BytesValue.wrap(new byte[] {list}));
     assertEquals(5, split.nodes().stream().filter(node -> node.instance() == 0).count());
     for (int seed = 1; seed <= SEEDS; seed++) {
-      List<Row> expected = itemsOfTwoEras(written("set-partial"), seed);
+      List<Row> expected = itemsOfTwoEras(written, seed);
       assertEquals(expected, itemsOfTwoEras(split, seed));
       assertEquals(4, expected.size());
     }
@@ -115,8 +116,8 @@ class ReplicatedSetsTest {
     Value of(byte item);
   }
 
-  private static Placement assertAnswersAlike(String name, List<Step> steps, Items items) {
-    Placement placement = written(name);
+  private static Placement assertAnswersAlike(Placement written, List<Step> steps, Items items) {
+    Placement placement = written;
     List<AppliedStep> applied = new ArrayList<>();
     for (Step step : steps) {
       switch (RewriteCatalogue.apply(placement, step, applied.size() + 1)) {
@@ -129,7 +130,7 @@ class ReplicatedSetsTest {
     }
     Certificates.assertHolds(applied, placement);
     for (int seed = 1; seed <= SEEDS; seed++) {
-      assertEquals(answers(written(name), seed, items), answers(placement, seed, items));
+      assertEquals(answers(written, seed, items), answers(placement, seed, items));
     }
     return placement;
   }

@@ -87,7 +87,9 @@ class ServiceHistoriesTest {
       List<Service> services, Seeds seeds, TestReporter reporter) {
     long runs = 0;
     for (Service service : services) {
-      List<StepFunctionCache> known = new ArrayList<>(PaxosPlacements.compiled(service.program()));
+      List<StepFunctionCache> known = new ArrayList<>();
+      PaxosPlacements.durable(service.program())
+          .forEach(each -> known.add(new StepFunctionCache(each)));
       PaxosPlacements.ephemeral(service.program())
           .forEach(each -> known.add(new StepFunctionCache(each)));
       for (long seed : seeds) {
