@@ -315,7 +315,8 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     }
     barrier.startLife(network.life().startMillis());
     try {
-      DurableRowSource rows = StartingRows.after(this::stepLoop, wal, failures.failedShard().isPresent());
+      DurableRowSource rows =
+          StartingRows.after(this::stepLoop, wal, failures.failedShard().isPresent());
       stepLoop = null;
       arriving.detach();
       stepLoop = begin(network.life(), rows);
@@ -461,7 +462,8 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
     readiness.stopping();
     return loop.submit(() -> {
       planPass();
-      boolean idle = !running || failures.isBackingOff() || repair.isPending() || fence().isRaised();
+      boolean idle =
+          !running || failures.isBackingOff() || repair.isPending() || fence().isRaised();
       return idle || !settings.placement().announcesStop(settings.node()) || stepLoop().tryStop();
     });
   }

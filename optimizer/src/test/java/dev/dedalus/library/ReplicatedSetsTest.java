@@ -52,7 +52,9 @@ class ReplicatedSetsTest {
   @Test
   void theHashSetIsSplitByAll() {
     assertAnswersAlike(
-        written("hash-set"), StepsFile.read("hash-set-steps.json"), item -> Value.of("item " + item));
+        written("hash-set"),
+        StepsFile.read("hash-set-steps.json"),
+        item -> Value.of("item " + item));
   }
 
   /** Items have no common column with what is counted: without the function nothing fits. */
