@@ -63,7 +63,7 @@ class GateIT {
             .orElseThrow();
     Step step =
         Step.moving("state-machine-decoupling", "counter", List.of("r3", "r4", "r5"), "behind");
-    return switch (RewriteCatalogue.apply(Placement.asWritten(program), step, 1)) {
+    return switch (RewriteCatalogue.apply(Placement.asWritten(program.ephemeral()), step, 1)) {
       case RewriteResult.Applied(var placement, var _) -> placement;
       case RewriteResult.Refused(var refusal) -> throw new AssertionError(refusal);
     };
