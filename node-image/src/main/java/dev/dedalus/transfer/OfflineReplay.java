@@ -2,9 +2,9 @@ package dev.dedalus.transfer;
 
 import dev.dedalus.engine.BatchReplay;
 import dev.dedalus.engine.io.StoredGateRows;
-import dev.dedalus.gate.KeyedDownstream;
-import dev.dedalus.gate.KeyedUpstream;
-import dev.dedalus.gate.OutboxMismatchException;
+import dev.dedalus.evaluate.gate.KeyedDownstream;
+import dev.dedalus.evaluate.gate.KeyedUpstream;
+import dev.dedalus.evaluate.gate.OutboxMismatchException;
 import dev.dedalus.placement.Gate;
 import dev.dedalus.placement.PhysicalNode;
 import dev.dedalus.plan.Plan;

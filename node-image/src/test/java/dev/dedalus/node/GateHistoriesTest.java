@@ -3,12 +3,13 @@ package dev.dedalus.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.gate.OutboxMismatchException;
+import dev.dedalus.evaluate.gate.OutboxMismatchException;
 import dev.dedalus.history.Seeds;
 import dev.dedalus.history.TestSeeds;
 import dev.dedalus.node.GateMutation.Mutant;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -20,20 +21,20 @@ class GateHistoriesTest {
 
   @ParameterizedTest
   @EnumSource(GateKind.class)
-  void everyHistoryIsOneOfTheUnsplitNode(GateKind kind) throws Exception {
-    run(kind, SEEDS.quick());
+  void everyHistoryIsOneOfTheUnsplitNode(GateKind kind, TestReporter reporter) throws Exception {
+    run(kind, SEEDS.quick(), reporter);
   }
 
   @ParameterizedTest
   @EnumSource(GateKind.class)
   @Tag("slow-simulation")
-  void allSeeds(GateKind kind) throws Exception {
+  void allSeeds(GateKind kind, TestReporter reporter) throws Exception {
     for (Seeds seeds : SEEDS.slow()) {
-      run(kind, seeds);
+      run(kind, seeds, reporter);
     }
   }
 
-  private static void run(GateKind kind, Seeds seeds) throws Exception {
+  private static void run(GateKind kind, Seeds seeds, TestReporter reporter) throws Exception {
     int replays = 0;
     int migrations = 0;
     int backups = 0;
@@ -50,9 +51,9 @@ class GateHistoriesTest {
       backups += simulation.backups;
       overlaps += simulation.overlaps;
     }
-    System.out.printf(
-        "%s: %d replays, %d migrations, %d backups, %d overlaps%n",
-        kind, replays, migrations, backups, overlaps);
+    reporter.publishEntry(
+        "%s: %d replays, %d migrations, %d backups, %d overlaps"
+            .formatted(kind, replays, migrations, backups, overlaps));
     assertEquals(kind == GateKind.LOGGED, replays > 0);
     assertTrue(migrations > 0 && backups > 0 && overlaps > 0);
   }
@@ -61,14 +62,14 @@ class GateHistoriesTest {
   @ParameterizedTest
   @EnumSource(value = Mutant.class, names = "NONE", mode = EnumSource.Mode.EXCLUDE)
   @Tag("slow-simulation")
-  void everyMutantIsCaught(Mutant mutant) throws Exception {
+  void everyMutantIsCaught(Mutant mutant, TestReporter reporter) throws Exception {
     GateKind kind =
         mutant == Mutant.BACKUP_DRAINS_ONLY_LOGGED_BATCHES ? GateKind.KEYED : GateKind.LOGGED;
     for (long seed = 0; seed < MUTANT_SEEDS; seed++) {
       try {
         new GateSimulation(kind, mutant, seed).run();
       } catch (AssertionError | OutboxMismatchException caught) {
-        System.out.printf("%s, seed %d: %.120s%n", mutant, seed, caught.getMessage());
+        reporter.publishEntry("%s, seed %d: %.120s".formatted(mutant, seed, caught.getMessage()));
         return;
       }
     }

@@ -37,12 +37,12 @@ import dev.dedalus.placement.Placement;
  * rows to be forgotten goes to every partition ({@link ForgetBounds}).
  *
  * <p>A part before an acknowledged gate can be partitioned in the same way, if a single node is
- * behind the gate (docs/internals/rewrites.md#partitioning-before-a-gate). Each partition numbers
- * its own batches. A row belongs to one partition, so no row passes the gate from two partitions,
- * and a deletion by one partition cannot remove a row of another. The unsplit node takes the
- * partitions' steps in the order in which the node behind the gate applies their batches. The first
- * batches of all partitions are applied in one step, because together they are the first step of
- * the unsplit node.
+ * behind the gate (docs/internals/rewrites.md#partitioning-at-a-gate). Each partition numbers its
+ * own batches. A row belongs to one partition, so no row passes the gate from two partitions, and a
+ * deletion by one partition cannot remove a row of another. The unsplit node takes the partitions'
+ * steps in the order in which the node behind the gate applies their batches. The first batches of
+ * all partitions are applied in one step, because together they are the first step of the unsplit
+ * node.
  */
 final class CoHashPartitioning implements Rewrite {
   @Override

@@ -162,10 +162,12 @@ public class BatchConditionsTest {
         "out(k, v) :- mark(k), item(k, v).",
         "out(k, h) :- mark(k), hash(k, j), h = j + 1.",
         "fact weight(1). fact weight(2). out(k, w) :- mark(k), weight(w).",
-        "table top(k: int, v: int) key (k) keep max(v); top(k, v) :- item(k, v). out(j, v) :- mark(j), k = j / 2, top(k, v).",
+        "table top(k: int, v: int) key (k) keep max(v); top(k, v) :- item(k, v)."
+            + " out(j, v) :- mark(j), k = j / 2, top(k, v).",
         "out(k, count(*)) :- mark(k), item(k, v).",
         "out(k, k) :- mark(k). out(a, b) :- put(_, _, k, _), item(k, a), item(k, b).",
-        "out(k, k) :- mark(k). pair(a, b) :- mark(k), item(k, a), item(k, b). done@c(id, a) :~ put(c, id, a, b), pair(a, b)."
+        "out(k, k) :- mark(k). pair(a, b) :- mark(k), item(k, a), item(k, b)."
+            + " done@c(id, a) :~ put(c, id, a, b), pair(a, b)."
       })
   void theseReplaysMultiplyNoRows(String rules) {
     assertEquals(

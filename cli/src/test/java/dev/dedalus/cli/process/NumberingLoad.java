@@ -72,11 +72,13 @@ final class NumberingLoad implements AutoCloseable {
     for (int i = 0; i < THREADS; i++) {
       SplittableRandom random = new SplittableRandom(i);
       threads.add(
-          Thread.startVirtualThread(() -> {
-            while (isRunning) {
-              addAndRead(random.nextInt(KEYS));
-            }
-          }));
+          Thread.ofPlatform()
+              .daemon()
+              .start(() -> {
+                while (isRunning) {
+                  addAndRead(random.nextInt(KEYS));
+                }
+              }));
     }
   }
 

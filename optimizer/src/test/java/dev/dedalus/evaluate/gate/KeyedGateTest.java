@@ -1,4 +1,4 @@
-package dev.dedalus.gate;
+package dev.dedalus.evaluate.gate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

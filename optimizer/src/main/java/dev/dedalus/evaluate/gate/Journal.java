@@ -1,4 +1,4 @@
-package dev.dedalus.gate;
+package dev.dedalus.evaluate.gate;
 
 import dev.dedalus.value.Fact;
 

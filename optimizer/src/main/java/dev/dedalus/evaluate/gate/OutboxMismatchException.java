@@ -1,4 +1,4 @@
-package dev.dedalus.gate;
+package dev.dedalus.evaluate.gate;
 
 /** The WAL of a partition and the outbox of its gate do not belong together. */
 public final class OutboxMismatchException extends IllegalStateException {

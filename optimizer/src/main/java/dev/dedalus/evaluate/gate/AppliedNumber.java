@@ -1,6 +1,6 @@
-package dev.dedalus.gate;
+package dev.dedalus.evaluate.gate;
 
-import static dev.dedalus.gate.MessageKind.integer;
+import static dev.dedalus.evaluate.gate.MessageKind.integer;
 
 import dev.dedalus.placement.Gate;
 import dev.dedalus.value.Fact;

@@ -13,10 +13,11 @@
  * </pre>
  *
  * The host of each end must deliver messages in order, and send them only after the changes that
- * the end has passed to its {@link dev.dedalus.gate.Journal} are durable, together with those of
- * the steps so far. Both ends are created again for each incarnation of their restart group.
+ * the end has passed to its {@link dev.dedalus.evaluate.gate.Journal} are durable, together with
+ * those of the steps so far. Both ends are created again for each incarnation of their restart
+ * group.
  */
 @NullMarked
-package dev.dedalus.gate;
+package dev.dedalus.evaluate.gate;
 
 import org.jspecify.annotations.NullMarked;
