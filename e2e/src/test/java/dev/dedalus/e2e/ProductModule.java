@@ -20,7 +20,7 @@ enum ProductModule {
       "semantics.compat",
       "certificate.sharding semantics.check placement convert evaluate.ir",
       "evaluate analysis certificate.gates certificate.roles certificate.watermark courier",
-      "certificate gate",
+      "certificate evaluate.gate",
       "evaluate.sim rewrite",
       "trace",
       "testing.service",
