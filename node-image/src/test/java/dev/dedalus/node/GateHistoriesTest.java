@@ -71,6 +71,8 @@ class GateHistoriesTest {
       } catch (AssertionError | OutboxMismatchException caught) {
         reporter.publishEntry("%s, seed %d: %.120s".formatted(mutant, seed, caught.getMessage()));
         return;
+      } catch (IllegalStateException stuck) {
+        // The mutant has only stopped this run, so another seed must show a wrong history.
       }
     }
     Assertions.fail("the mutant has survived");

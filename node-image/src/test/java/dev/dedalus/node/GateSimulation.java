@@ -125,7 +125,7 @@ final class GateSimulation {
     requireProgress(cut.isEmpty(), "a copy is stuck");
   }
 
-  /** A run that is stuck fails a test, but does not count as catching a mutant. */
+  /** A run that is stuck fails the real code, but does not count as catching a mutant. */
   private static void requireProgress(boolean holds, String problem) {
     if (!holds) {
       throw new IllegalStateException(problem);
