@@ -54,7 +54,7 @@ class GateHistoriesTest {
     reporter.publishEntry(
         "%s: %d replays, %d migrations, %d backups, %d overlaps"
             .formatted(kind, replays, migrations, backups, overlaps));
-    assertEquals(kind == GateKind.LOGGED, replays > 0);
+    assertEquals(kind == GateKind.LOGGED || kind == GateKind.LOGGED_WITH_REPLIES, replays > 0);
     assertTrue(migrations > 0 && backups > 0 && overlaps > 0);
   }
 
@@ -64,13 +64,22 @@ class GateHistoriesTest {
   @Tag("slow-simulation")
   void everyMutantIsCaught(Mutant mutant, TestReporter reporter) throws Exception {
     GateKind kind =
-        mutant == Mutant.BACKUP_DRAINS_ONLY_LOGGED_BATCHES ? GateKind.KEYED : GateKind.LOGGED;
+        switch (mutant) {
+          case BACKUP_DRAINS_ONLY_LOGGED_BATCHES -> GateKind.KEYED;
+          case REPLAY_SENDS_MESSAGES -> GateKind.LOGGED_WITH_REPLIES;
+          default -> GateKind.LOGGED;
+        };
+    // This mutant also delays its replay, which can lose rows. That does not count.
+    String evidence = mutant == Mutant.REPLAY_SENDS_MESSAGES ? "a reply has outlived a crash" : "";
     for (long seed = 0; seed < MUTANT_SEEDS; seed++) {
       try {
         new GateSimulation(kind, mutant, seed).run();
       } catch (AssertionError | OutboxMismatchException caught) {
-        reporter.publishEntry("%s, seed %d: %.120s".formatted(mutant, seed, caught.getMessage()));
-        return;
+        String problem = String.valueOf(caught.getMessage());
+        if (problem.contains(evidence)) {
+          reporter.publishEntry("%s, seed %d: %.120s".formatted(mutant, seed, problem));
+          return;
+        }
       } catch (IllegalStateException stuck) {
         // The mutant has only stopped this run, so another seed must show a wrong history.
       }

@@ -23,7 +23,15 @@ import java.util.stream.IntStream;
 enum GateKind {
   ACKNOWLEDGED("eras", "asymmetric-decoupling", 6, "partial-partitioning"),
   KEYED("eras", "keyed-decoupling", 6, "co-hash-partitioning"),
-  LOGGED("numbering", "keyed-decoupling", 13, "co-hash-partitioning");
+  LOGGED("numbering", "keyed-decoupling", 13, "co-hash-partitioning"),
+
+  /** A redundant rule makes the gate also log the event that is answered downstream. */
+  LOGGED_WITH_REPLIES(
+      "numbering",
+      "keyed-decoupling",
+      13,
+      "co-hash-partitioning",
+      "events(k, n, id) :+ told(k, _, id, n).");
 
   static final String UPSTREAM = "sequencer";
 
@@ -32,13 +40,14 @@ enum GateKind {
   private final String partitioning;
   private final Map<Integer, Placement> placements = new ConcurrentHashMap<>();
 
-  GateKind(String name, String rewrite, int moved, String partitioning) {
+  GateKind(String name, String rewrite, int moved, String partitioning, String... lastRules) {
     String text;
     try (InputStream in = GateKind.class.getResourceAsStream(name + ".ded")) {
       text = new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
+    text = text.substring(0, text.lastIndexOf('}')) + String.join("\n", lastRules) + "}";
     var checked = Checker.check(Parser.parse(name, text).program().orElseThrow(), Map.of());
     this.program = checked.program().orElseThrow(() -> new AssertionError(checked));
     List<String> rules = IntStream.rangeClosed(1, moved).mapToObj(rule -> "r" + rule).toList();
