@@ -79,7 +79,8 @@ import picocli.CommandLine.Option;
           + " TLS and access rules cannot be combined with --threads.",
       "",
       "Comparison: --compare starts both sides, and loads them in turn. It prints the ratio"
-          + " of the busiest nodes' median CPU time per request, and the predicted throughput ratio.",
+          + " of the busiest nodes' median CPU time per request, and the predicted throughput ratio."
+          + " An interrupted round does not count.",
       "",
       "CPU quotas: On a host with few cores, only --machine shows a plan's speed-up as"
           + " throughput. It needs cgroups v1 or v2. The quotas can add up to four fifths of the"
@@ -332,18 +333,30 @@ final class BenchCommand implements Callable<Integer> {
         BenchedProtocol second = start(prepared.plan())) {
       for (int round = 1; round <= rounds && !signal.isTold(); round++) {
         String which = "round " + round + " of " + rounds + ": ";
+        List<BenchReport> both = new ArrayList<>();
         if (together) {
           terminal.progress(which + "base and plan");
-          List<BenchReport> both = drive(prepared, List.of(first, second));
-          ofBase.add(both.getFirst());
-          ofPlan.add(both.getLast());
+          both.addAll(drive(prepared, List.of(first, second)));
         } else {
           terminal.progress(which + "base");
-          ofBase.addAll(drive(prepared, List.of(first)));
-          terminal.progress(which + "plan");
-          ofPlan.addAll(drive(prepared, List.of(second)));
+          both.addAll(drive(prepared, List.of(first)));
+          if (!signal.isTold()) {
+            terminal.progress(which + "plan");
+            both.addAll(drive(prepared, List.of(second)));
+          }
+        }
+        // An interrupted round has measured almost nothing, and would distort the medians.
+        if (!signal.isTold()) {
+          ofBase.add(both.getFirst());
+          ofPlan.add(both.getLast());
         }
       }
+    }
+    if (ofBase.size() < rounds) {
+      terminal.errors().printf("interrupted after %d of %d rounds%n", ofBase.size(), rounds);
+    }
+    if (ofBase.isEmpty()) {
+      return;
     }
     Comparison comparison = Comparison.of(ofBase, ofPlan).predicted(factor);
     switch (output) {

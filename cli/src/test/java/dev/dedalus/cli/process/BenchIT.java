@@ -134,4 +134,20 @@ class BenchIT {
     assertTrue(comparison.path("ratio").asDouble() > 0);
     assertEquals(List.of(), CliProcess.files(temporary));
   }
+
+  @Test
+  void anInterruptedRoundIsNotCompared() throws Exception {
+    List<String> withProgress = List.of("env", "JAVA_TOOL_OPTIONS=-Ddedalus.interactive=true");
+    String arguments = "bench --compare --threads --warmup 3600 " + SMALL;
+    try (CliProcess command =
+        CliProcess.startBy(withProgress, temporary, arguments.split(" ", -1))) {
+      command.awaitError("warm-up: ");
+
+      command.stop();
+
+      assertEquals(130, command.status(), command.toString());
+      assertTrue(command.errors().contains("interrupted after 0 of 2 rounds"), command.errors());
+      assertEquals("", command.out());
+    }
+  }
 }
