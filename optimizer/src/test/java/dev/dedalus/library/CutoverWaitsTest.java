@@ -57,7 +57,7 @@ class CutoverWaitsTest {
         storeAnswers(seed);
         laggingPreferredServer(1 + (int) (seed & 1), seed);
         kvAnswers(LibraryVariant.asWritten("kv"), CHILD, seed);
-        kvAnswers(PaxosPlacements.all("kv").get(1 + (int) (seed & 1)), Shard.WHOLE, seed);
+        kvAnswers(PaxosPlacements.durable("kv").getLast(), Shard.WHOLE, seed);
       }
     }
   }
