@@ -1105,7 +1105,7 @@ spec:
                   description: The expected mix and size of client requests. The planner uses the workload to estimate costs. The workload does not restrict what clients may send.
                   properties:
                     clients:
-                      description: "The number of binary sessions that share the load evenly. If it is set, the planner may partition by client, which is faster for clients that pipeline. Omit it for HTTP, whose requests share one session for each router."
+                      description: "The number of sessions that share the load evenly. If it is set, the planner may partition by client, which is faster for clients that pipeline. Omit it for single HTTP calls, which share one session for each router."
                       maximum: 1000000.0
                       minimum: 1.0
                       type: integer
@@ -1113,6 +1113,9 @@ spec:
                       description: "The request types that clients send, each listed once. If the list is empty, the planner assumes equal shares of all request types in the program."
                       items:
                         properties:
+                          keyed:
+                            description: "If true, clients send this request with an idempotency key. That needs the transport `Http` or `Batches`."
+                            type: boolean
                           name:
                             description: "The name of the request, as the program declares it."
                             type: string
@@ -1136,6 +1139,13 @@ spec:
                       x-kubernetes-list-map-keys:
                         - name
                       maxItems: 1000
+                    transport:
+                      description: "How most clients send requests: `Http` for one call each, `Batches` as the clients for Go and Python do, or `Binary` as the Java client does. The planner divides the pods between routers and nodes accordingly, and `dedalus bench` sends such load. Routers accept all three in any case. If omitted, the planner assumes `Binary`, which costs least."
+                      enum:
+                        - Batches
+                        - Binary
+                        - Http
+                      type: string
                   type: object
                   default: {}
                 zones:

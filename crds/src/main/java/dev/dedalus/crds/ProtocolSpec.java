@@ -151,12 +151,27 @@ public record ProtocolSpec(
           @Max(1_000_000)
           @JsonInclude(JsonInclude.Include.NON_NULL)
           @JsonPropertyDescription(
-              "The number of binary sessions that share the load evenly. If it is set, the planner"
+              "The number of sessions that share the load evenly. If it is set, the planner"
                   + " may partition by client, which is faster for clients that pipeline. Omit it for"
-                  + " HTTP, whose requests share one session for each router.")
-          @Nullable Integer clients) {
+                  + " single HTTP calls, which share one session for each router.")
+          @Nullable Integer clients,
+      @JsonInclude(JsonInclude.Include.NON_NULL)
+          @JsonPropertyDescription(
+              "How most clients send requests: `Http` for one call each, `Batches` as the clients"
+                  + " for Go and Python do, or `Binary` as the Java client does. The planner divides"
+                  + " the pods between routers and nodes accordingly, and `dedalus bench` sends such"
+                  + " load. Routers accept all three in any case. If omitted, the planner assumes"
+                  + " `Binary`, which costs least.")
+          @Nullable WorkloadTransport transport) {
     public Workload {
       requests = List.copyOf(requests);
     }
+  }
+
+  /** The way in which clients send requests. */
+  public enum WorkloadTransport {
+    Http,
+    Batches,
+    Binary
   }
 }

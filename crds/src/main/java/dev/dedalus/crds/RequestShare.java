@@ -1,10 +1,12 @@
 package dev.dedalus.crds;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Max;
 import io.fabric8.generator.annotation.Min;
 import io.fabric8.generator.annotation.Required;
+import org.jspecify.annotations.Nullable;
 
 /** The frequency and size of one request type. */
 public record RequestShare(
@@ -22,4 +24,8 @@ public record RequestShare(
         @Default("16")
         @Min(0)
         @Max(1 << 20)
-        int payloadBytes) {}
+        int payloadBytes,
+    @JsonInclude(JsonInclude.Include.NON_NULL)
+        @JsonPropertyDescription(
+            "If true, clients send this request with an idempotency key. That needs the transport `Http` or `Batches`.")
+        @Nullable Boolean keyed) {}

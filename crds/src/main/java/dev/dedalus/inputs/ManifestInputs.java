@@ -64,6 +64,26 @@ public final class ManifestInputs {
         manifest, ProgramText.local(manifest, new LibraryFiles(revision)), revision, Supplier::get);
   }
 
+  /**
+   * Returns the inputs of a manifest for a program that is already checked; empty if they do not
+   * fit together.
+   */
+  public static Optional<Inputs> withProgram(Manifest manifest, CheckedProgram program) {
+    return ManifestWorkload.check(manifest, program).isEmpty()
+            && ManifestProfile.check(manifest).isEmpty()
+        ? Optional.of(inputs(manifest, program))
+        : Optional.empty();
+  }
+
+  private static Inputs inputs(Manifest manifest, CheckedProgram program) {
+    return new Inputs(
+        manifest.protocol().metadata().name(),
+        program,
+        ManifestWorkload.of(manifest, program),
+        ManifestGoals.of(manifest.protocol()),
+        ManifestProfile.of(manifest.protocol().spec().plan().profile()));
+  }
+
   /** Returns the library revision that a manifest names, or the given one if it names none. */
   public static LibraryRevision revision(Manifest manifest, LibraryRevision otherwise) {
     Integer named = manifest.protocol().spec().program().libraryRevision();
@@ -121,15 +141,9 @@ public final class ManifestInputs {
     if (program.isEmpty() || findings.stream().anyMatch(Finding::error)) {
       return Optional.empty();
     }
+    boolean isLogged = manifest.protocol().spec().durability().mode() == Durability.Mode.Log;
     return Optional.of(
-        new Inputs(
-            manifest.protocol().metadata().name(),
-            manifest.protocol().spec().durability().mode() == Durability.Mode.Log
-                ? program.get().logged()
-                : program.get().ephemeral(),
-            ManifestWorkload.of(manifest, program.get()),
-            ManifestGoals.of(manifest.protocol()),
-            ManifestProfile.of(manifest.protocol().spec().plan().profile())));
+        inputs(manifest, isLogged ? program.get().logged() : program.get().ephemeral()));
   }
 
   /** Only a warning, because a protocol whose volumes already exist runs with any size. */

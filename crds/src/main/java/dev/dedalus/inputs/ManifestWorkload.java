@@ -1,5 +1,9 @@
 package dev.dedalus.inputs;
 
+import dev.dedalus.cost.ClientCalls;
+import dev.dedalus.cost.ClientTransport;
+import dev.dedalus.crds.AccessRule;
+import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.RequestShare;
 import dev.dedalus.crds.manifest.Manifest;
 import dev.dedalus.crds.manifest.ManifestCode;
@@ -15,7 +19,7 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /** The names that a manifest has of things in its program, and its workload. */
-final class ManifestWorkload {
+public final class ManifestWorkload {
   private ManifestWorkload() {}
 
   /** Requests and components that the program does not have, and requests listed twice. */
@@ -23,7 +27,8 @@ final class ManifestWorkload {
     List<ManifestProblem> problems = new ArrayList<>();
     List<String> requests = program.requests().stream().map(Request::relation).toList();
     List<String> seen = new ArrayList<>();
-    List<RequestShare> shares = manifest.protocol().spec().workload().requests();
+    ProtocolSpec spec = manifest.protocol().spec();
+    List<RequestShare> shares = spec.workload().requests();
     for (int i = 0; i < shares.size(); i++) {
       String name = shares.get(i).name();
       String path = "spec.workload.requests[" + i + "].name";
@@ -38,6 +43,22 @@ final class ManifestWorkload {
                 ManifestCode.NOT_ALLOWED, path, message, "list it once, with the sum of shares"));
       }
       seen.add(name);
+      if (isKeyed(shares.get(i)) && calls(spec).transport() == ClientTransport.BINARY) {
+        problems.add(
+            manifest.problem(
+                ManifestCode.NOT_ALLOWED,
+                "spec.workload.requests[" + i + "].keyed",
+                "the binary protocol has no idempotency keys",
+                "set spec.workload.transport to Http or Batches"));
+      }
+    }
+    if (spec.workload().clients() != null && calls(spec).transport() == ClientTransport.HTTP) {
+      problems.add(
+          manifest.problem(
+              ManifestCode.NOT_ALLOWED,
+              "spec.workload.clients",
+              "single HTTP calls have no sessions of their own",
+              "remove spec.workload.clients"));
     }
     problems.addAll(ManifestSecurity.check(manifest, RouterProtocol.permissions(program)));
     List<String> components = program.components().stream().map(Component::name).toList();
@@ -62,8 +83,29 @@ final class ManifestWorkload {
         shares.isEmpty()
             ? Workload.equalShares(program).requests()
             : shares.stream()
-                .map(one -> new Workload.RequestLoad(one.name(), one.share(), one.payloadBytes()))
+                .map(one ->
+                    new Workload.RequestLoad(
+                        one.name(), one.share(), one.payloadBytes(), isKeyed(one)))
                 .toList(),
-        clients == null ? OptionalInt.empty() : OptionalInt.of(clients));
+        clients == null ? OptionalInt.empty() : OptionalInt.of(clients),
+        calls(manifest.protocol().spec()));
+  }
+
+  private static boolean isKeyed(RequestShare share) {
+    return Boolean.TRUE.equals(share.keyed());
+  }
+
+  /** Returns how clients reach the routers. Only a transport over HTTP makes the access count. */
+  public static ClientCalls calls(ProtocolSpec spec) {
+    List<AccessRule> rules = spec.access().rules();
+    boolean tls = spec.access().tls() != null;
+    boolean tokens =
+        rules != null && rules.stream().anyMatch(rule -> !rule.serviceAccounts().isEmpty());
+    return switch (spec.workload().transport()) {
+      case null -> ClientCalls.BINARY;
+      case Binary -> ClientCalls.BINARY;
+      case Batches -> new ClientCalls(ClientTransport.BATCHES, tls, tokens);
+      case Http -> new ClientCalls(ClientTransport.HTTP, tls, tokens);
+    };
   }
 }

@@ -13,9 +13,11 @@ import java.util.TreeMap;
  *
  * @param parts by name
  * @param router all routers together
+ * @param callMicros what HTTP costs all routers in addition
  * @param measured what it was counted from
  */
-public record Loads(SortedMap<String, PartLoad> parts, PartLoad router, Measurement measured) {
+public record Loads(
+    SortedMap<String, PartLoad> parts, PartLoad router, double callMicros, Measurement measured) {
   public Loads {
     parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
   }
@@ -32,7 +34,12 @@ public record Loads(SortedMap<String, PartLoad> parts, PartLoad router, Measurem
       parts.put(part.getKey(), load(charged, profile));
     }
     PartLoad router = load(List.of(measured.router()), profile.ofRouters());
-    return new Loads(parts, router, measured);
+    return new Loads(parts, router, 0, measured);
+  }
+
+  /** Returns these loads with another price for the clients' calls. */
+  public Loads withCalls(double micros) {
+    return new Loads(parts, router, micros, measured);
   }
 
   private static PartLoad load(List<NodeWork> instances, MachineProfile profile) {
@@ -61,7 +68,7 @@ public record Loads(SortedMap<String, PartLoad> parts, PartLoad router, Measurem
 
   /** What a request costs all nodes and routers together, in microseconds. */
   public double totalMicros() {
-    double sum = router.totalMicros();
+    double sum = router.totalMicros() + callMicros;
     for (PartLoad part : parts.values()) {
       sum += part.totalMicros();
     }

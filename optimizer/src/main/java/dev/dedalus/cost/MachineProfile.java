@@ -13,6 +13,7 @@ package dev.dedalus.cost;
  * @param forceMicros all that a node does to force its log to disk while the requests that are
  *     under way come by once
  * @param routerMessageMicros a message that a router takes or hands on, from or to either side
+ * @param httpCallMicros what a single HTTP call costs a router beyond a binary request
  * @param outstanding requests that are under way at once, and share batches
  * @param skew how much more the busiest partition of a part gets than an even share; 1: nothing
  */
@@ -26,8 +27,12 @@ public record MachineProfile(
     double loggedMicros,
     double forceMicros,
     double routerMessageMicros,
+    double httpCallMicros,
     int outstanding,
     double skew) {
+  /** An HTTP call consists mostly of a socket read and a socket write. */
+  private static final double BATCHES_PER_HTTP_CALL = 2;
+
   /**
    * Measured on two virtual cores, for planning where nothing else was measured:
    * docs/internals/planner.md says how. Plans need how much more one thing costs than another, less
@@ -44,6 +49,7 @@ public record MachineProfile(
           0.4,
           300,
           0.3,
+          httpCallMicros(17.5),
           300,
           1);
 
@@ -71,8 +77,14 @@ public record MachineProfile(
         loggedMicros,
         forceMicros,
         routerMessageMicros,
+        httpCallMicros(batchMicros),
         outstanding,
         skew);
+  }
+
+  /** Estimates the price of an HTTP call from that of a socket operation. */
+  static double httpCallMicros(double batchMicros) {
+    return BATCHES_PER_HTTP_CALL * batchMicros;
   }
 
   /**
@@ -91,6 +103,7 @@ public record MachineProfile(
         nodes * loggedMicros,
         nodes * forceMicros,
         routers * routerMessageMicros,
+        routers * httpCallMicros,
         outstanding,
         busiest);
   }
@@ -107,6 +120,7 @@ public record MachineProfile(
         loggedMicros,
         forceMicros,
         routerMessageMicros,
+        httpCallMicros,
         outstanding,
         skew);
   }

@@ -51,6 +51,7 @@ public final class ProfileFit {
         prices[9],
         prices[10],
         prices[11],
+        MachineProfile.httpCallMicros(prices[0]),
         outstanding,
         1);
   }

@@ -20,6 +20,11 @@ public final class ProfileJson {
 
   /** The profile as text, a line feed at its end. */
   public static String write(MachineProfile profile) {
+    return tree(profile).toPrettyString() + "\n";
+  }
+
+  /** The profile as a tree, to be embedded. */
+  public static ObjectNode tree(MachineProfile profile) {
     ObjectNode json = Json.MAPPER.createObjectNode();
     json.put("format", FORMAT);
     ObjectNode micros = json.putObject("micros");
@@ -35,9 +40,10 @@ public final class ProfileJson {
     put(micros, "loggedRow", profile.loggedMicros());
     put(micros, "force", profile.forceMicros());
     put(micros, "routerMessage", profile.routerMessageMicros());
+    put(micros, "httpCall", profile.httpCallMicros());
     json.put("outstanding", profile.outstanding());
     put(json, "skew", profile.skew());
-    return json.toPrettyString() + "\n";
+    return json;
   }
 
   private static void put(ObjectNode json, String name, double value) {
@@ -93,6 +99,7 @@ public final class ProfileJson {
         usual.loggedMicros(),
         usual.forceMicros(),
         usual.routerMessageMicros(),
+        price(micros, "httpCall", usual.httpCallMicros()),
         usual.outstanding(),
         usual.skew());
   }

@@ -3,6 +3,7 @@ package dev.dedalus.drawing;
 import dev.dedalus.advice.Advice;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Prediction;
+import dev.dedalus.plan.explain.ClientNotes;
 import dev.dedalus.plan.explain.CostedPlacement;
 import dev.dedalus.plan.explain.ExplainedPlan;
 import dev.dedalus.plan.explain.GateNotes;
@@ -45,6 +46,8 @@ public final class ExplanationPage {
     if (!gates.isEmpty()) {
       body.add(note("Gates", String.join(" ", gates)));
     }
+    ClientNotes.ofHttp(plan).ifPresent(limit -> body.add(note("HTTP clients", limit)));
+    ClientNotes.ofKeys(plan).ifPresent(limit -> body.add(note("Idempotency keys", limit)));
     plan.unusedPods().ifPresent(limit -> body.add(note("Unused pods", limit)));
     plan.outlook().ifPresent(found -> body.add(outlook(found)));
     List<Obstacle> sequential = plan.findSequentialRules();
@@ -55,6 +58,24 @@ public final class ExplanationPage {
     sections.add(PartSection.ofRouters(plan));
     String layout = sections.size() > COLUMNS ? "many" : "few";
     body.add(Markup.of("main", "class", layout).add(sections));
+    return document(name, body);
+  }
+
+  /** Returns a page with the predicted beside the measured costs, followed by a report. */
+  public static String ofMeasurement(ExplainedPlan plan, CostedPlacement measured, String report) {
+    String name = plan.plan().program().source().name();
+    Markup pictures =
+        Markup.of("div", "class", "pictures")
+            .add(picture("Predicted", plan.shown(), false), picture("Measured", measured, false));
+    Markup body =
+        Markup.of("body")
+            .add(header(name, plan), pictures)
+            .add(Markup.of("p", "class", "soft legend").text(Diagram.LEGEND))
+            .add(Markup.of("section").add(Markup.of("pre", "class", "wide").text(report)));
+    return document(name, body);
+  }
+
+  private static String document(String name, Markup body) {
     return "<!doctype html>\n" + Markup.of("html", "lang", "en").add(head(name), body) + "\n";
   }
 
@@ -97,13 +118,13 @@ public final class ExplanationPage {
 
   private static Markup pictures(ExplainedPlan plan) {
     Markup pictures = Markup.of("div", "class", "pictures");
-    pictures.add(picture(plan.after().isPresent() ? "Before" : "Unoptimized", plan.before()));
-    plan.after().ifPresent(after -> pictures.add(picture("After", after)));
+    pictures.add(picture(plan.after().isPresent() ? "Before" : "Unoptimized", plan.before(), true));
+    plan.after().ifPresent(after -> pictures.add(picture("After", after, true)));
     return pictures;
   }
 
-  private static Markup picture(String title, CostedPlacement costed) {
-    Diagram.Drawn drawn = Diagram.of(costed, true);
+  private static Markup picture(String title, CostedPlacement costed, boolean isLinked) {
+    Diagram.Drawn drawn = Diagram.of(costed, isLinked);
     String width = Markup.number(drawn.width());
     String height = Markup.number(drawn.height());
     return Markup.of("figure")

@@ -3,6 +3,8 @@ package dev.dedalus.plan;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.cost.ClientCalls;
+import dev.dedalus.cost.ClientTransport;
 import dev.dedalus.placement.Shard;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,36 +96,68 @@ final class GoalsTree {
     };
   }
 
+  /** Omits what binary clients lack, since released nodes reject those keys. */
   static ObjectNode write(Workload workload) {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     ArrayNode requests = json.putArray("requests");
     for (Workload.RequestLoad request : workload.requests()) {
-      requests
-          .addObject()
-          .put("name", request.name())
-          .put("share", request.share())
-          .put("payloadBytes", request.payloadBytes());
+      ObjectNode entry =
+          requests
+              .addObject()
+              .put("name", request.name())
+              .put("share", request.share())
+              .put("payloadBytes", request.payloadBytes());
+      if (request.keyed()) {
+        entry.put("keyed", true);
+      }
     }
     workload.clients().ifPresent(clients -> json.put("clients", clients));
+    ClientCalls calls = workload.calls();
+    if (calls.transport() != ClientTransport.BINARY) {
+      json.put("transport", calls.transport().label())
+          .put("tls", calls.tls())
+          .put("tokens", calls.tokens());
+    }
     return json;
   }
 
   static Workload readWorkload(JsonCursor place) throws PlanFormatException {
     List<Workload.RequestLoad> requests = new ArrayList<>();
     for (JsonCursor element :
-        place.object(List.of("requests", "clients")).field("requests").elements()) {
-      element.object(List.of("name", "share", "payloadBytes"));
+        place
+            .object(List.of("requests", "clients", "transport", "tls", "tokens"))
+            .field("requests")
+            .elements()) {
+      element.object(List.of("name", "share", "payloadBytes", "keyed"));
       requests.add(
           new Workload.RequestLoad(
               element.field("name").text(),
               element.field("share").number(),
-              element.field("payloadBytes").integer(0, PAYLOAD_MAX)));
+              element.field("payloadBytes").integer(0, PAYLOAD_MAX),
+              isSet(element, "keyed")));
     }
     Optional<JsonCursor> clients = place.optional("clients");
     return new Workload(
         requests,
         clients.isPresent()
             ? OptionalInt.of(clients.get().integer(1, Workload.CLIENTS_MAX))
-            : OptionalInt.empty());
+            : OptionalInt.empty(),
+        calls(place));
+  }
+
+  private static ClientCalls calls(JsonCursor place) throws PlanFormatException {
+    if (place.optional("transport").isEmpty()) {
+      return ClientCalls.BINARY;
+    }
+    JsonCursor transport = place.field("transport");
+    return new ClientCalls(
+        ClientTransport.of(transport.text())
+            .orElseThrow(() -> transport.wrong("expected \"Binary\", \"Batches\" or \"Http\"")),
+        isSet(place, "tls"),
+        isSet(place, "tokens"));
+  }
+
+  private static boolean isSet(JsonCursor place, String flag) {
+    return place.node().path(flag).booleanValue();
   }
 }

@@ -57,8 +57,10 @@ public final class RecentFeatures {
     JsonCursor plan = JsonCursor.parse(text);
     List<String> features = new ArrayList<>(of(PlanReader.program(plan)));
     Optional<JsonCursor> workload = plan.optional("workload");
-    if (workload.isPresent() && workload.get().optional("clients").isPresent()) {
-      features.add("workload.clients");
+    for (String field : List.of("clients", "transport")) {
+      if (workload.isPresent() && workload.get().optional(field).isPresent()) {
+        features.add("workload." + field);
+      }
     }
     StepsJson.read(plan.field("steps")).stream()
         .map(Step::rewrite)

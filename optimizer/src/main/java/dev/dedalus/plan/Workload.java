@@ -1,17 +1,19 @@
 package dev.dedalus.plan;
 
+import dev.dedalus.cost.ClientCalls;
 import dev.dedalus.cost.Traffic;
 import dev.dedalus.semantics.CheckedProgram;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 
 /**
  * What clients send.
  *
  * @param requests each with a share above 0; requests that are not listed are not sent
- * @param clients the number of binary sessions that share the load, if it is known
+ * @param clients the number of sessions that share the load, if it is known
  */
-public record Workload(List<RequestLoad> requests, OptionalInt clients) {
+public record Workload(List<RequestLoad> requests, OptionalInt clients, ClientCalls calls) {
   /** The greatest number of clients that a workload can state. */
   public static final int CLIENTS_MAX = 1_000_000;
 
@@ -20,6 +22,10 @@ public record Workload(List<RequestLoad> requests, OptionalInt clients) {
 
   public Workload {
     requests = List.copyOf(requests);
+  }
+
+  public Workload(List<RequestLoad> requests, OptionalInt clients) {
+    this(requests, clients, ClientCalls.BINARY);
   }
 
   public Workload(List<RequestLoad> requests) {
@@ -31,8 +37,28 @@ public record Workload(List<RequestLoad> requests, OptionalInt clients) {
    *
    * @param share relative to the others
    * @param payloadBytes of each field of type bytes or string
+   * @param keyed whether each has an idempotency key
    */
-  public record RequestLoad(String name, double share, int payloadBytes) {}
+  public record RequestLoad(String name, double share, int payloadBytes, boolean keyed) {
+    public RequestLoad(String name, double share, int payloadBytes) {
+      this(name, share, payloadBytes, false);
+    }
+  }
+
+  /** Returns the share of the requests that have an idempotency key. */
+  public double keyedShare() {
+    return share(RequestLoad::keyed);
+  }
+
+  /** Returns the share of a request, from 0 to 1. */
+  public double share(String name) {
+    return share(request -> request.name().equals(name));
+  }
+
+  private double share(Predicate<RequestLoad> kinds) {
+    double some = requests.stream().filter(kinds).mapToDouble(RequestLoad::share).sum();
+    return some == 0 ? 0 : some / requests.stream().mapToDouble(RequestLoad::share).sum();
+  }
 
   /** All requests of a program, equally often. */
   public static Workload equalShares(CheckedProgram program) {

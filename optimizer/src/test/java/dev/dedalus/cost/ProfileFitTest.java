@@ -34,7 +34,19 @@ class ProfileFitTest {
 
   private static MachineProfile machine(int outstanding) {
     RowKindVector rows = new RowKindVector(0.1, 0.2, 0.8, 1.5);
-    return new MachineProfile(30, 0.3, 1.1, 0.002, rows, 0.9, 0.7, 900, 0.6, outstanding, 1);
+    return new MachineProfile(
+        30,
+        0.3,
+        1.1,
+        0.002,
+        rows,
+        0.9,
+        0.7,
+        900,
+        0.6,
+        MachineProfile.httpCallMicros(30),
+        outstanding,
+        1);
   }
 
   @Test

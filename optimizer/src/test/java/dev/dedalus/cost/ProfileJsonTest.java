@@ -32,11 +32,25 @@ class ProfileJsonTest {
   void readsAndWritesThePricesThatMayBeLeftOut() throws IOException {
     RowKindVector rows = new RowKindVector(0.16, 0.1, 0.9, 1.4);
     MachineProfile profile =
-        new MachineProfile(20, 0.28, 1.2, 0.0005, rows, 0.7, 0.5, 1200, 0.47, 300, 1);
+        new MachineProfile(
+            20,
+            0.28,
+            1.2,
+            0.0005,
+            rows,
+            0.7,
+            0.5,
+            1200,
+            0.47,
+            MachineProfile.httpCallMicros(20),
+            300,
+            1);
     String whole = file("profile-format-1-whole.json");
 
     assertEquals(profile, ProfileJson.read(whole));
-    assertEquals(whole, ProfileJson.write(profile));
+    String withCalls = whole.replace("0.47\n", "0.47,\n    \"httpCall\" : 33.0\n");
+    assertEquals(33, ProfileJson.read(withCalls).httpCallMicros());
+    assertEquals(withCalls, ProfileJson.write(ProfileJson.read(withCalls)));
     assertRefused(
         "\"tick\" must be a number from 0 to 1000000000",
         whole.replace("\"tick\" : 0.7", "\"tick\" : -1"));

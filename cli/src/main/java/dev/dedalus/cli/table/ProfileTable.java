@@ -26,6 +26,7 @@ public final class ProfileTable {
     prices.row("a row in the WAL", profile.loggedMicros(), shipped.loggedMicros());
     prices.row("an fsync of the WAL", profile.forceMicros(), shipped.forceMicros());
     prices.row("a router's message", profile.routerMessageMicros(), shipped.routerMessageMicros());
+    prices.row("an HTTP call", profile.httpCallMicros(), shipped.httpCallMicros());
     return prices.table.text()
         + "\nwith "
         + profile.outstanding()

@@ -2,6 +2,8 @@ package dev.dedalus.crds.resource;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.crds.DedalusProtocol;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.status.ProtocolStatus;
@@ -65,5 +67,15 @@ public final class ProtocolResource extends CustomResource<JsonNode, ProtocolSta
   @Override
   protected ProtocolStatus initStatus() {
     return ProtocolStatus.NONE;
+  }
+
+  /** Returns the name and the spec as the text of a manifest. */
+  public String manifestText() {
+    ObjectNode manifest = JsonNodeFactory.instance.objectNode();
+    manifest.put("apiVersion", DedalusProtocol.API_VERSION);
+    manifest.put("kind", DedalusProtocol.KIND);
+    manifest.putObject("metadata").put("name", getMetadata().getName());
+    manifest.set("spec", getSpec());
+    return manifest.toString();
   }
 }

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import dev.dedalus.cost.ClientCalls;
 import dev.dedalus.crds.Access;
 import dev.dedalus.crds.Durability;
 import dev.dedalus.crds.ProgramSource;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.inputs.ConfigMapProgram;
+import dev.dedalus.inputs.ManifestWorkload;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.build.PlanObject;
 import dev.dedalus.value.Sha256;
@@ -53,6 +55,10 @@ final class InputsHash {
     }
     if (!spec.plan().profile().isEmpty()) {
       inputs.put("profile", spec.plan().profile());
+    }
+    ClientCalls calls = ManifestWorkload.calls(spec);
+    if (!calls.equals(ClientCalls.BINARY)) {
+      inputs.put("calls", List.of(calls.tls(), calls.tokens()));
     }
     return hash(inputs);
   }

@@ -1,9 +1,6 @@
 package dev.dedalus.operator.validate;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.dedalus.crds.DedalusProtocol;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.manifest.Manifest;
 import dev.dedalus.crds.manifest.ManifestProblem;
@@ -44,7 +41,7 @@ public final class Validation {
     if (spec != null && spec.path("hibernated").asBoolean()) {
       return Optional.of(new Validated.Hibernated());
     }
-    ManifestResult result = ManifestReader.read("spec", text(resource));
+    ManifestResult result = ManifestReader.read("spec", resource.manifestText());
     if (result.manifest().isEmpty()) {
       return Optional.of(new Validated.Invalid(Reason.SpecInvalid, problems(result.problems())));
     }
@@ -64,7 +61,7 @@ public final class Validation {
 
   /** What a resource says, if it can be read; whether that makes sense or not. */
   public static Optional<ProtocolSpec> spec(ProtocolResource resource) {
-    return ManifestReader.read("spec", text(resource))
+    return ManifestReader.read("spec", resource.manifestText())
         .manifest()
         .map(manifest -> manifest.protocol().spec());
   }
@@ -93,7 +90,7 @@ public final class Validation {
       LibraryRevision running,
       ProgramChecks checks) {
     LibraryRevision revision = ManifestInputs.revision(manifest, running);
-    CheckRequest request = new CheckRequest(text(resource), configMap, revision);
+    CheckRequest request = new CheckRequest(resource.manifestText(), configMap, revision);
     ProtocolSpec spec = manifest.protocol().spec();
     String hash = InputsHash.withRevision(InputsHash.of(spec, configMap), revision);
     return checks
@@ -111,15 +108,6 @@ public final class Validation {
   /** Nobody wrote the text that places would lead into: problems have the fields' paths. */
   static Manifest unplaced(Manifest manifest) {
     return new Manifest(manifest.file(), "", manifest.protocol(), Map.of(), Map.of());
-  }
-
-  private static String text(ProtocolResource resource) {
-    ObjectNode manifest = JsonNodeFactory.instance.objectNode();
-    manifest.put("apiVersion", DedalusProtocol.API_VERSION);
-    manifest.put("kind", DedalusProtocol.KIND);
-    manifest.putObject("metadata").put("name", resource.getMetadata().getName());
-    manifest.set("spec", resource.getSpec());
-    return manifest.toString();
   }
 
   private static String problems(List<ManifestProblem> problems) {

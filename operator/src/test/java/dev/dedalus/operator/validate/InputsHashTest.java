@@ -38,6 +38,15 @@ class InputsHashTest {
   }
 
   @Test
+  void changesWithTlsOnlyIfThePlanPaysForIt() {
+    String http = SPEC + ", workload: {transport: Http}";
+
+    assertNotEquals(hash(SPEC), hash(http));
+    assertNotEquals(hash(http), hash(http + ", access: {tls: {}}"));
+    assertEquals(hash(SPEC), hash(SPEC + ", access: {tls: {}}"));
+  }
+
+  @Test
   void staysWhateverPodsLookLike() {
     assertEquals(hash(SPEC), hash(SPEC + ", plan: {approval: Manual, switch: Recreate}"));
     assertEquals(hash(SPEC), hash(SPEC + ", access: {service: {type: NodePort}}"));

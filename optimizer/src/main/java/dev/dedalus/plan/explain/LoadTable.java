@@ -1,9 +1,9 @@
 package dev.dedalus.plan.explain;
 
-import dev.dedalus.cost.CostTerm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 
 /** What a request costs a node of each part, by cost terms, and how busy nodes are. */
 final class LoadTable {
@@ -14,8 +14,10 @@ final class LoadTable {
 
   static List<String> of(ExplainedPlan plan) {
     List<String> lines = new ArrayList<>();
-    lines.add(head());
-    plan.costs().forEach(cost -> lines.add(row(cost)));
+    // The routers have every term of the nodes.
+    Set<String> units = plan.costs().getFirst().terms().keySet();
+    lines.add(head(units));
+    plan.costs().forEach(cost -> lines.add(row(cost, units)));
     CostedPlacement shown = plan.shown();
     lines.add(
         pad("all")
@@ -24,17 +26,17 @@ final class LoadTable {
     return lines;
   }
 
-  private static String head() {
+  private static String head(Set<String> units) {
     StringBuilder head = new StringBuilder(pad("part")).append(right("nodes"));
     head.append(right("µs"));
-    CostTerm.all().forEach(term -> head.append(right(term.unit())));
+    units.forEach(unit -> head.append(right(unit)));
     return head.append(right("busy")).toString();
   }
 
-  private static String row(NodeCost cost) {
+  private static String row(NodeCost cost, Set<String> units) {
     StringBuilder row = new StringBuilder(pad(cost.part()));
     row.append(right(String.valueOf(cost.nodes()))).append(right(number(cost.micros())));
-    cost.terms().forEach((unit, price) -> row.append(below(unit, number(price))));
+    units.forEach(unit -> row.append(below(unit, number(cost.terms().getOrDefault(unit, 0.0)))));
     return row.append(right(String.format(Locale.ROOT, "%.0f %%", 100 * cost.busy()))).toString();
   }
 

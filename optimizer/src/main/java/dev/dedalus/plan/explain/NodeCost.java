@@ -29,7 +29,11 @@ public record NodeCost(
     int routers = costed.routers();
     NodeWork router = costed.loads().router().busiest().times(1.0 / routers);
     MachineProfile prices = profile.ofRouters();
-    costs.add(cost(costed, Prediction.ROUTER, routers, terms(router, prices, routers)));
+    SequencedMap<String, Double> ofRouter = terms(router, prices, routers);
+    if (costed.loads().callMicros() > 0) {
+      ofRouter.put("HTTP", costed.loads().callMicros() / routers);
+    }
+    costs.add(cost(costed, Prediction.ROUTER, routers, ofRouter));
     for (Part part : costed.placement().parts()) {
       int instances = costed.loads().part(part.name()).instances();
       NodeWork work =

@@ -31,6 +31,8 @@ final class PlanSummary {
     summary.add("Bottleneck:", summary.bottleneck());
     summary.add("Next step:", summary.remedy());
     summary.addObstacles();
+    ClientNotes.ofHttp(plan).ifPresent(note -> summary.add("HTTP:", note));
+    ClientNotes.ofKeys(plan).ifPresent(note -> summary.add("Keys:", note));
     CheckedProgram program = plan.plan().program();
     if (plan.plan().placement().shards() > 1) {
       summary.add("Note:", ShardNotes.basis(program) + " " + ShardNotes.NEVER_FALLS);

@@ -18,7 +18,7 @@ public record GoalBounds(double micros, long pods, double cpuMicros, double core
   static final double UTILISATION = 0.7;
 
   /** The maximum number of pods of any plan. */
-  static final int PODS_MAX = 10_000;
+  public static final int PODS_MAX = 10_000;
 
   private static final double MICROS_PER_SECOND = 1e6;
 

@@ -63,6 +63,9 @@ final class NodeGroups {
   /** What a request costs all parts of the busiest component together, or all routers. */
   private final double wholeMicros;
 
+  /** What HTTP costs all routers. It does not change the batches between routers and nodes. */
+  private final double callMicros;
+
   /**
    * A group.
    *
@@ -87,7 +90,9 @@ final class NodeGroups {
       double[][] sockets,
       double[][] alignedSockets,
       PartitionLocality locality,
-      double wholeMicros) {
+      double wholeMicros,
+      double callMicros) {
+    this.callMicros = callMicros;
     this.alignedSockets = alignedSockets;
     this.locality = locality;
     this.wholeMicros = wholeMicros;
@@ -121,7 +126,14 @@ final class NodeGroups {
       }
     }
     return new NodeGroups(
-        profile, members, gates, sockets, aligned, locality, Collections.max(components.values()));
+        profile,
+        members,
+        gates,
+        sockets,
+        aligned,
+        locality,
+        Collections.max(components.values()),
+        loads.callMicros());
   }
 
   private static List<GateLink> gates(Placement placement, Loads loads, MachineProfile profile) {
@@ -193,7 +205,8 @@ final class NodeGroups {
               : splittable.test(parts.get(limited.size() - 1).name()) ? member.most() : 1;
       limited.add(new Member(member.load(), member.bursts(), least, most));
     }
-    return new NodeGroups(profile, limited, gates, sockets, alignedSockets, locality, wholeMicros);
+    return new NodeGroups(
+        profile, limited, gates, sockets, alignedSockets, locality, wholeMicros, callMicros);
   }
 
   /** The fewest nodes that each group may have. */
@@ -211,7 +224,7 @@ final class NodeGroups {
       Member member = members.get(group);
       double gain = group == 0 || counts.get(group) > 1 ? burstGain : 1;
       double each = sockets(group, counts) * profile.batchMicros() / batchRequests / gain;
-      double micros = member.load().instanceMicros() + each;
+      double micros = member.load().instanceMicros() + each + (group == 0 ? callMicros : 0);
       for (GateLink gate : gates) {
         if (gate.from() == group) {
           micros += gate.traffic().broadcastMicros() * (counts.get(gate.to()) - 1);

@@ -111,6 +111,17 @@ public final class Planner {
         : task.plan(new Replay(plan.steps(), plan.placement()), plan.refusals(), 2, predicted);
   }
 
+  /** Returns a plan with the same hash, whose prediction is for other inputs. */
+  public static Plan reestimate(Plan plan, Workload workload, Goals goals, MachineProfile profile) {
+    PlanningProblem task =
+        new PlanningProblem(plan.program(), workload, goals, profile, CancellationToken.NONE);
+    return task.plan(
+        new Replay(plan.steps(), plan.placement()),
+        plan.refusals(),
+        plan.routers(),
+        task.predict(plan.placement(), plan.routers()));
+  }
+
   private static PlanResult tooFewShards(Goals goals, String why) {
     String message =
         "the stored data has %d shards, and shards cannot merge, but %s"

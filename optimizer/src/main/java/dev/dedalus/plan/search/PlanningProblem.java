@@ -67,7 +67,10 @@ public record PlanningProblem(
   private Loads simulate(Placement placement, Traffic traffic, NetworkListener listener) {
     Measurement measured =
         Meter.measure(placement, traffic, cancellation::throwIfCancelled, listener);
-    Loads loads = Loads.of(measured, profile);
+    Loads loads =
+        Loads.of(measured, profile)
+            .withCalls(
+                workload.calls().micros(profile, workload.keyedShare(), measured.router().bytes()));
     if (measured.truncated()) {
       dropped.stopSimulating(placement, loads);
     }
@@ -75,7 +78,7 @@ public record PlanningProblem(
   }
 
   /** Simulates a placement and predicts its throughput. */
-  Prediction predict(Placement placement, int routers) {
+  public Prediction predict(Placement placement, int routers) {
     GoalBounds bounds = GoalBounds.of(goals);
     return placement.shards() == 1
         ? ThroughputPredictor.of(placement, routers, loads(placement), this)

@@ -32,8 +32,9 @@ final class ShardCoefficients {
   static final double LOAD_NORM = 4;
 
   /**
-   * The load of a router, relative to the busiest node, up to which spare pods stay unused. The
-   * model omits HTTP, TLS and tokens, and a router has smaller batches than a node with a WAL.
+   * The load of a router, relative to the busiest node, up to which spare pods stay unused. Some
+   * clients may use HTTP whatever the workload says, and a router has smaller batches than a node
+   * with a WAL.
    */
   static final double ROUTER_LOAD_MAX = 1.0 / 3;
 

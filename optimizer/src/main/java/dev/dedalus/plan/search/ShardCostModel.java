@@ -102,8 +102,9 @@ public final class ShardCostModel {
     for (int group = 0; group < counts.size(); group++) {
       double overhead = batchMicros(group, shards, counts) / batchRequests;
       int nodes = counts.get(group) * load(group).instances();
-      nodeMicros.add(work[group] + overhead);
-      total += totalWork(group) + nodes * overhead;
+      double calls = group == 0 ? ofOneShard().callMicros() : 0;
+      nodeMicros.add(work[group] + overhead + calls / counts.get(group));
+      total += totalWork(group) + nodes * overhead + calls;
       pods += nodes;
     }
     return new ShardSizing(shards, counts, nodeMicros, total, pods);

@@ -1,0 +1,151 @@
+package dev.dedalus.inputs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.dedalus.cost.ClientCalls;
+import dev.dedalus.cost.ClientTransport;
+import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.PlanJson;
+import dev.dedalus.plan.Prediction;
+import dev.dedalus.plan.RecentFeatures;
+import dev.dedalus.plan.explain.ExplainedPlan;
+import dev.dedalus.plan.explain.ExplanationText;
+import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.syntax.DiagnosticText;
+import dev.dedalus.syntax.SourceText;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The planner divides pods between routers and nodes for the clients that the workload names. */
+class TransportPlansTest {
+  private static final String VOTING =
+      "program: {library: benchmark/voting}, durability: {mode: Ephemeral}, goals: {maxPods: 8}";
+  private static final String STORE =
+      """
+      program: {library: store}, workload: {transport: %s,
+        requests: [{name: get, share: 0.9}, {name: put, share: 0.1}]}, goals: {%s}\
+      """;
+
+  @Test
+  void singleCallsGetRoutersInsteadOfRewrites() {
+    Plan binary = plan(VOTING);
+    Plan http = plan(VOTING + ", workload: {transport: Http}");
+
+    assertEquals(2, binary.routers());
+    assertEquals(4, http.routers());
+    assertEquals(List.of(), http.steps());
+    assertEquals(Prediction.ROUTER, http.predicted().busiest());
+  }
+
+  @Test
+  void singleCallsGetRoutersInsteadOfShards() {
+    Plan http = plan(STORE.formatted("Http", "maxPods: 7"));
+
+    assertEquals(1, http.placement().shards());
+    assertTrue(http.routers() >= 3, http.predicted()::toString);
+    assertTrue(plan(STORE.formatted("Binary", "maxPods: 7")).placement().shards() > 1);
+  }
+
+  @Test
+  void aGoalBeyondTheRoutersNamesTheirLimit() {
+    String spec = STORE.formatted("Http", "throughput: 200000");
+
+    String problems = DiagnosticText.print(search(spec).findings());
+    Plan enough = plan(spec + ", access: {routers: {max: 40}}");
+
+    assertTrue(problems.contains("help: allow " + enough.routers() + " routers"), problems);
+    assertTrue(enough.placement().shards() > 1);
+    assertTrue(enough.routers() > 4);
+    assertTrue(0.7 * enough.predicted().throughputPerSecond() >= 200_000);
+  }
+
+  @Test
+  void tlsTokensAndKeysEachCostMore() {
+    String http = VOTING + ", workload: {transport: Http}";
+    double plain = routerMicros(http);
+
+    assertTrue(routerMicros(http + ", access: {tls: {}}") > plain);
+    assertTrue(
+        routerMicros(
+                http + ", access: {tls: {}, rules: [{serviceAccounts: [ns/app], requests: ['*']}]}")
+            > routerMicros(http + ", access: {tls: {}}"));
+    assertTrue(
+        routerMicros(http.replace("Http", "Http, requests: [{name: command, keyed: true}]"))
+            > plain);
+    assertTrue(routerMicros(http.replace("Http", "Batches")) < plain / 4);
+  }
+
+  @Test
+  void releasedNodesCanReadAPlanForBinaryClients() throws Exception {
+    String stated =
+        PlanJson.write(plan(VOTING + ", workload: {transport: Binary}, access: {tls: {}}"));
+
+    assertEquals(PlanJson.write(plan(VOTING)), stated);
+    assertEquals(List.of(), RecentFeatures.ofPlan(stated));
+  }
+
+  @Test
+  void aPlanRecordsOtherClients() throws Exception {
+    Plan plan =
+        plan(
+            VOTING
+                + ", access: {tls: {}}, workload: {transport: Batches, requests: [{name: command, keyed: true}]}");
+    String json = PlanJson.write(plan);
+
+    assertEquals(new ClientCalls(ClientTransport.BATCHES, true, false), plan.workload().calls());
+    assertEquals(plan.workload(), PlanJson.read(json).workload());
+    assertEquals(List.of("workload.transport"), RecentFeatures.ofPlan(json));
+  }
+
+  @Test
+  void contradictionsAreErrors() {
+    String keys = problems(VOTING + ", workload: {requests: [{name: command, keyed: true}]}");
+    String clients = problems(VOTING + ", workload: {transport: Http, clients: 8}");
+
+    assertTrue(keys.contains("the binary protocol has no idempotency keys"), keys);
+    assertTrue(clients.contains("remove spec.workload.clients"), clients);
+  }
+
+  @Test
+  void theExplanationNamesLimitsThatThePredictionLacks() {
+    String keyed = STORE.formatted("Http", "maxPods: 5").replace("0.1}", "0.1, keyed: true}");
+
+    String binary = ExplanationText.summary(ExplainedPlan.of(plan(VOTING)));
+    String http = ExplanationText.of(ExplainedPlan.of(plan(keyed)));
+
+    assertTrue(binary.contains("HTTP:       With one HTTP call"), binary);
+    assertFalse(http.contains("With one HTTP call"), http);
+    assertTrue(http.contains("logged   HTTP"), http);
+    assertTrue(http.contains("allow at most 8,000"), http);
+  }
+
+  private static double routerMicros(String spec) {
+    Plan plan = plan(spec);
+    return plan.routers()
+        * plan.predicted().loadMicrosPerRequest().getOrDefault(Prediction.ROUTER, 0.0);
+  }
+
+  private static Plan plan(String spec) {
+    PlanningOutcome outcome = search(spec);
+    assertEquals(List.of(), outcome.findings());
+    return outcome.plan().orElseThrow();
+  }
+
+  private static PlanningOutcome search(String spec) {
+    ReadResult reading = read(spec);
+    assertTrue(reading.inputs().isPresent(), () -> problems(spec));
+    return PlanningOutcome.search(reading, reading.inputs().orElseThrow(), CancellationToken.NONE);
+  }
+
+  private static String problems(String spec) {
+    return DiagnosticText.print(read(spec).findings());
+  }
+
+  private static ReadResult read(String spec) {
+    String manifest =
+        "{apiVersion: dedalus.dev/v1alpha1, kind: DedalusProtocol, metadata: {name: p}, spec: {%s}}";
+    return ManifestInputs.read(new SourceText("p.yaml", manifest.formatted(spec)));
+  }
+}
