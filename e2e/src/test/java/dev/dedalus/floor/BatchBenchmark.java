@@ -15,7 +15,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Measures HTTP batches with wrk, and the Go client beside etcd's. Ratios are medians of three. */
 class BatchBenchmark {
   private static final int ROUNDS = 3;
-  private static final int WARM_UP_SECONDS = 30;
+
+  /** On two slow cores, the JIT compiler still takes a seventh of a router's time after 30 s. */
+  private static final int WARM_UP_SECONDS = 70;
+
   private static final int SECONDS = 5;
   private static final int BATCH = 64;
   private static final String FIELDS = "{\"payload\":\"MDEyMzQ1Njc4OWFiY2RlZg==\"}";
