@@ -6,7 +6,6 @@ import dev.dedalus.cli.bench.BenchOptions;
 import dev.dedalus.cli.bench.BenchReport;
 import dev.dedalus.cli.bench.BenchTarget;
 import dev.dedalus.cli.bench.Comparison;
-import dev.dedalus.cli.bench.KeyDistribution;
 import dev.dedalus.cli.bench.RequestMix;
 import dev.dedalus.cli.input.StoredPlan;
 import dev.dedalus.cli.local.CpuQuotas;
@@ -22,11 +21,11 @@ import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.StopSignal;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.client.ClientSecurity;
+import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.search.Planner;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.router.access.ClientPortFiles;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +51,7 @@ import picocli.CommandLine.Option;
       "  dedalus bench --rate 2000 crds/samples/voting-small.yaml",
       "  dedalus bench --compare --machine 0.05 crds/samples/voting-small.yaml",
       "  dedalus bench --requests 1000000 crds/samples/voting-small.yaml",
+      "  dedalus bench --transport Http --url http://localhost:8080 crds/samples/store.yaml",
       "",
       "The command checks every reply against its request, and does not restart a process"
           + " that dies. The manifest's workload determines the kinds and sizes of the requests."
@@ -70,7 +70,8 @@ import picocli.CommandLine.Option;
       "Connections: The number can be 1 to 1,000, and is rounded up so that all routers get"
           + " equally many. In an unsharded plan, a router sends all `to any` requests of a client"
           + " to one instance, so use several connections for each instance. It sends the requests"
-          + " of a replicated log to the leader, once that has answered.",
+          + " of a replicated log to the leader, once that has answered. With single HTTP calls,"
+          + " each request in flight has its own connection.",
       "",
       "Warm-up: It ends when no process has spent more than 0.1 s of the last 2 s compiling."
           + " A plan with many processes warms up more slowly. With --threads, one JVM compiles the"
@@ -99,22 +100,6 @@ import picocli.CommandLine.Option;
     })
 final class BenchCommand implements Callable<Integer> {
   private static final int ROUNDS_MAX = 100;
-  private static final long REQUESTS_MAX = 1_000_000_000_000L;
-
-  private static final int RATE_MAX = 1_000_000;
-
-  private static final int OUTSTANDING = 300;
-
-  /**
-   * A request waits at each small machine on its way until that one has its turn: it takes more to
-   * keep the busiest at work.
-   */
-  private static final int OUTSTANDING_SMALL = 1_200;
-
-  /** Fewer than a router lets wait for one part. */
-  private static final int OUTSTANDING_OPEN = 4_000;
-
-  private static final int SETTLING_SECONDS_MAX = 120;
 
   private final Terminal terminal;
   private final StopSignal signal;
@@ -125,64 +110,12 @@ final class BenchCommand implements Callable<Integer> {
   @Mixin private SourceArguments source = new SourceArguments();
   @ArgGroup private PlanOptions choice = new PlanOptions();
 
+  @Mixin private LoadOptions load = new LoadOptions();
+
   @Option(
       names = "--compare",
       description = "Measure both the unoptimized program and the plan, and print their ratio.")
   private boolean compare;
-
-  @Option(
-      names = "--outstanding",
-      paramLabel = "N",
-      description =
-          "Number of requests in flight (default: "
-              + OUTSTANDING
-              + ", or "
-              + OUTSTANDING_SMALL
-              + " with --machine). With --rate, this is an upper limit (default: "
-              + OUTSTANDING_OPEN
-              + ").")
-  private Optional<Integer> outstanding = Optional.empty();
-
-  @Option(
-      names = "--connections",
-      paramLabel = "N",
-      description =
-          "Number of client connections, each with its own session (default:"
-              + " workload.clients, or "
-              + BenchOptions.CONNECTIONS
-              + "). A plan that is partitioned by client needs several for each partition.")
-  private Optional<Integer> connections = Optional.empty();
-
-  @Option(
-      names = "--rate",
-      paramLabel = "N",
-      description = "Schedule N requests per second, whether or not replies arrive (open loop).")
-  private Optional<Integer> rate = Optional.empty();
-
-  @Option(
-      names = "--seconds",
-      paramLabel = "N",
-      description = "Duration of the measurement in seconds (default: ${DEFAULT-VALUE}).")
-  private int seconds = 10;
-
-  @Option(
-      names = "--warmup",
-      paramLabel = "N",
-      description =
-          "Minimum warm-up in seconds (default: ${DEFAULT-VALUE}). The warm-up then "
-              + "continues until JIT compilation settles, for up to "
-              + SETTLING_SECONDS_MAX
-              + " more seconds, or "
-              + 2 * SETTLING_SECONDS_MAX
-              + " if --compare loads both sides at once.")
-  private int warmup = 3;
-
-  @Option(
-      names = "--requests",
-      paramLabel = "N",
-      description =
-          "Send exactly N requests without warm-up, instead of measuring for a fixed time.")
-  private Optional<Long> requests = Optional.empty();
 
   @Option(
       names = "--rounds",
@@ -200,25 +133,17 @@ final class BenchCommand implements Callable<Integer> {
   private Optional<Double> machine = Optional.empty();
 
   @Option(
-      names = "--keys",
-      paramLabel = "N",
-      description =
-          "Number of distinct keys, for a program with `sharded by` (default: "
-              + KeyDistribution.KEYS_DEFAULT
-              + ").")
-  private Optional<Integer> keys = Optional.empty();
-
-  @Option(
-      names = "--zipf",
-      paramLabel = "EXPONENT",
-      description =
-          "Draw the keys from a Zipfian distribution, such as 0.99, instead of uniformly.")
-  private Optional<Double> zipf = Optional.empty();
-
-  @Option(
       names = "--threads",
       description = "Run nodes and routers as threads of this command, which shortens the warm-up.")
   private boolean threads;
+
+  @Option(
+      names = "--url",
+      paramLabel = "URL",
+      description =
+          "Load the running protocol behind this router's URL, instead of starting one."
+              + " The requests are real, and change its data.")
+  private Optional<String> url = Optional.empty();
 
   @Mixin private BindOption bind = new BindOption();
   @Mixin private ClientPortOptions security = new ClientPortOptions();
@@ -242,22 +167,8 @@ final class BenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
-    Ranges.check("--outstanding", outstanding, 1, LoadRun.OUTSTANDING_MAX);
-    Ranges.check("--connections", connections, 1, BenchOptions.CONNECTIONS_MAX);
-    if (connections.orElse(1) > outstanding()) {
-      throw CommandException.usage(
-          "every connection needs a request in flight; set --outstanding to at least "
-              + connections.orElse(1));
-    }
-    Ranges.check("--rate", rate, 1, RATE_MAX);
-    Ranges.check("--seconds", Optional.of(seconds), 1, Duration.ofDays(1).toSeconds());
-    Ranges.check("--warmup", Optional.of(warmup), 0, Duration.ofDays(1).toSeconds());
-    Ranges.check("--requests", requests, 1, REQUESTS_MAX);
+    load.check(machine.isPresent());
     Ranges.check("--rounds", Optional.of(rounds), 2, ROUNDS_MAX);
-    Ranges.check("--keys", keys, 1, KeyDistribution.KEYS_MAX);
-    if (zipf.filter(given -> !(given >= 0 && given <= KeyDistribution.EXPONENT_MAX)).isPresent()) {
-      throw CommandException.usage("--zipf must be from 0 to " + KeyDistribution.EXPONENT_MAX);
-    }
     if (compare && choice.base()) {
       throw CommandException.usage(
           "--compare already measures the unoptimized program; omit --base");
@@ -266,25 +177,27 @@ final class BenchCommand implements Callable<Integer> {
       throw CommandException.usage(
           "--threads always listens on the loopback interface; omit --bind");
     }
+    if (url.isPresent()) {
+      return loadRemote(RouterUrl.parse(url.get()));
+    }
     ClientPortFiles files = security.files();
     credentials.checkAgainst(files);
     if (threads && !files.equals(ClientPortFiles.NONE)) {
       throw CommandException.usage("--tls-cert and --access need processes; omit --threads");
     }
     client = credentials.security(bind.address());
-    if (machine.isPresent() && requests.isPresent()) {
-      throw CommandException.usage("--machine needs a warm-up; omit --requests");
-    }
     Optional<ProgramLoader.Prepared> found =
         new ProgramLoader(terminal, source, output)
             .prepare(choice, inputs -> ephemeral ? inputs.ephemeral() : inputs);
     if (found.isEmpty()) {
       return ExitStatus.WRONG_INPUT;
     }
-    if ((keys.isPresent() || zipf.isPresent())
-        && !found.get().inputs().program().sharding().isDeclared()) {
-      throw CommandException.usage(
-          "--keys and --zipf need a program whose requests are `sharded by` a key; leave them out");
+    load.checkKeys(found.get().inputs());
+    if (found.get().plan().workload().calls().tls() && files.tls().isEmpty()) {
+      terminal
+          .errors()
+          .println(
+              "note: the plan is for clients with TLS; to measure them, give --tls-cert, --tls-key and --cacert");
     }
     signal.attend();
     try {
@@ -297,6 +210,36 @@ final class BenchCommand implements Callable<Integer> {
       machines.ifPresent(CpuQuotas::close);
     }
     return signal.isTold() ? StopSignal.STOPPED : status;
+  }
+
+  private int loadRemote(RouterUrl router) throws CommandException {
+    if (compare
+        || threads
+        || ephemeral
+        || machine.isPresent()
+        || bind.isGiven()
+        || choice.base()
+        || choice.steps().isPresent()
+        || !security.files().equals(ClientPortFiles.NONE)) {
+      throw CommandException.usage(
+          "--url starts no protocol; omit the options for plans, processes and the routers' ports");
+    }
+    Optional<Inputs> inputs = new ProgramLoader(terminal, source, output).read();
+    if (inputs.isEmpty()) {
+      return ExitStatus.WRONG_INPUT;
+    }
+    load.checkKeys(inputs.get());
+    BenchTarget target =
+        new BenchTarget(List.of(router.address()), List.of())
+            .as(credentials.security(router.host(), router.isSecure()));
+    BenchOptions options = load.ofRemote(inputs.get());
+    signal.attend();
+    BenchReport report =
+        LoadRun.drive(List.of(new Bench.Load(target, options, load.mix(inputs.get()))), terminal)
+            .getFirst();
+    boolean isStopped = signal.clearInterrupt();
+    print(report);
+    return isStopped ? StopSignal.STOPPED : LoadRun.status(report, terminal);
   }
 
   private void run(ProgramLoader.Prepared prepared) throws CommandException {
@@ -379,17 +322,20 @@ final class BenchCommand implements Callable<Integer> {
   /** Drives what runs, all at the same time. */
   private List<BenchReport> drive(ProgramLoader.Prepared prepared, List<BenchedProtocol> protocols)
       throws CommandException {
-    RequestMix mix =
-        LoadRun.mix(
-            prepared.inputs(),
-            new KeyDistribution(keys.orElse(KeyDistribution.KEYS_DEFAULT), zipf.orElse(0.0)));
+    RequestMix mix = load.mix(prepared.inputs());
     List<Bench.Load> loads = new ArrayList<>();
     for (BenchedProtocol protocol : protocols) {
       BenchTarget target =
           machines
               .map(small -> protocol.target().on(small, protocol.tenants()))
               .orElseGet(protocol::target);
-      BenchOptions options = options(prepared.inputs().name(), protocol.plan(), protocols.size());
+      BenchOptions options =
+          load.ofPlan(
+              prepared.inputs().name(),
+              protocol.plan(),
+              protocols.size(),
+              machine.isPresent(),
+              compare);
       loads.add(new Bench.Load(target.as(client), options, mix));
     }
     List<BenchReport> reports = LoadRun.drive(loads, terminal);
@@ -403,30 +349,5 @@ final class BenchCommand implements Callable<Integer> {
       }
     }
     return reports;
-  }
-
-  private int outstanding() {
-    int usual = machine.isPresent() ? OUTSTANDING_SMALL : OUTSTANDING;
-    return outstanding.orElse(rate.isPresent() ? OUTSTANDING_OPEN : usual);
-  }
-
-  /**
-   * How a protocol is driven.
-   *
-   * @param protocols how many there are, whose processes compile at the same time
-   */
-  private BenchOptions options(String name, Plan plan, int protocols) {
-    int each = outstanding();
-    boolean isFilled = compare && machines.isPresent() && rate.isEmpty();
-    int most = Math.min(LoadRun.OUTSTANDING_MAX, Math.max(each, OUTSTANDING_OPEN * plan.routers()));
-    int times = isFilled ? CpuQuotaSetup.partitionsMost(plan) : 1;
-    int all = Math.min(most, each * times);
-    int sessions = connections.orElse(BenchOptions.connectionsFor(plan.workload(), all));
-    BenchOptions timed =
-        BenchOptions.of(name, plan.steps().isEmpty() ? "base" : "plan", all, sessions)
-            .lasting(Duration.ofSeconds(warmup), Duration.ofSeconds(seconds))
-            .settling(Duration.ofSeconds((long) protocols * SETTLING_SECONDS_MAX));
-    BenchOptions paced = rate.map(timed::offering).orElse(timed);
-    return requests.map(paced::sending).orElse(paced);
   }
 }

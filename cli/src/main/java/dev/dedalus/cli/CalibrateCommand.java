@@ -1,33 +1,23 @@
 package dev.dedalus.cli;
 
 import dev.dedalus.admin.failure.Causes;
-import dev.dedalus.admin.plan.PlanFile;
-import dev.dedalus.cli.bench.BenchReport;
-import dev.dedalus.cli.bench.BenchTarget;
-import dev.dedalus.cli.bench.WorkloadObserver;
 import dev.dedalus.cli.calibrate.Calibration;
-import dev.dedalus.cli.calibrate.ObservedCosts;
-import dev.dedalus.cli.running.RunningProtocol;
 import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.cli.running.TemporaryDirectory;
 import dev.dedalus.cli.table.ProfileTable;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.cost.ClientTransport;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.ProfileJson;
-import dev.dedalus.placement.PhysicalNode;
-import dev.dedalus.plan.Plan;
 import dev.dedalus.process.ExitStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -54,7 +44,6 @@ import picocli.CommandLine.Option;
 final class CalibrateCommand implements Callable<Integer> {
   private static final Duration WARMUP = Duration.ofMillis(2_700);
   private static final Duration MEASURED = Duration.ofMillis(1_300);
-  private static final Duration WATCHED = Duration.ofSeconds(10);
 
   private final Terminal terminal;
   private final RunningProtocols running;
@@ -110,29 +99,15 @@ final class CalibrateCommand implements Callable<Integer> {
   }
 
   private MachineProfile watch(String name) throws CommandException {
-    RunningProtocol.Reach reach = running.require(name, terminal).reach();
-    if (reach.plan().isEmpty()) {
-      throw CommandException.input(
-          name + " runs an earlier version, which does not report its load");
+    LocalObservation seen = LocalObservation.of(running, name, MachineProfile.SHIPPED, terminal);
+    ClientTransport transport = seen.load().transport();
+    if (transport != seen.deployment().plan().workload().calls().transport()) {
+      terminal
+          .errors()
+          .println(
+              "note: to plan for the clients of %s, set spec.workload.transport: %s"
+                  .formatted(name, transport.label()));
     }
-    try {
-      Plan plan = PlanFile.read(reach.plan().get());
-      Map<String, String> parts =
-          plan.placement().nodes().stream()
-              .collect(Collectors.toMap(PhysicalNode::name, PhysicalNode::part));
-      BenchTarget target = BenchTarget.observed(reach.healthPorts(), parts);
-      terminal.progress("watching " + name);
-      List<BenchReport.Node> nodes = WorkloadObserver.of(target, WATCHED);
-      if (nodes.isEmpty()) {
-        throw CommandException.input(
-            name
-                + " has answered no request for "
-                + WATCHED.toSeconds()
-                + " s; put it under load and try again");
-      }
-      return ObservedCosts.of(plan, nodes);
-    } catch (IOException ended) {
-      throw RunningProtocols.failure(name, ended);
-    }
+    return seen.deployment().costs(seen.load()).profile();
   }
 }

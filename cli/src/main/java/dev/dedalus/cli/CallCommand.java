@@ -26,8 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -59,8 +57,6 @@ import picocli.CommandLine.Parameters;
     })
 final class CallCommand implements Callable<Integer> {
   private static final Duration TIMEOUT_MAX = Duration.ofMinutes(5);
-  private static final Pattern URL =
-      Pattern.compile("(https?)://([\\w.-]+|\\[[\\p{XDigit}:.]+])(?::([0-9]{1,5}))?/?");
 
   private final Terminal terminal;
   private final StopSignal signal;
@@ -179,19 +175,9 @@ final class CallCommand implements Callable<Integer> {
       return new Destination(
           name, router, credentials.security(router.find().getAddress()), credentials.caller());
     }
-    Matcher url = URL.matcher(name);
-    if (!url.matches()) {
-      throw CommandException.usage(
-          "expected a URL without a path, such as https://users.example.org:8080");
-    }
-    boolean isSecure = url.group(1).equals("https");
-    int port = url.group(3) != null ? Integer.parseInt(url.group(3)) : isSecure ? 443 : 80;
-    Ranges.check("the port", Optional.of(port), 1, Ranges.PORT_MAX);
+    RouterUrl url = RouterUrl.parse(name);
     return new Destination(
-        name,
-        () -> new InetSocketAddress(url.group(2), port),
-        credentials.security(url.group(2), isSecure),
-        credentials.caller());
+        name, url::address, credentials.security(url.host(), url.isSecure()), credentials.caller());
   }
 
   private void send(DedalusClient client) throws CommandException {

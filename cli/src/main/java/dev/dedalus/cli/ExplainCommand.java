@@ -1,10 +1,13 @@
 package dev.dedalus.cli;
 
+import dev.dedalus.cli.analyze.AnalysisReport;
 import dev.dedalus.cli.input.StoredPlan;
+import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.cli.table.Explanation;
 import dev.dedalus.cli.table.ExplanationOptions;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.inputs.ShardedRevision;
 import dev.dedalus.process.ExitStatus;
 import java.util.Optional;
@@ -12,6 +15,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code dedalus explain}. */
 @Command(
@@ -25,23 +29,50 @@ import picocli.CommandLine.Mixin;
       "  dedalus explain --output html crds/samples/voting-small.yaml > plan.html",
       "  dedalus explain --steps crds/samples/steps/voting-relay-steps.json"
           + " crds/samples/voting-relay.yaml",
+      "  dedalus explain --analyze voting-small",
       "",
       "If the goals are unreachable, the command explains the best plan and exits with status 1."
     })
 final class ExplainCommand implements Callable<Integer> {
   private final Terminal terminal;
+  private final RunningProtocols running;
 
   @Mixin private SourceArguments source = new SourceArguments();
   @ArgGroup private PlanOptions choice = new PlanOptions();
 
   @Mixin private ExplanationOptions output = new ExplanationOptions();
 
-  ExplainCommand(Terminal terminal) {
+  @Option(
+      names = "--analyze",
+      description =
+          "Observe a running local protocol for ten seconds, and compare its load with its plan."
+              + " Give its name instead of MANIFEST.")
+  private boolean analyze;
+
+  ExplainCommand(Terminal terminal, RunningProtocols running) {
+    this.running = running;
     this.terminal = terminal;
   }
 
   @Override
   public Integer call() throws CommandException {
+    return analyze ? analyze() : explain();
+  }
+
+  private int analyze() throws CommandException {
+    AnalysisReport.check(output.format());
+    if (choice.base() || choice.steps().isPresent() || !source.parameters().isEmpty()) {
+      throw CommandException.usage("--analyze uses the running plan; omit --base, --steps and -p");
+    }
+    MachineProfile profile = source.profile().orElse(MachineProfile.SHIPPED);
+    LocalObservation seen =
+        LocalObservation.of(running, source.file().toString(), profile, terminal);
+    StoredPlan.requireEstimate(seen.deployment().plan(), "analyze this program");
+    terminal.print(AnalysisReport.of(seen.deployment(), seen.load(), output.format()));
+    return ExitStatus.DONE;
+  }
+
+  private int explain() throws CommandException {
     Optional<ProgramLoader.Prepared> prepared =
         new ProgramLoader(terminal, source, output.format().ofErrors()).explainable(choice);
     boolean enough = prepared.filter(ProgramLoader.Prepared::isEnough).isPresent();

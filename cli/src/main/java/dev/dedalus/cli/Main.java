@@ -55,7 +55,7 @@ public final class Main {
     commands.put("completion", new CompletionCommand(terminal));
     commands.put("convert", new ConvertCommand(terminal));
     commands.put("dev", new DevCommand(terminal, signal, running));
-    commands.put("explain", new ExplainCommand(terminal));
+    commands.put("explain", new ExplainCommand(terminal, running));
     commands.put("expand", new ExpandCommand(terminal));
     commands.put("init", new InitCommand(terminal));
     commands.put("log", new LogCommand(terminal));

@@ -150,6 +150,11 @@ class UsageTest {
         SAMPLE,
         "x");
     assertUsage("omit --base", "bench", "--base", "--compare", SAMPLE);
+    assertUsage("Http, Batches or Binary", "bench", "--transport", "grpc", SAMPLE);
+    assertUsage(
+        "--url starts no protocol", "bench", "--url", "http://127.0.0.1:1", "--compare", SAMPLE);
+    assertUsage("use --output html", "explain", "--analyze", "--output", "svg", "items");
+    assertUsage("uses the running plan", "explain", "--analyze", "--base", "items");
     assertUsage("--outstanding must be from 1", "bench", "--outstanding", "0", SAMPLE);
     assertUsage("--connections must be from 1 to 1000", "bench", "--connections", "1001", SAMPLE);
     assertUsage("set --outstanding to at least 301", "bench", "--connections", "301", SAMPLE);

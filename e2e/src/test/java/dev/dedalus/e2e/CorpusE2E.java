@@ -110,16 +110,19 @@ class CorpusE2E {
         store.run(name, spec(name, pods));
         String steps = store.field("dedalusplan/" + store.activePlan(name), "{.spec.plan.steps}");
         assertEquals(pods == 8, steps.contains("keyed-decoupling"), steps);
+        String analysis = new Plugin(cluster, NAMESPACE).run("explain", name, "--analyze");
+        assertTrue(analysis.contains("in single HTTP calls"), analysis);
+        assertEquals(pods == 8, analysis.contains("coordinator_turn"), analysis);
       }
       load.awaitAnswers(20);
     }
     assertTrue(committed.size() >= 30, committed.toString());
     // A cohort that a cutover has left without the outcome commits when its timer fires.
     Plugin plugin = new Plugin(cluster, NAMESPACE);
-    while (!plugin.run("query", name, "cohort::lock", "--output", "json").isBlank()) {
+    while (!plugin.run("query", name, "lock", "--output", "json").isBlank()) {
       store.awaitReady(name);
     }
-    String rows = plugin.run("query", name, "cohort::data", "--output", "json");
+    String rows = plugin.run("query", name, "data", "--output", "json");
     for (String key : committed) {
       assertEquals(3, rows.lines().filter(row -> row.contains(key)).count(), key);
     }

@@ -82,7 +82,7 @@ enum ProductModule {
       "cli.terminal cli.local",
       "cli.input cli.bench",
       "cli.calibrate cli.running cli.table",
-      "cli.query cli.lsp cli.tune",
+      "cli.query cli.lsp cli.tune cli.analyze",
       "cli.kubectl cli.dev cli.bulk",
       "cli");
 

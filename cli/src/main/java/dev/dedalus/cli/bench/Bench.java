@@ -80,8 +80,7 @@ public final class Bench {
    *
    * @param loads how long all are driven is that of the first
    * @return a report for each
-   * @throws RequestException if no session can be opened
-   * @throws java.util.NoSuchElementException if a protocol does not have a request of its mix
+   * @throws RequestException if no session can be opened, or a request of the mix is not available
    */
   public static List<BenchReport> run(List<Load> loads, Progress progress) {
     EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());

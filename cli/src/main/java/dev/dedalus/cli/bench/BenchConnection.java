@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The connection of a {@link BenchSession}. When its router retires it, a new connection takes the
  * further requests, provided that the catalogue is the same. Used by the loop's thread.
  */
-final class BenchConnection {
+final class BenchConnection implements LoadConnection {
   private static final long PAUSE_MILLIS = 100;
 
   private final EventLoop loop;
@@ -48,7 +48,13 @@ final class BenchConnection {
     return Objects.requireNonNull(Objects.requireNonNull(current).link);
   }
 
-  void close() {
+  @Override
+  public void send(RequestKind kind, long id, Row fields) {
+    link().send(kind.number(), id, session.low(), fields);
+  }
+
+  @Override
+  public void close() {
     closed = true;
     link().close();
   }
@@ -109,7 +115,7 @@ final class BenchConnection {
 
     @Override
     public void closed(String why) {
-      if (equals(current)) {
+      if (equals(current) && !closed) {
         closed = true;
         session.closed(why);
       }

@@ -3,6 +3,7 @@ package dev.dedalus.cli.bench;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.cost.ClientTransport;
 import dev.dedalus.encoding.Json;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -71,6 +72,9 @@ public final class BenchJson {
           busiest.put("name", node.name());
           put(busiest, "cpuMicrosPerRequest", node.cpuMicrosPerRequest());
         });
+    if (report.transport() != ClientTransport.BINARY) {
+      json.put("transport", report.transport().label());
+    }
     report.offered().ifPresent(offered -> json.set("offered", tree(offered)));
     report.machineCores().ifPresent(cores -> put(json, "machineCores", cores));
     report.sharding().ifPresent(sharding -> json.set("sharding", tree(sharding)));

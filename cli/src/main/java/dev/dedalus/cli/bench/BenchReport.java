@@ -1,5 +1,6 @@
 package dev.dedalus.cli.bench;
 
+import dev.dedalus.cost.ClientTransport;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.Optional;
  *
  * @param protocol the program's name
  * @param plan {@code base} for the program as written, else {@code plan}
+ * @param transport how the load was sent
  * @param outstanding requests without an answer that the loop holds; in an open loop, at most
  * @param seconds of the measured time
  * @param warmupSeconds before it
@@ -27,6 +29,7 @@ import java.util.Optional;
 public record BenchReport(
     String protocol,
     String plan,
+    ClientTransport transport,
     int outstanding,
     double seconds,
     double warmupSeconds,
@@ -47,6 +50,7 @@ public record BenchReport(
     return new BenchReport(
         protocol,
         plan,
+        transport,
         outstanding,
         seconds,
         warmupSeconds,

@@ -91,7 +91,11 @@ final class BenchSession implements Link.Listener {
   @Override
   public void replied(ReplyForm reply, Row row) {
     int column = reply.idColumn();
-    long id = column < 0 ? 0 : ((Value.IntValue) row.get(column)).value();
+    replied(column < 0 ? 0 : ((Value.IntValue) row.get(column)).value(), reply, row);
+  }
+
+  /** Receives the reply to a request. Over HTTP, the reply's own id can be another. */
+  void replied(long id, ReplyForm reply, Row row) {
     if (id < 1 || id > lastId) {
       counters.wrong.increment();
       return;

@@ -4,11 +4,14 @@ import dev.dedalus.cli.local.CpuQuotas;
 import dev.dedalus.cli.local.LocalCluster;
 import dev.dedalus.cli.local.QuotaTarget;
 import dev.dedalus.client.ClientSecurity;
+import dev.dedalus.placement.PhysicalNode;
+import dev.dedalus.placement.Placement;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * A running protocol.
@@ -78,13 +81,14 @@ public record BenchTarget(
   }
 
   /**
-   * Processes of this machine that others drive.
+   * Processes that others drive, and whose health ports are on the loopback interface.
    *
    * @param healthPorts by the processes' names
-   * @param components as for a local cluster
    */
-  public static BenchTarget observed(
-      Map<String, Integer> healthPorts, Map<String, String> components) {
+  public static BenchTarget observed(Map<String, Integer> healthPorts, Placement placement) {
+    Map<String, String> components =
+        placement.nodes().stream()
+            .collect(Collectors.toMap(PhysicalNode::name, PhysicalNode::part));
     return new BenchTarget(
         List.of(),
         healthPorts.entrySet().stream()

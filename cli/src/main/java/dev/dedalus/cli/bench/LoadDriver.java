@@ -95,6 +95,7 @@ final class LoadDriver {
         new BenchReport(
             options.protocol(),
             options.plan(),
+            load.mix().transport(),
             options.outstanding(),
             measuredNanos / 1e9,
             warmup.toMillis() / 1e3,
@@ -105,7 +106,10 @@ final class LoadDriver {
             broken,
             Optional.empty(),
             load.target().machines().map(machines -> machines.shares().cores()),
-            load.mix().keys().map(keys -> NodeSample.sharding(before, after, keys.distribution())));
+            load.mix()
+                .keys()
+                .filter(_ -> !after.isEmpty())
+                .map(keys -> NodeSample.sharding(before, after, keys.distribution())));
     return options.ratePerSecond().isPresent()
         ? report.of(requests.offered().summary(options.ratePerSecond().getAsInt()))
         : report;

@@ -1,14 +1,17 @@
 package dev.dedalus.cli.bench;
 
+import dev.dedalus.client.ClientSecurity;
 import dev.dedalus.client.Field;
 import dev.dedalus.client.FieldDetails;
 import dev.dedalus.client.Link;
 import dev.dedalus.client.RefusalReason;
 import dev.dedalus.client.RequestException;
 import dev.dedalus.client.RequestForm;
+import dev.dedalus.cost.ClientTransport;
 import dev.dedalus.router.request.RandomFields;
 import dev.dedalus.value.Row;
 import io.netty.channel.EventLoop;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,18 +28,14 @@ final class RequestLoop implements BenchSession.Listener {
   private final BenchOptions options;
   private final RequestMix mix;
   private final RunCounters counters;
-  private final Map<BenchSession, BenchConnection> links = new HashMap<>();
+  private final Map<BenchSession, LoadConnection> links = new HashMap<>();
   private final List<BenchSession> sessions = new ArrayList<>();
   private final SplittableRandom random;
   private final LatencyHistogram latency = new LatencyHistogram();
   private final ThroughputWindows windows = new ThroughputWindows();
   private final OfferedOutcomes offered = new OfferedOutcomes();
   private final LoadPattern pattern;
-  private List<RequestForm> forms = List.of();
-  private int[] numbers = {};
-  private List<RandomFields> values = List.of();
-  private List<FieldDetails> details = List.of();
-  private int[] keyFields = {};
+  private List<RequestKind> kinds = List.of();
   private IntSupplier keyNumbers = () -> 0;
   private boolean sending;
   private boolean measuring;
@@ -66,16 +65,45 @@ final class RequestLoop implements BenchSession.Listener {
         session.retainRejected();
       }
       var router = target.routers().get(i % target.routers().size());
-      BenchConnection link = new BenchConnection(loop, router, target.security(), session);
-      requireAllowed(link.open().join());
-      loop.submit(() -> links.put(session, link)).syncUninterruptibly();
+      BenchConnection binary = new BenchConnection(loop, router, target.security(), session);
+      requireAllowed(binary.open().join());
+      Runnable adopt =
+          () -> {
+            if (kinds.isEmpty()) {
+              prepare(binary.link());
+            }
+            links.put(session, connection(binary, session, router, target.security()));
+          };
+      loop.submit(adopt).syncUninterruptibly();
       sessions.add(session);
     }
-    loop.submit(this::prepare).syncUninterruptibly();
+  }
+
+  /** Over HTTP, the binary connection only supplies the catalogue. */
+  private LoadConnection connection(
+      BenchConnection binary,
+      BenchSession session,
+      InetSocketAddress router,
+      ClientSecurity security) {
+    if (mix.transport() == ClientTransport.BINARY) {
+      return binary;
+    }
+    HttpOutcomes outcomes =
+        new HttpOutcomes(binary.link().catalogue(), binary.link().details(), session);
+    binary.close();
+    HttpPool pool = new HttpPool(loop, router, security, session::closed);
+    return mix.transport() == ClientTransport.HTTP
+        ? new HttpCalls(pool, outcomes)
+        : new HttpBatches(loop, pool, outcomes, kinds.stream().noneMatch(RequestKind::isKeyed));
   }
 
   private void requireAllowed(Link link) {
     for (RequestMix.Kind kind : mix.kinds()) {
+      if (link.catalogue().requestNumber(kind.request()) < 0) {
+        throw new RequestException(
+            RefusalReason.INVALID,
+            "the running protocol has no request " + kind.request() + ", which is in the workload");
+      }
       if (link.forbiddenRequests().contains(kind.request())) {
         throw new RequestException(
             RefusalReason.FORBIDDEN,
@@ -86,23 +114,20 @@ final class RequestLoop implements BenchSession.Listener {
     }
   }
 
-  private void prepare() {
-    Link any = links.values().iterator().next().link();
-    List<RequestForm> found = new ArrayList<>();
-    List<RandomFields> made = new ArrayList<>();
-    numbers = new int[mix.kinds().size()];
+  private void prepare(Link any) {
+    List<RequestKind> found = new ArrayList<>();
     for (RequestMix.Kind kind : mix.kinds()) {
-      numbers[found.size()] = any.catalogue().requestNumber(kind.request());
-      found.add(any.catalogue().request(kind.request()));
-      made.add(new RandomFields(random.split(), kind.payloadBytes(), 1L << 20, kind.ranges()));
+      RequestForm form = any.catalogue().request(kind.request());
+      found.add(
+          new RequestKind(
+              form,
+              any.catalogue().requestNumber(kind.request()),
+              any.details().getOrDefault(form.name(), FieldDetails.NONE),
+              new RandomFields(random.split(), kind.payloadBytes(), 1L << 20, kind.ranges()),
+              keyField(form),
+              kind.keyed()));
     }
-    forms = List.copyOf(found);
-    values = List.copyOf(made);
-    details =
-        forms.stream()
-            .map(form -> any.details().getOrDefault(form.name(), FieldDetails.NONE))
-            .toList();
-    keyFields = forms.stream().mapToInt(this::keyField).toArray();
+    kinds = List.copyOf(found);
     mix.keys().ifPresent(keys -> keyNumbers = keys.distribution().sampler(random.split()));
   }
 
@@ -175,7 +200,7 @@ final class RequestLoop implements BenchSession.Listener {
   }
 
   void close() {
-    links.values().forEach(BenchConnection::close);
+    links.values().forEach(LoadConnection::close);
   }
 
   OfferedOutcomes offered() {
@@ -184,30 +209,31 @@ final class RequestLoop implements BenchSession.Listener {
 
   /** Sends the next request; returns whether that was possible. */
   boolean send(BenchSession session, long dueNanos) {
-    int kind = mix.draw(random);
-    Row fields = values.get(kind).of(forms.get(kind), keyFields[kind], keyNumbers.getAsInt());
-    return send(
-        session, kind, details.get(kind).normalized(forms.get(kind).fields(), fields), dueNanos);
+    RequestKind kind = kinds.get(mix.draw(random));
+    return send(session, kind, kind.draw(keyNumbers.getAsInt()), dueNanos);
   }
 
-  private boolean send(BenchSession session, int kind, Row fields, long dueNanos) {
-    BenchConnection link = links.get(session);
+  private boolean send(BenchSession session, RequestKind kind, Row fields, long dueNanos) {
+    LoadConnection link = links.get(session);
     if (!sending || link == null) {
       return false;
     }
     if (isMeasured(dueNanos)) {
       offered.sent();
     }
-    long id = session.begin(forms.get(kind), fields, dueNanos);
-    link.link().send(numbers[kind], id, session.low(), fields);
+    link.send(kind, session.begin(kind.form(), fields, dueNanos), fields);
     return true;
+  }
+
+  private RequestKind kind(RequestForm form) {
+    return kinds.stream().filter(kind -> kind.form().equals(form)).findFirst().orElseThrow();
   }
 
   /** Sends a rejected request again if the session has retained one, or else the next request. */
   boolean resend(BenchSession session, long dueNanos) {
     return session
         .takeRejected()
-        .map(old -> send(session, forms.indexOf(old.form()), old.fields(), old.dueNanos()))
+        .map(old -> send(session, kind(old.form()), old.fields(), old.dueNanos()))
         .orElseGet(() -> send(session, dueNanos));
   }
 

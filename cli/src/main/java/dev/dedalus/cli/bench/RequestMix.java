@@ -1,5 +1,6 @@
 package dev.dedalus.cli.bench;
 
+import dev.dedalus.cost.ClientTransport;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.IntRange;
@@ -18,15 +19,17 @@ public final class RequestMix {
    * @param share relative to the others, above 0
    * @param payloadBytes size of each field of type bytes or string
    * @param ranges the declared ranges, by field
+   * @param keyed whether it has an idempotency key over HTTP
    */
-  public record Kind(String request, double share, int payloadBytes, Map<String, IntRange> ranges) {
+  public record Kind(
+      String request, double share, int payloadBytes, Map<String, IntRange> ranges, boolean keyed) {
     public Kind {
       ranges = Map.copyOf(ranges);
     }
 
     /** Creates a kind without ranges. */
     public Kind(String request, double share, int payloadBytes) {
-      this(request, share, payloadBytes, Map.of());
+      this(request, share, payloadBytes, Map.of(), false);
     }
   }
 
@@ -45,6 +48,7 @@ public final class RequestMix {
   private final Optional<Keys> keys;
   private final int answering;
   private final double sum;
+  private final ClientTransport transport;
 
   /**
    * A mix.
@@ -53,10 +57,12 @@ public final class RequestMix {
    * @throws IllegalArgumentException if it is empty, or a share is not above 0
    */
   public RequestMix(List<Kind> kinds, int answering) {
-    this(kinds, answering, Optional.empty());
+    this(kinds, answering, Optional.empty(), ClientTransport.BINARY);
   }
 
-  private RequestMix(List<Kind> kinds, int answering, Optional<Keys> keys) {
+  private RequestMix(
+      List<Kind> kinds, int answering, Optional<Keys> keys, ClientTransport transport) {
+    this.transport = transport;
     this.keys = keys;
     this.kinds = List.copyOf(kinds);
     this.answering = answering;
@@ -79,14 +85,26 @@ public final class RequestMix {
                     load.name(),
                     load.share(),
                     load.payloadBytes(),
-                    program.request(load.name()).ranges()))
+                    program.request(load.name()).ranges(),
+                    load.keyed()))
             .toList(),
-        answering);
+        answering,
+        Optional.empty(),
+        workload.calls().transport());
   }
 
   /** Returns this mix with keys that follow a distribution. */
   public RequestMix with(Keys chosen) {
-    return new RequestMix(kinds, answering, Optional.of(chosen));
+    return new RequestMix(kinds, answering, Optional.of(chosen), transport);
+  }
+
+  /** Returns this mix over another transport. */
+  public RequestMix over(ClientTransport chosen) {
+    return new RequestMix(kinds, answering, keys, chosen);
+  }
+
+  ClientTransport transport() {
+    return transport;
   }
 
   /** Returns the keys; empty if the program is not sharded. */

@@ -2,6 +2,7 @@ package dev.dedalus.cli.kubectl;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.advice.source.ProgramTexts;
+import dev.dedalus.cli.analyze.AnalysisReport;
 import dev.dedalus.cli.input.StoredPlan;
 import dev.dedalus.cli.table.Explanation;
 import dev.dedalus.cli.table.ExplanationOptions;
@@ -32,6 +33,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  kubectl dedalus explain voting-small",
+      "  kubectl dedalus explain voting-small --analyze",
       "  kubectl dedalus explain voting-small --output html > plan.html",
       "  kubectl dedalus explain voting-small --output json > plan.json"
     })
@@ -49,6 +51,12 @@ final class ExplainPlanCommand implements Callable<Integer> {
       description = "Explain this DedalusPlan of the protocol instead.")
   private Optional<String> plan = Optional.empty();
 
+  @Option(
+      names = "--analyze",
+      description =
+          "Observe the pods for ten seconds, and compare their load with the active plan.")
+  private boolean analyze;
+
   @Mixin private ExplanationOptions output = new ExplanationOptions();
 
   ExplainPlanCommand(Terminal terminal) {
@@ -57,13 +65,30 @@ final class ExplainPlanCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws CommandException {
+    return analyze ? analyze() : explain();
+  }
+
+  private int analyze() throws CommandException {
+    AnalysisReport.check(output.format());
+    if (plan.isPresent()) {
+      throw CommandException.usage("--analyze uses the active plan; omit --plan");
+    }
+    try (Cluster connected = cluster.connect()) {
+      PodObservation seen = PodObservation.of(connected, name, profile(connected));
+      terminal.print(AnalysisReport.of(seen.deployment(), seen.load(), output.format()));
+      return ExitStatus.DONE;
+    }
+  }
+
+  private int explain() throws CommandException {
     try (Cluster connected = cluster.connect()) {
       Plan whole = connected.wholePlan(PlanOfProtocol.choose(connected, name, plan));
       StoredPlan.warn(whole, terminal);
       StoredPlan.requireEstimate(whole, "explain the costs of this program");
+      boolean isAsStored = plan.isPresent() || output.format() == Explanation.Format.json;
       terminal.print(
           Explanation.of(
-              whole,
+              isAsStored ? whole : CurrentInputs.of(whole, connected.protocol(name)),
               profile(connected),
               Optional.of(ProgramTexts.of(whole.program())),
               Optional.empty(),

@@ -40,7 +40,7 @@ public final class BenchTable {
     text.append(counts.text()).append('\n');
     text.append(rates(List.of(report))).append('\n');
     text.append(offered(List.of(report))).append(shards(List.of(report)));
-    return text.append(nodes(report)).toString();
+    return report.nodes().isEmpty() ? text.toString().stripTrailing() : text + nodes(report);
   }
 
   /** Base and plan side by side, and what the plan brings. */
@@ -76,7 +76,7 @@ public final class BenchTable {
             .orElse("")
         + report.outstanding()
         + " requests outstanding"
-        + machines(report);
+        + setting(report);
   }
 
   private static String loads(BenchReport base, BenchReport plan) {
@@ -88,14 +88,21 @@ public final class BenchTable {
             + " requests outstanding, "
             + base.outstanding()
             + " for each partition"
-            + machines(base);
+            + setting(base);
   }
 
-  private static String machines(BenchReport report) {
-    return report
-        .machineCores()
-        .map(cores -> ", each process with " + Numbers.decimal(cores, 3) + " of a core")
-        .orElse("");
+  private static String setting(BenchReport report) {
+    String transport =
+        switch (report.transport()) {
+          case BINARY -> "";
+          case BATCHES -> ", in HTTP batches";
+          case HTTP -> ", in single HTTP calls";
+        };
+    return transport
+        + report
+            .machineCores()
+            .map(cores -> ", each process with " + Numbers.decimal(cores, 3) + " of a core")
+            .orElse("");
   }
 
   /** What became of the requests of open loops, and an empty line; nothing for closed ones. */

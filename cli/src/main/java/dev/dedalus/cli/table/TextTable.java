@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A table in plain text: columns two blanks apart, numbers to the right. */
-final class TextTable {
+public final class TextTable {
   private static final String GAP = "  ";
 
   private final List<String> head;
@@ -16,7 +16,7 @@ final class TextTable {
    *
    * @param head a name per column; one that starts with {@code #} is a column of numbers
    */
-  TextTable(String... head) {
+  public TextTable(String... head) {
     this.head = new ArrayList<>();
     this.numeric = new ArrayList<>();
     for (String name : head) {
@@ -26,7 +26,7 @@ final class TextTable {
   }
 
   /** Adds a row with a cell per column. */
-  void row(String... cells) {
+  public void row(String... cells) {
     if (cells.length != head.size()) {
       throw new IllegalArgumentException(cells.length + " cells in " + head.size() + " columns");
     }
@@ -34,7 +34,7 @@ final class TextTable {
   }
 
   /** The lines, each with its end. */
-  String text() {
+  public String text() {
     StringBuilder text = new StringBuilder();
     line(head, text);
     rows.forEach(row -> line(row, text));

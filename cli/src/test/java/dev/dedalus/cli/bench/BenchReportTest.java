@@ -3,6 +3,7 @@ package dev.dedalus.cli.bench;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.cost.ClientTransport;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -39,6 +40,7 @@ class BenchReportTest {
     return new BenchReport(
             "kv",
             "plan",
+            ClientTransport.BINARY,
             1,
             1,
             0,

@@ -3,7 +3,10 @@ package dev.dedalus.cli.calibrate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.dedalus.cli.bench.BenchReport;
+import dev.dedalus.cli.bench.ObservedLoad;
 import dev.dedalus.cli.bench.ProcessWork;
+import dev.dedalus.cost.ClientCalls;
+import dev.dedalus.cost.ClientTransport;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.inputs.ManifestInputs;
 import dev.dedalus.inputs.PlanningOutcome;
@@ -16,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class ObservedCostsTest {
@@ -33,7 +37,7 @@ class ObservedCostsTest {
     Plan plan =
         PlanningOutcome.search(reading, reading.inputs().orElseThrow()).plan().orElseThrow();
     Map<String, Double> loads =
-        ExplainedPlan.of(plan, MachineProfile.SHIPPED.times(2, 2, 1.5))
+        ExplainedPlan.of(plan, MachineProfile.SHIPPED.times(2, 3, 1.5))
             .shown()
             .prediction()
             .loadMicrosPerRequest();
@@ -44,14 +48,21 @@ class ObservedCostsTest {
       nodes.add(node(part.name(), busiest / 3, 0.5));
     }
 
-    MachineProfile observed = ObservedCosts.of(plan, nodes);
+    for (int router = 0; router < plan.routers(); router++) {
+      nodes.add(node("router", Objects.requireNonNull(loads.get("router")), router));
+    }
+    ObservedLoad load = new ObservedLoad(1, ClientTransport.BINARY, new TreeMap<>(), nodes);
+    MachineProfile observed =
+        new ObservedCosts(plan, load, MachineProfile.SHIPPED, ClientCalls.BINARY, _ -> 1).profile();
 
     assertEquals(1.5, observed.skew(), 1e-9);
     assertEquals(2, observed.messageMicros() / MachineProfile.SHIPPED.messageMicros(), 0.01);
+    assertEquals(
+        3, observed.routerMessageMicros() / MachineProfile.SHIPPED.routerMessageMicros(), 0.02);
   }
 
   private static BenchReport.Node node(String part, double cpuMicros, double received) {
     ProcessWork work = new ProcessWork(cpuMicros, 0, received, 0, 0, 0, 0, 0, 0, 0);
-    return new BenchReport.Node(part, part, cpuMicros, 0, 0, 0, 0, work);
+    return new BenchReport.Node(part + received, part, cpuMicros, 0, 0, 0, 0, work);
   }
 }

@@ -5,6 +5,7 @@ import dev.dedalus.cli.bench.BenchReport;
 import dev.dedalus.cli.bench.Comparison;
 import dev.dedalus.cli.bench.KeyDistribution;
 import dev.dedalus.cli.bench.ProcessWork;
+import dev.dedalus.cost.ClientTransport;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -20,6 +21,7 @@ class BenchTableTest {
     return new BenchReport(
         "voting",
         plan,
+        ClientTransport.BINARY,
         300,
         10.0,
         3.0,
@@ -48,6 +50,7 @@ class BenchTableTest {
     return new BenchReport(
         closed.protocol(),
         closed.plan(),
+        closed.transport(),
         outstanding,
         closed.seconds(),
         closed.warmupSeconds(),

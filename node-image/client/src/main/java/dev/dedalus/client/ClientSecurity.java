@@ -77,12 +77,13 @@ public final class ClientSecurity {
     return new ClientSecurity(tls, authorities, identity, serverName, source);
   }
 
-  Optional<TokenSource> tokens() {
+  /** Returns the source of the tokens, if there is one. */
+  public Optional<TokenSource> tokens() {
     return Optional.ofNullable(tokens);
   }
 
   /** Creates the TLS engine of a connection; empty for plaintext. */
-  Optional<SSLEngine> engine(SocketAddress router) throws IOException {
+  public Optional<SSLEngine> engine(SocketAddress router) throws IOException {
     if (!tls) {
       return Optional.empty();
     }

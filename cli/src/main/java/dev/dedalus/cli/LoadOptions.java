@@ -1,0 +1,196 @@
+package dev.dedalus.cli;
+
+import dev.dedalus.cli.bench.BenchOptions;
+import dev.dedalus.cli.bench.KeyDistribution;
+import dev.dedalus.cli.bench.RequestMix;
+import dev.dedalus.cli.running.CpuQuotaSetup;
+import dev.dedalus.cli.running.LoadRun;
+import dev.dedalus.cli.terminal.CommandException;
+import dev.dedalus.cost.ClientTransport;
+import dev.dedalus.inputs.Inputs;
+import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.Workload;
+import java.time.Duration;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** The options of {@code dedalus bench} that shape its load. */
+final class LoadOptions {
+  private static final long REQUESTS_MAX = 1_000_000_000_000L;
+
+  private static final int RATE_MAX = 1_000_000;
+
+  private static final int OUTSTANDING = 300;
+
+  /**
+   * A request waits at each small machine on its way until that one has its turn: it takes more to
+   * keep the busiest at work.
+   */
+  private static final int OUTSTANDING_SMALL = 1_200;
+
+  /** Fewer than a router lets wait for one part. */
+  private static final int OUTSTANDING_OPEN = 4_000;
+
+  private static final int SETTLING_SECONDS_MAX = 120;
+
+  @Option(
+      names = "--outstanding",
+      paramLabel = "N",
+      description =
+          "Number of requests in flight (default: "
+              + OUTSTANDING
+              + ", or "
+              + OUTSTANDING_SMALL
+              + " with --machine). With --rate, this is an upper limit (default: "
+              + OUTSTANDING_OPEN
+              + ").")
+  private Optional<Integer> outstanding = Optional.empty();
+
+  @Option(
+      names = "--connections",
+      paramLabel = "N",
+      description =
+          "Number of client connections, each with its own session (default:"
+              + " workload.clients, or "
+              + BenchOptions.CONNECTIONS
+              + "). A plan that is partitioned by client needs several for each partition.")
+  private Optional<Integer> connections = Optional.empty();
+
+  @Option(
+      names = "--rate",
+      paramLabel = "N",
+      description = "Schedule N requests per second, whether or not replies arrive (open loop).")
+  private Optional<Integer> rate = Optional.empty();
+
+  @Option(
+      names = "--seconds",
+      paramLabel = "N",
+      description = "Duration of the measurement in seconds (default: ${DEFAULT-VALUE}).")
+  private int seconds = 10;
+
+  @Option(
+      names = "--warmup",
+      paramLabel = "N",
+      description =
+          "Minimum warm-up in seconds (default: ${DEFAULT-VALUE}). The warm-up then "
+              + "continues until JIT compilation settles, for up to "
+              + SETTLING_SECONDS_MAX
+              + " more seconds, or "
+              + 2 * SETTLING_SECONDS_MAX
+              + " if --compare loads both sides at once.")
+  private int warmup = 3;
+
+  @Option(
+      names = "--requests",
+      paramLabel = "N",
+      description =
+          "Send exactly N requests without warm-up, instead of measuring for a fixed time.")
+  private Optional<Long> requests = Optional.empty();
+
+  @Option(
+      names = "--keys",
+      paramLabel = "N",
+      description =
+          "Number of distinct keys, for a program with `sharded by` (default: "
+              + KeyDistribution.KEYS_DEFAULT
+              + ").")
+  private Optional<Integer> keys = Optional.empty();
+
+  @Option(
+      names = "--zipf",
+      paramLabel = "EXPONENT",
+      description =
+          "Draw the keys from a Zipfian distribution, such as 0.99, instead of uniformly.")
+  private Optional<Double> zipf = Optional.empty();
+
+  @Option(
+      names = "--transport",
+      paramLabel = "NAME",
+      description =
+          "Send the load as Http (single calls), Batches or Binary (default: workload.transport)."
+              + " The plan stays the same.")
+  private Optional<String> transport = Optional.empty();
+
+  /**
+   * Rejects values that are out of range.
+   *
+   * @param hasQuotas whether the processes get CPU quotas
+   */
+  void check(boolean hasQuotas) throws CommandException {
+    Ranges.check("--outstanding", outstanding, 1, LoadRun.OUTSTANDING_MAX);
+    Ranges.check("--connections", connections, 1, BenchOptions.CONNECTIONS_MAX);
+    if (connections.orElse(1) > outstanding(hasQuotas)) {
+      throw CommandException.usage(
+          "every connection needs a request in flight; set --outstanding to at least "
+              + connections.orElse(1));
+    }
+    Ranges.check("--rate", rate, 1, RATE_MAX);
+    Ranges.check("--seconds", Optional.of(seconds), 1, Duration.ofDays(1).toSeconds());
+    Ranges.check("--warmup", Optional.of(warmup), 0, Duration.ofDays(1).toSeconds());
+    Ranges.check("--requests", requests, 1, REQUESTS_MAX);
+    Ranges.check("--keys", keys, 1, KeyDistribution.KEYS_MAX);
+    if (zipf.filter(given -> !(given >= 0 && given <= KeyDistribution.EXPONENT_MAX)).isPresent()) {
+      throw CommandException.usage("--zipf must be from 0 to " + KeyDistribution.EXPONENT_MAX);
+    }
+    if (transport.isPresent() && ClientTransport.of(transport.get()).isEmpty()) {
+      throw CommandException.usage("--transport must be Http, Batches or Binary");
+    }
+    if (hasQuotas && requests.isPresent()) {
+      throw CommandException.usage("--machine needs a warm-up; omit --requests");
+    }
+  }
+
+  /** Rejects the options for keys if the program has none. */
+  void checkKeys(Inputs inputs) throws CommandException {
+    if ((keys.isPresent() || zipf.isPresent()) && !inputs.program().sharding().isDeclared()) {
+      throw CommandException.usage(
+          "--keys and --zipf need a program whose requests are `sharded by` a key; leave them out");
+    }
+  }
+
+  RequestMix mix(Inputs inputs) throws CommandException {
+    RequestMix mix =
+        LoadRun.mix(
+            inputs,
+            new KeyDistribution(keys.orElse(KeyDistribution.KEYS_DEFAULT), zipf.orElse(0.0)));
+    return transport.flatMap(ClientTransport::of).map(mix::over).orElse(mix);
+  }
+
+  /**
+   * Returns the settings for a protocol that the command has started.
+   *
+   * @param protocols how many there are, whose processes compile at the same time
+   * @param isCompared whether the plan is one side of a comparison
+   */
+  BenchOptions ofPlan(
+      String name, Plan plan, int protocols, boolean hasQuotas, boolean isCompared) {
+    int each = outstanding(hasQuotas);
+    int most = Math.min(LoadRun.OUTSTANDING_MAX, Math.max(each, OUTSTANDING_OPEN * plan.routers()));
+    int times = isCompared && hasQuotas && rate.isEmpty() ? CpuQuotaSetup.partitionsMost(plan) : 1;
+    return options(
+            name,
+            plan.steps().isEmpty() ? "base" : "plan",
+            plan.workload(),
+            Math.min(most, each * times))
+        .settling(Duration.ofSeconds((long) protocols * SETTLING_SECONDS_MAX));
+  }
+
+  /** Returns the settings for a protocol whose metrics are out of reach. */
+  BenchOptions ofRemote(Inputs inputs) {
+    return options(inputs.name(), "running", inputs.workload(), outstanding(false));
+  }
+
+  private BenchOptions options(String name, String label, Workload workload, int inFlight) {
+    int sessions = connections.orElse(BenchOptions.connectionsFor(workload, inFlight));
+    BenchOptions timed =
+        BenchOptions.of(name, label, inFlight, sessions)
+            .lasting(Duration.ofSeconds(warmup), Duration.ofSeconds(seconds));
+    BenchOptions paced = rate.map(timed::offering).orElse(timed);
+    return requests.map(paced::sending).orElse(paced);
+  }
+
+  private int outstanding(boolean hasQuotas) {
+    int usual = hasQuotas ? OUTSTANDING_SMALL : OUTSTANDING;
+    return outstanding.orElse(rate.isPresent() ? OUTSTANDING_OPEN : usual);
+  }
+}
