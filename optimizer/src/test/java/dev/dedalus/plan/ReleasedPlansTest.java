@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  *
  * <p>Commit 7808e64b wrote {@code replicated-seats.json}, a sharded replicated service, and {@code
  * syntax-4.json}, whose program has the other syntax that release 3 lacked. {@code watermarks.json}
- * has the step that commit 69d50bbf added.
+ * has the step that commit 69d50bbf added, {@code keyed-gate.json} the logged gate of b0052694, and
+ * {@code http-workload.json} the workload of 6e6d45a3.
  */
 class ReleasedPlansTest {
   private static final Path FOLDER = Path.of("src/test/resources/dev/dedalus/plan/released");
