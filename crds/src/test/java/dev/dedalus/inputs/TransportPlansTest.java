@@ -145,7 +145,8 @@ class TransportPlansTest {
 
   private static ReadResult read(String spec) {
     String manifest =
-        "{apiVersion: dedalus.dev/v1alpha1, kind: DedalusProtocol, metadata: {name: p}, spec: {%s}}";
-    return ManifestInputs.read(new SourceText("p.yaml", manifest.formatted(spec)));
+        "{apiVersion: dedalus.dev/v1alpha1, kind: DedalusProtocol, metadata: {name: p}, spec: {%s}}"
+            .formatted(spec);
+    return ManifestInputs.read(new SourceText("p.yaml", manifest));
   }
 }

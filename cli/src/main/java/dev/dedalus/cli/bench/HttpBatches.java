@@ -39,6 +39,7 @@ final class HttpBatches implements LoadConnection {
   private boolean isFlushPlanned;
   private boolean isTimerSet;
 
+  @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Line(long id, byte[] json) {}
 
   /**

@@ -20,15 +20,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** {@code bench} sends HTTP load, and {@code explain --analyze} recognizes it. */
 @Timeout(600)
 class HttpLoadIT {
-  private static final String MANIFEST =
-      """
-      apiVersion: dedalus.dev/v1alpha1
-      kind: DedalusProtocol
-      metadata: {name: items}
-      spec:
-        program: {library: store}
-        workload: %s
-      """;
   private static final String MIX =
       "{transport: %s, requests: [{name: get, share: 3}, {name: put, share: 1, keyed: %s}]}";
 
@@ -118,8 +109,16 @@ class HttpLoadIT {
   }
 
   private String manifest(String workload) throws IOException {
-    return Files.writeString(
-            Files.createTempFile(sources, "items", ".yaml"), MANIFEST.formatted(workload))
-        .toString();
+    String text =
+        """
+        apiVersion: dedalus.dev/v1alpha1
+        kind: DedalusProtocol
+        metadata: {name: items}
+        spec:
+          program: {library: store}
+          workload: %s
+        """
+            .formatted(workload);
+    return Files.writeString(Files.createTempFile(sources, "items", ".yaml"), text).toString();
   }
 }
