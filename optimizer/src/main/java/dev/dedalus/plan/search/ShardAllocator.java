@@ -15,6 +15,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -64,12 +65,17 @@ final class ShardAllocator {
     return mayGrow ? grown(sizing, 0).map(this::withSpareRouters).orElse(sizing) : sizing;
   }
 
-  /** Returns the smallest sizing that meets all goals; empty without a throughput goal. */
+  /**
+   * Returns the smallest sizing that meets all goals; empty without a throughput goal. It has
+   * several partitions, unless the stored data already has shards.
+   */
   Optional<ShardSizing> reaching() {
+    Predicate<ShardSizing> suffices =
+        sizing -> sizing.meets(bounds) && (sizing.isPartitioned() || goals.shards().min() > 1);
     List<ShardSizing> candidates =
         shardCounts()
             .filter(shards -> bounds.hasThroughput())
-            .flatMap(shards -> growth(shards).filter(sizing -> sizing.meets(bounds)).limit(1))
+            .flatMap(shards -> growth(shards).filter(suffices).limit(1))
             .toList();
     return nearLeast(candidates, ShardSizing::pods, PODS_TOLERANCE).findFirst();
   }
