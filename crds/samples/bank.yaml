@@ -57,6 +57,7 @@ spec:
         never inflated()           :- money(cents), cents > 300.
         eventually settled()       :- money(300).
       }
+  workload: {transport: Binary}
   goals: {maxPods: 4}
   # On Kubernetes, only pods in the protocol's namespace may connect.
   access: {from: [{podSelector: {}}]}

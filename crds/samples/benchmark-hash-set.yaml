@@ -5,7 +5,7 @@ metadata: {name: benchmark-hash-set}
 spec:
   program: {library: benchmark/hash-set}
   parameters: {nodes: 3}
-  workload: {requests: [{name: put, share: 1.0, payloadBytes: 16}]}
+  workload: {transport: Binary, requests: [{name: put, share: 1.0, payloadBytes: 16}]}
   goals: {maxPods: 9}
   durability: {mode: Ephemeral}
   # On Kubernetes, only pods in the protocol's namespace may connect.

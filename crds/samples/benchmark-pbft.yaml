@@ -5,7 +5,7 @@ metadata: {name: benchmark-pbft}
 spec:
   program: {library: benchmark/pbft}
   parameters: {f: 1}
-  workload: {requests: [{name: order, share: 1.0, payloadBytes: 16}]}
+  workload: {transport: Binary, requests: [{name: order, share: 1.0, payloadBytes: 16}]}
   goals: {maxPods: 10}
   durability: {mode: Ephemeral}
   # On Kubernetes, only pods in the protocol's namespace may connect.

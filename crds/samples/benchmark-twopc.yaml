@@ -5,7 +5,7 @@ metadata: {name: benchmark-twopc}
 spec:
   program: {library: benchmark/twopc}
   parameters: {participants: 3}
-  workload: {requests: [{name: begin, share: 1.0, payloadBytes: 16}]}
+  workload: {transport: Binary, requests: [{name: begin, share: 1.0, payloadBytes: 16}]}
   goals: {maxPods: 14}
   durability: {mode: Ephemeral}
   # On Kubernetes, only pods in the protocol's namespace may connect.

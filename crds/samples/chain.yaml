@@ -6,6 +6,7 @@ spec:
   program: {library: chain}
   parameters: {replicas: 3}
   workload:
+    transport: Binary
     requests:
       - {name: put, share: 0.3, payloadBytes: 16}
       - {name: get, share: 0.7, payloadBytes: 16}

@@ -6,6 +6,7 @@ kind: DedalusProtocol
 metadata: {name: kv-backup}
 spec:
   program: {library: kv}
+  workload: {transport: Binary}
   goals: {maxPods: 9}
   access: {from: [{podSelector: {}}]}
   backup:

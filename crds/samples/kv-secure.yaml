@@ -4,6 +4,7 @@ kind: DedalusProtocol
 metadata: {name: kv-secure}
 spec:
   program: {library: kv}
+  workload: {transport: Http}
   access:
     # Only pods of the namespace "shop" can connect.
     from:

@@ -124,6 +124,7 @@ spec:
         never unbalanced() :- totals(debits, credits), debits != credits.
         never overdrawn()  :- db::accounts{limit: 1, debits, credits}, debits > credits.
       }
+  workload: {transport: Binary}
   goals: {maxPods: 4}
   # On Kubernetes, only pods in the protocol's namespace may connect.
   access: {from: [{podSelector: {}}]}

@@ -6,6 +6,7 @@ spec:
   program: {library: lock}
   parameters: {f: 1}
   workload:
+    transport: Binary
     requests:
       - {name: acquire, share: 0.4}
       - {name: renew, share: 0.2}

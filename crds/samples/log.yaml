@@ -6,6 +6,7 @@ spec:
   program: {library: log}
   parameters: {f: 1}
   workload:
+    transport: Binary
     requests:
       - {name: append, share: 0.5, payloadBytes: 64}
       - {name: read, share: 0.5}

@@ -6,6 +6,7 @@ spec:
   program: {library: queue}
   parameters: {f: 1}
   workload:
+    transport: Batches
     requests:
       - {name: push, share: 0.4, payloadBytes: 16}
       - {name: take, share: 0.3}

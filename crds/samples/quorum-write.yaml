@@ -5,7 +5,11 @@ metadata: {name: quorum-write}
 spec:
   program: {library: quorum-write}
   parameters: {f: 1}
-  workload: {requests: [{name: put, share: 0.5, payloadBytes: 16}, {name: get, share: 0.5, payloadBytes: 16}]}
+  workload:
+    transport: Binary
+    requests:
+      - {name: put, share: 0.5, payloadBytes: 16}
+      - {name: get, share: 0.5, payloadBytes: 16}
   goals: {maxPods: 8}
   # On Kubernetes, only pods in the protocol's namespace may connect.
   access: {from: [{podSelector: {}}]}

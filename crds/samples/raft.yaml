@@ -5,6 +5,7 @@ metadata: {name: raft}
 spec:
   program: {library: raft}
   workload:
+    transport: Binary
     requests:
       - {name: put, share: 0.5, payloadBytes: 16}
       - {name: get, share: 0.5, payloadBytes: 16}

@@ -90,6 +90,7 @@ spec:
         gone(sum(seats; show, order)) :- office::orders{show, order, seats, state}, state != "lapsed", state != "declined".
         never oversold()              :- gone(seats), office::stock{free}, seats + free != 6.
       }
+  workload: {transport: Binary}
   goals: {maxPods: 4}
   # On Kubernetes, only pods in the protocol's namespace may connect.
   access: {from: [{podSelector: {}}]}

@@ -19,6 +19,7 @@ spec:
         held{}                                 :~ hold{seat}, !holds{seat}.
         taken{customer}                        :~ hold{seat}, holds{seat, customer}.
       }
+  workload: {transport: Binary}
   goals: {maxPods: 8}
   # On Kubernetes, only pods in the protocol's namespace may connect.
   access: {from: [{podSelector: {}}]}

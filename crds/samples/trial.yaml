@@ -19,6 +19,7 @@ spec:
         held{}                                 :~ hold{seat}, !holds{seat}.
         taken{customer}                        :~ hold{seat}, holds{seat, customer}.
       }
+  workload: {transport: Http}
   # Three servers and a router.
   goals: {maxPods: 4}
   # Without this line, each server needs its own host. Remove it before you store valuable data.

@@ -6,6 +6,7 @@ spec:
   program: {library: twopc}
   parameters: {participants: 3}
   workload:
+    transport: Binary
     # The coordinator can be partitioned only by session, which needs many binary clients.
     clients: 48
     requests:

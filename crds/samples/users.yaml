@@ -68,6 +68,7 @@ spec:
         post(user) :- taken{id: 2}, reject{id: 3, kind: "constraint"}, profile{user, bio: {}, home}, (1, "Mill Lane") in home.street,
           counted{id: 5, n: 1}, counted{id: 6, n: 0}.
       }
+  workload: {transport: Http}
   goals: {maxPods: 4}
   # On Kubernetes, only pods in the protocol's namespace may connect.
   access: {from: [{podSelector: {}}]}

@@ -5,7 +5,7 @@ metadata: {name: voting}
 spec:
   program: {library: benchmark/voting}
   parameters: {participants: 3}
-  workload: {requests: [{name: command, share: 1.0, payloadBytes: 16}]}
+  workload: {transport: Binary, requests: [{name: command, share: 1.0, payloadBytes: 16}]}
   goals: {maxPods: 26, entry: Routers}
   durability: {mode: Ephemeral}
   # On Kubernetes, only pods in the protocol's namespace may connect.

@@ -83,9 +83,8 @@ class BankBenchmark {
         InputReader.read(
             Files.writeString(
                 temporary.resolve("bank.yaml"),
-                text.replace(
-                    "maxPods: 4}",
-                    "maxPods: " + pods + "}\n  workload: {requests: [{name: pay, share: 1}]}")),
+                text.replace("maxPods: 4}", "maxPods: " + pods + "}")
+                    .replace("Binary}", "Binary, requests: [{name: pay, share: 1}]}")),
             Map.of());
     Plan plan =
         PlanningOutcome.search(
