@@ -275,6 +275,11 @@ spec:
                         type: string
                       maxItems: 1000
                       type: array
+                    targetCores:
+                      additionalProperties:
+                        type: number
+                      description: "The predicted CPU use of a pod at the autoscaler's target, in cores, by the name of its part or `router`. It determines the default CPU requests. The field is absent unless the autoscaler asked for the plan."
+                      type: object
                     wouldHelp:
                       description: "Rewrites that would have improved the plan but could not be applied, each with the reason."
                       items:

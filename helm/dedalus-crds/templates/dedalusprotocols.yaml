@@ -275,7 +275,7 @@ spec:
                                 x-kubernetes-preserve-unknown-fields: true
                                 minimum: 0
                                 pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
-                              description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal, the default CPU request is the pod's predicted load plus 25%, and at least 50m."
+                              description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, and at least 50m."
                               maxProperties: 8
                               type: object
                           type: object
@@ -467,7 +467,7 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                             minimum: 0
                             pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
-                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal, the default CPU request is the pod's predicted load plus 25%, and at least 50m."
+                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, and at least 50m."
                           maxProperties: 8
                           type: object
                       type: object
@@ -609,7 +609,7 @@ spec:
                               x-kubernetes-preserve-unknown-fields: true
                               minimum: 0
                               pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
-                            description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal, the default CPU request is the pod's predicted load plus 25%, and at least 50m."
+                            description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, and at least 50m."
                             maxProperties: 8
                             type: object
                         type: object
@@ -777,6 +777,11 @@ spec:
                         - Automatic
                         - Manual
                       type: string
+                    costFactors:
+                      additionalProperties:
+                        type: number
+                      description: "Factors from 0.001 to 10000 for the predicted CPU time of a component's nodes, by the component's name, or of the routers, by the name `router`. The condition `GoalMet` and `explain --analyze` offer measured values. A change that leads to another plan starts a live migration."
+                      type: object
                     discard:
                       description: "Durable relations whose rows a migration may delete, each written as `component.relation`. If a new version of the program removes a durable relation or declares it differently, the operator refuses the change until the relation is listed here. An entry `component.table.column` instead allows a new or changed deadline in that column to be due at once, also in a restore."
                       items:
@@ -913,7 +918,7 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                             minimum: 0
                             pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
-                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal, the default CPU request is the pod's predicted load plus 25%, and at least 50m."
+                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, and at least 50m."
                           maxProperties: 8
                           type: object
                       type: object
@@ -991,7 +996,7 @@ spec:
                             x-kubernetes-preserve-unknown-fields: true
                             minimum: 0
                             pattern: "^[0-9]+(\\.[0-9]+)?(m|k|Ki|M|Mi|G|Gi|T|Ti)?$"
-                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal, the default CPU request is the pod's predicted load plus 25%, and at least 50m."
+                          description: "Resource requests by name, such as `cpu: 500m` or `memory: 1Gi`. The defaults are 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests its memory limit. Plans of earlier releases request 128Mi. With a throughput goal or a target of the autoscaler, the default CPU request is the pod's predicted load plus 25%, and at least 50m."
                           maxProperties: 8
                           type: object
                       type: object
@@ -1326,6 +1331,14 @@ spec:
                   properties:
                     availableLibraryRevision:
                       description: A newer revision of the library that would change this program. Set `spec.program.libraryRevision` to adopt it. The field is absent if there is none.
+                      type: integer
+                    costFactors:
+                      additionalProperties:
+                        type: number
+                      description: "The cost factors that the autoscaler has measured at saturation, in addition to `spec.plan.costFactors`. They only relate the components and the routers to each other. A change of the program, the workload or the costs discards them."
+                      type: object
+                    homeRouters:
+                      description: The number of routers over which the autoscaler spreads the idempotency keys. The field is absent unless such keys have saturated a router.
                       type: integer
                     libraryRevision:
                       description: The revision of the library with which the active plan was made.

@@ -8,8 +8,12 @@ import dev.dedalus.cli.table.ExplanationOptions;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.ShardedRevision;
+import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.search.Planner;
 import dev.dedalus.process.ExitStatus;
+import java.nio.file.Files;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
@@ -46,7 +50,7 @@ final class ExplainCommand implements Callable<Integer> {
       names = "--analyze",
       description =
           "Observe a running local protocol for ten seconds, and compare its load with its plan."
-              + " Give its name instead of MANIFEST.")
+              + " Its name can replace MANIFEST.")
   private boolean analyze;
 
   ExplainCommand(Terminal terminal, RunningProtocols running) {
@@ -64,12 +68,39 @@ final class ExplainCommand implements Callable<Integer> {
     if (choice.base() || choice.steps().isPresent() || !source.parameters().isEmpty()) {
       throw CommandException.usage("--analyze uses the running plan; omit --base, --steps and -p");
     }
-    MachineProfile profile = source.profile().orElse(MachineProfile.SHIPPED);
-    LocalObservation seen =
-        LocalObservation.of(running, source.file().toString(), profile, terminal);
-    StoredPlan.requireEstimate(seen.deployment().plan(), "analyze this program");
+    LocalObservation seen = Files.isRegularFile(source.file()) ? observeManifest() : observeName();
     terminal.print(AnalysisReport.of(seen.deployment(), seen.load(), output.format()));
     return ExitStatus.DONE;
+  }
+
+  private LocalObservation observeManifest() throws CommandException {
+    Inputs read =
+        new ProgramLoader(terminal, source, output.format().ofErrors())
+            .read()
+            .orElseThrow(() -> CommandException.input("cannot analyze " + source.file()));
+    Inputs inputs = source.profile().map(read::on).orElse(read);
+    return observe(inputs.name(), inputs.profile()).with(inputs);
+  }
+
+  /** A running protocol does not know the profile and the cost factors of its manifest. */
+  private LocalObservation observeName() throws CommandException {
+    MachineProfile profile = source.profile().orElse(MachineProfile.SHIPPED);
+    LocalObservation seen = observe(source.file().toString(), profile);
+    Plan plan = seen.deployment().plan();
+    if (!Planner.reestimate(plan, plan.workload(), plan.goals(), profile)
+        .predicted()
+        .equals(plan.predicted())) {
+      throw CommandException.usage(
+          source.file()
+              + " was planned with other costs; give its manifest instead of its name, and any --profile");
+    }
+    return seen;
+  }
+
+  private LocalObservation observe(String name, MachineProfile profile) throws CommandException {
+    LocalObservation seen = LocalObservation.of(running, name, profile, terminal);
+    StoredPlan.requireEstimate(seen.deployment().plan(), "analyze this program");
+    return seen;
   }
 
   private int explain() throws CommandException {

@@ -10,7 +10,10 @@ import dev.dedalus.cli.running.RunningProtocols;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.inputs.Inputs;
 import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.ProgramText;
+import dev.dedalus.plan.search.Planner;
 import java.io.IOException;
 import java.util.Map;
 
@@ -39,5 +42,29 @@ record LocalObservation(Deployment deployment, ObservedLoad load) {
     } catch (IOException ended) {
       throw RunningProtocols.failure(name, ended);
     }
+  }
+
+  /**
+   * Returns this observation with the workload and the goals of a manifest, which may be newer than
+   * the running plan.
+   *
+   * @throws CommandException if the manifest has another program
+   */
+  LocalObservation with(Inputs inputs) throws CommandException {
+    Plan running = deployment.plan();
+    if (!ProgramText.of(inputs.program()).equals(running.programText())) {
+      throw CommandException.input(
+          deployment.name() + " runs another program than this file; apply the file first");
+    }
+    Plan plan =
+        Planner.reestimate(
+            running,
+            inputs.workload(),
+            inputs.goals().withShards(running.goals().shards()),
+            inputs.profile());
+    return new LocalObservation(
+        new Deployment(
+            deployment.name(), plan, inputs.profile(), inputs.workload().calls(), Map.of(), false),
+        load);
   }
 }

@@ -153,7 +153,7 @@ final class TuneCommand implements Callable<Integer> {
                     file.name()
                         + " uses a program of the library, which cannot be edited;"
                         + " `dedalus explain` shows what limits its plan"));
-    MachineProfile profile = source.profile().orElse(inputs.get().profile());
+    MachineProfile profile = source.profile().map(inputs.get()::on).orElse(inputs.get()).profile();
     PlanningOutcome planning = plan(reading, inputs.get().on(profile), limit);
     loader.report(planning.findings());
     if (planning.plan().isPresent()) {

@@ -48,8 +48,16 @@ public record PlanPolicy(
                 + " that `dedalus calibrate` writes. If omitted, the planner uses its default"
                 + " profile. A change that leads to another plan starts a live migration.")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
-        Map<String, JsonNode> profile) {
+        Map<String, JsonNode> profile,
+    @JsonPropertyDescription(
+            "Factors from 0.001 to 10000 for the predicted CPU time of a component's nodes, by the"
+                + " component's name, or of the routers, by the name `router`. The condition"
+                + " `GoalMet` and `explain --analyze` offer measured values. A change that leads to"
+                + " another plan starts a live migration.")
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        Map<String, Double> costFactors) {
   public PlanPolicy {
+    costFactors = Collections.unmodifiableMap(new TreeMap<>(costFactors));
     profile = Collections.unmodifiableMap(new TreeMap<>(profile));
     discard = List.copyOf(discard);
   }

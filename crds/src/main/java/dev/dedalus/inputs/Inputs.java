@@ -21,9 +21,9 @@ public record Inputs(
     this(name, program, workload, goals, MachineProfile.SHIPPED);
   }
 
-  /** The same on other machines. */
+  /** Returns these inputs on other machines, with the same cost factors. */
   public Inputs on(MachineProfile machines) {
-    return new Inputs(name, program, workload, goals, machines);
+    return new Inputs(name, program, workload, goals, machines.withFactors(profile.factors()));
   }
 
   /** Returns these inputs with bounds on the number of shards, which every plan respects. */

@@ -71,6 +71,7 @@ public final class ManifestInputs {
   public static Optional<Inputs> withProgram(Manifest manifest, CheckedProgram program) {
     return ManifestWorkload.check(manifest, program).isEmpty()
             && ManifestProfile.check(manifest).isEmpty()
+            && ManifestProfile.checkFactors(manifest, program).isEmpty()
         ? Optional.of(inputs(manifest, program))
         : Optional.empty();
   }
@@ -81,7 +82,7 @@ public final class ManifestInputs {
         program,
         ManifestWorkload.of(manifest, program),
         ManifestGoals.of(manifest.protocol()),
-        ManifestProfile.of(manifest.protocol().spec().plan().profile()));
+        ManifestProfile.of(manifest.protocol().spec().plan()));
   }
 
   /** Returns the library revision that a manifest names, or the given one if it names none. */
@@ -138,6 +139,7 @@ public final class ManifestInputs {
     checkVolumeSize();
     Optional<CheckedProgram> program = program();
     program.ifPresent(checked -> add(ManifestWorkload.check(manifest, checked)));
+    program.ifPresent(checked -> add(ManifestProfile.checkFactors(manifest, checked)));
     if (program.isEmpty() || findings.stream().anyMatch(Finding::error)) {
       return Optional.empty();
     }

@@ -16,6 +16,7 @@ import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.syntax.DiagnosticText;
 import dev.dedalus.syntax.SourceText;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The planner divides pods between routers and nodes for the clients that the workload names. */
@@ -125,6 +126,55 @@ class TransportPlansTest {
     Plan plan = plan(spec);
     return plan.routers()
         * plan.predicted().loadMicrosPerRequest().getOrDefault(Prediction.ROUTER, 0.0);
+  }
+
+  @Test
+  void aCostFactorMultipliesOnlyItsComponent() {
+    String base = VOTING.replace("maxPods: 8", "maxPods: 5");
+    Map<String, Double> plain = plan(base).predicted().loadMicrosPerRequest();
+    Map<String, Double> corrected =
+        plan(base + ", plan: {costFactors: {participant: 20, router: 0.5}}")
+            .predicted()
+            .loadMicrosPerRequest();
+
+    Map.of("leader", 1.0, "participant", 20.0, "router", 0.5)
+        .forEach((part, factor) ->
+            assertEquals(
+                factor * plain.getOrDefault(part, -1.0),
+                corrected.getOrDefault(part, 0.0),
+                0.02,
+                part));
+  }
+
+  @Test
+  void aCostFactorGivesItsComponentThePods() {
+    assertEquals(
+        2,
+        plan(VOTING + ", plan: {costFactors: {participant: 20}}")
+            .placement()
+            .part("participant")
+            .partitions());
+    String store = STORE.formatted("Binary", "throughput: 40000");
+    assertEquals(1, plan(store).placement().shards());
+    Plan sharded = plan(store + ", plan: {costFactors: {server: 6}}");
+    assertTrue(sharded.placement().shards() > 1);
+    assertTrue(sharded.predicted().throughputPerSecond() < 2 * 40_000 / 0.7);
+  }
+
+  /** Two shards on three servers would meet this goal, but the planner does not offer that plan. */
+  @Test
+  void aGoalJustAboveTheUnshardedPlanIsReached() {
+    Plan plan = plan(STORE.formatted("Binary", "throughput: 50000"));
+
+    assertEquals(6, plan.placement().nodes().size());
+  }
+
+  @Test
+  void aCostFactorNeedsAComponentAndAPositiveValue() {
+    String problems = problems(VOTING + ", plan: {costFactors: {leadr: 2, router: 0}}");
+
+    assertTrue(problems.contains("the program has no component \"leadr\""), problems);
+    assertTrue(problems.contains("it must be from 0.001 to 10000"), problems);
   }
 
   private static Plan plan(String spec) {

@@ -41,6 +41,11 @@ public final class PlanCache {
         new Key(valid.inputsHash(), valid.goals(), nodeImage, routers),
         key ->
             ProtocolPlanner.plan(
-                CHECKER.read(valid.source()), valid.goals(), nodeImage, routers, cancellation));
+                CHECKER.read(valid.source()),
+                valid.goals(),
+                valid.target(),
+                nodeImage,
+                routers,
+                cancellation));
   }
 }

@@ -1,5 +1,6 @@
 package dev.dedalus.cost;
 
+import dev.dedalus.placement.Placement;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -15,9 +16,15 @@ import java.util.TreeMap;
  * @param router all routers together
  * @param callMicros what HTTP costs all routers in addition
  * @param measured what it was counted from
+ * @param factors by the name of a part; they are not yet applied to the other components of this
+ *     record
  */
 public record Loads(
-    SortedMap<String, PartLoad> parts, PartLoad router, double callMicros, Measurement measured) {
+    SortedMap<String, PartLoad> parts,
+    PartLoad router,
+    double callMicros,
+    Measurement measured,
+    CostFactors factors) {
   public Loads {
     parts = Collections.unmodifiableSortedMap(new TreeMap<>(parts));
   }
@@ -34,12 +41,20 @@ public record Loads(
       parts.put(part.getKey(), load(charged, profile));
     }
     PartLoad router = load(List.of(measured.router()), profile.ofRouters());
-    return new Loads(parts, router, 0, measured);
+    return new Loads(parts, router, 0, measured, CostFactors.NONE);
   }
 
   /** Returns these loads with another price for the clients' calls. */
   public Loads withCalls(double micros) {
-    return new Loads(parts, router, micros, measured);
+    return new Loads(parts, router, micros, measured, factors);
+  }
+
+  /** Returns these loads with the factor of each part's component, and that of the routers. */
+  public Loads withFactors(Placement placement, CostFactors byComponent) {
+    SortedMap<String, Double> byPart = new TreeMap<>();
+    byPart.put(CostFactors.ROUTER, byComponent.of(CostFactors.ROUTER));
+    placement.parts().forEach(part -> byPart.put(part.name(), byComponent.of(part.component())));
+    return new Loads(parts, router, callMicros, measured, new CostFactors(byPart));
   }
 
   private static PartLoad load(List<NodeWork> instances, MachineProfile profile) {
@@ -68,9 +83,9 @@ public record Loads(
 
   /** What a request costs all nodes and routers together, in microseconds. */
   public double totalMicros() {
-    double sum = router.totalMicros() + callMicros;
-    for (PartLoad part : parts.values()) {
-      sum += part.totalMicros();
+    double sum = factors.of(CostFactors.ROUTER) * (router.totalMicros() + callMicros);
+    for (Map.Entry<String, PartLoad> part : parts.entrySet()) {
+      sum += factors.of(part.getKey()) * part.getValue().totalMicros();
     }
     return sum;
   }

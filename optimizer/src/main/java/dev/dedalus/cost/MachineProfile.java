@@ -16,6 +16,7 @@ package dev.dedalus.cost;
  * @param httpCallMicros what a single HTTP call costs a router beyond a binary request
  * @param outstanding requests that are under way at once, and share batches
  * @param skew how much more the busiest partition of a part gets than an even share; 1: nothing
+ * @param factors the corrections for one program, which a profile's file does not hold
  */
 public record MachineProfile(
     double batchMicros,
@@ -29,7 +30,8 @@ public record MachineProfile(
     double routerMessageMicros,
     double httpCallMicros,
     int outstanding,
-    double skew) {
+    double skew,
+    CostFactors factors) {
   /** An HTTP call consists mostly of a socket read and a socket write. */
   private static final double BATCHES_PER_HTTP_CALL = 2;
 
@@ -52,6 +54,36 @@ public record MachineProfile(
           httpCallMicros(17.5),
           300,
           1);
+
+  /** Creates a profile without corrections. */
+  public MachineProfile(
+      double batchMicros,
+      double messageMicros,
+      double gateMicros,
+      double byteMicros,
+      RowKindVector rowMicros,
+      double tickMicros,
+      double loggedMicros,
+      double forceMicros,
+      double routerMessageMicros,
+      double httpCallMicros,
+      int outstanding,
+      double skew) {
+    this(
+        batchMicros,
+        messageMicros,
+        gateMicros,
+        byteMicros,
+        rowMicros,
+        tickMicros,
+        loggedMicros,
+        forceMicros,
+        routerMessageMicros,
+        httpCallMicros,
+        outstanding,
+        skew,
+        CostFactors.NONE);
+  }
 
   /**
    * A profile that knows one kind of fact and one of message: other rows, ticks and gates cost as
@@ -105,7 +137,26 @@ public record MachineProfile(
         routers * routerMessageMicros,
         routers * httpCallMicros,
         outstanding,
-        busiest);
+        busiest,
+        factors);
+  }
+
+  /** Returns the same prices with other corrections. */
+  public MachineProfile withFactors(CostFactors others) {
+    return new MachineProfile(
+        batchMicros,
+        messageMicros,
+        gateMicros,
+        byteMicros,
+        rowMicros,
+        tickMicros,
+        loggedMicros,
+        forceMicros,
+        routerMessageMicros,
+        httpCallMicros,
+        outstanding,
+        skew,
+        others);
   }
 
   /** The prices of a router: its messages are not a node's. */
@@ -122,6 +173,7 @@ public record MachineProfile(
         routerMessageMicros,
         httpCallMicros,
         outstanding,
-        skew);
+        skew,
+        factors);
   }
 }

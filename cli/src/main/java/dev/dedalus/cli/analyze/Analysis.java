@@ -4,7 +4,7 @@ import dev.dedalus.cli.bench.BenchReport;
 import dev.dedalus.cli.bench.ObservedLoad;
 import dev.dedalus.cli.bench.ProcessWork;
 import dev.dedalus.cli.calibrate.ObservedCosts;
-import dev.dedalus.cost.MachineProfile;
+import dev.dedalus.cost.CostFactors;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.Prediction;
@@ -59,15 +59,15 @@ record Analysis(
                 deployment.plan().placement().parts().stream().map(Part::name))
             .map(name -> costs(deployment.plan(), load, costs, name))
             .toList();
-    MachineProfile profile =
-        costs.profile(
+    CostFactors factors =
+        costs.factors(
             name -> parts.stream().anyMatch(part -> part.isLoaded() && part.name().equals(name)));
     return new Analysis(
         deployment,
         load.perSecond(),
         costs.workload(),
         parts,
-        Remedy.find(deployment, costs.workload(), profile));
+        Remedy.find(deployment, costs.workload(), factors));
   }
 
   private static PartCosts costs(Plan plan, ObservedLoad load, ObservedCosts costs, String name) {

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.cost.ClientTransport;
+import dev.dedalus.cost.CostFactors;
 import dev.dedalus.cost.MachineProfile;
-import dev.dedalus.cost.ProfileJson;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanResult;
@@ -16,7 +16,6 @@ import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.plan.search.GoalBounds;
 import dev.dedalus.plan.search.Planner;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
@@ -26,15 +25,13 @@ import java.util.stream.Stream;
  * @param result what the planner makes of the patched manifest
  */
 record Remedy(ObjectNode patch, PlanResult result) {
-  /** Prices that differ by less than this factor, and shares that differ by less, are noise. */
-  private static final double PRICE_TOLERANCE = 1.25;
-
+  /** Shares that differ by less are noise. */
   private static final double SHARE_TOLERANCE = 0.1;
 
   /** The gain for which the patch allows more routers, if it has no throughput goal to meet. */
   private static final double GAIN_MIN = 1.1;
 
-  static Remedy find(Deployment deployment, Workload observed, MachineProfile measured) {
+  static Remedy find(Deployment deployment, Workload observed, CostFactors measured) {
     Plan running = deployment.plan();
     ObjectNode spec = JsonNodeFactory.instance.objectNode();
     Workload workload = running.workload();
@@ -42,13 +39,10 @@ record Remedy(ObjectNode patch, PlanResult result) {
       workload = observed;
       spec.set("workload", json(observed));
     }
-    MachineProfile profile = deployment.profile();
-    if (differ(profile, measured)) {
-      // The patch has rounded prices, and must lead to the plan that is shown.
-      profile = ProfileJson.read(ProfileJson.write(measured));
-      spec.putObject("plan").set("profile", ProfileJson.tree(profile));
+    if (!measured.equals(deployment.profile().factors())) {
+      measured.byName().forEach(spec.putObject("plan").putObject("costFactors")::put);
     }
-    PlanResult result = search(deployment, workload, profile);
+    PlanResult result = search(deployment, workload, deployment.profile().withFactors(measured));
     if (result instanceof PlanResult.Planned(Plan plan)) {
       if (plan.routers() > running.goals().routersMax()) {
         spec.putObject("access").putObject("routers").put("max", plan.routers());
@@ -99,15 +93,6 @@ record Remedy(ObjectNode patch, PlanResult result) {
             .map(RequestLoad::name)
             .anyMatch(
                 name -> Math.abs(planned.share(name) - observed.share(name)) > SHARE_TOLERANCE);
-  }
-
-  private static boolean differ(MachineProfile planned, MachineProfile measured) {
-    return Stream.<ToDoubleFunction<MachineProfile>>of(
-            MachineProfile::messageMicros,
-            MachineProfile::routerMessageMicros,
-            MachineProfile::skew)
-        .map(price -> price.applyAsDouble(measured) / price.applyAsDouble(planned))
-        .anyMatch(ratio -> ratio > PRICE_TOLERANCE || ratio < 1 / PRICE_TOLERANCE);
   }
 
   private static ObjectNode json(Workload workload) {

@@ -4,6 +4,7 @@ import dev.dedalus.cli.bench.BenchReport;
 import dev.dedalus.cli.bench.ObservedLoad;
 import dev.dedalus.cost.ClientCalls;
 import dev.dedalus.cost.ClientTransport;
+import dev.dedalus.cost.CostFactors;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.PhysicalNode;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
@@ -113,16 +115,6 @@ public final class ObservedCosts {
 
   /** Returns the profile with which the planner predicts the measured costs. */
   public MachineProfile profile() {
-    return profile(_ -> true);
-  }
-
-  /**
-   * Returns a profile that is dearer than the base only for some parts.
-   *
-   * @param isLoaded whether a part, or {@code router}, has so much load that its costs per request
-   *     no longer fall. For any other, they are only an upper bound.
-   */
-  public MachineProfile profile(Predicate<String> isLoaded) {
     List<String> parts = plan.placement().parts().stream().map(Part::name).toList();
     double skew =
         plan.placement().parts().stream()
@@ -131,20 +123,38 @@ public final class ObservedCosts {
             .reduce(1, Math::max);
     // The observed time of the busiest node includes the skew, so its prediction must too.
     Map<String, Double> predicted = predict(base.times(1, 1, skew));
-    List<String> loaded = parts.stream().filter(isLoaded).toList();
-    List<String> compared = loaded.isEmpty() ? parts : loaded;
     double nodes =
         ratio(
-            compared.stream().mapToDouble(this::micros).sum(),
-            compared.stream().mapToDouble(part -> predicted.getOrDefault(part, 0.0)).sum());
-    nodes = loaded.isEmpty() ? Math.min(1, nodes) : nodes;
+            parts.stream().mapToDouble(this::micros).sum(),
+            parts.stream().mapToDouble(part -> predicted.getOrDefault(part, 0.0)).sum());
     // Routers share the prices of sockets and bytes with the nodes.
     double shared = predict(base.times(nodes, 0, skew)).getOrDefault(Prediction.ROUTER, 0.0);
     double own = predict(base.times(nodes, 1, skew)).getOrDefault(Prediction.ROUTER, 0.0) - shared;
     double seen = micros(Prediction.ROUTER);
     double routers = seen > 0 && own > 0 ? Math.max(FACTOR_MIN, (seen - shared) / own) : 1;
-    return base.times(
-        nodes, isLoaded.test(Prediction.ROUTER) ? routers : Math.min(1, routers), skew);
+    return base.times(nodes, routers, skew);
+  }
+
+  /**
+   * Returns the cost factors with which the base profile predicts the measured costs.
+   *
+   * @param isLoaded whether a part, or {@code router}, has so much load that its costs per request
+   *     no longer fall
+   */
+  public CostFactors factors(Predicate<String> isLoaded) {
+    Map<String, Double> predicted = predict(base);
+    Map<String, String> names = new TreeMap<>(Map.of(Prediction.ROUTER, CostFactors.ROUTER));
+    plan.placement().parts().forEach(part -> names.put(part.name(), part.component()));
+    return base.factors()
+        .corrected(
+            names.entrySet().stream()
+                .map(part ->
+                    new CostFactors.Measured(
+                        part.getValue(),
+                        micros(part.getKey()),
+                        predicted.getOrDefault(part.getKey(), 0.0),
+                        isLoaded.test(part.getKey())))
+                .toList());
   }
 
   private Map<String, Double> predict(MachineProfile profile) {

@@ -8,6 +8,7 @@ import dev.dedalus.cli.table.Explanation;
 import dev.dedalus.cli.table.ExplanationOptions;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
+import dev.dedalus.cost.CostFactors;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.inputs.ManifestProfile;
 import dev.dedalus.plan.Plan;
@@ -100,11 +101,14 @@ final class ExplainPlanCommand implements Callable<Integer> {
   private MachineProfile profile(Cluster connected) throws CommandException {
     JsonNode spec = connected.protocol(name).getSpec();
     Map<String, JsonNode> fields = new TreeMap<>();
+    Map<String, Double> factors = new TreeMap<>();
     if (spec != null) {
       spec.at("/plan/profile").forEachEntry(fields::put);
+      spec.at("/plan/costFactors")
+          .forEachEntry((key, factor) -> factors.put(key, factor.asDouble(1)));
     }
     try {
-      return ManifestProfile.of(fields);
+      return ManifestProfile.of(fields).withFactors(CostFactors.from(factors));
     } catch (IllegalArgumentException invalid) {
       throw CommandException.input(
           "spec.plan.profile of " + name + " is not a machine profile: " + invalid.getMessage());

@@ -51,8 +51,8 @@ class AnalysisTest {
     Plan patched = patched(analysis);
     assertEquals(
         ((PlanResult.Planned) analysis.remedy().result()).plan().predicted(), patched.predicted());
-    // At 70 %, a router serves 11,667 requests of 60 µs.
-    assertEquals(9, patched.routers());
+    // At 70 %, a router serves 11,667 requests of 60 µs, and fewer if it shares its batches.
+    assertEquals(10, patched.routers());
     assertEquals(
         List.of(), patched.steps(), "a node with small steps says nothing about its capacity");
   }

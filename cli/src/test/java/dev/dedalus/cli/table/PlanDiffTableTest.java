@@ -52,6 +52,7 @@ class PlanDiffTableTest {
         "holds",
         null,
         null,
+        null,
         null);
   }
 

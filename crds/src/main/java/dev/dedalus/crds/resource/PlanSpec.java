@@ -169,7 +169,13 @@ public record PlanSpec(
                   + " stays the same when the operator is upgraded, so that no pod restarts. If"
                   + " absent, it is 1.")
           @JsonInclude(JsonInclude.Include.NON_NULL)
-          @Nullable Integer podDefaults) {
+          @Nullable Integer podDefaults,
+      @JsonPropertyDescription(
+              "The predicted CPU use of a pod at the autoscaler's target, in cores, by the name of its"
+                  + " part or `router`. It determines the default CPU requests. The field is absent"
+                  + " unless the autoscaler asked for the plan.")
+          @JsonInclude(JsonInclude.Include.NON_NULL)
+          @Nullable Map<String, Double> targetCores) {
     /** The value of {@link #podDefaults} in new plans. */
     public static final int POD_DEFAULTS_LATEST = 2;
 
@@ -197,6 +203,16 @@ public record PlanSpec(
       return copy.build();
     }
 
+    /** Returns the same plan with its {@link #targetCores} at a throughput. */
+    public PlanContent withTarget(double perSecond) {
+      Map<String, Double> cores = new TreeMap<>(Sizing.of(this).loadMicrosPerRequest());
+      cores.put(PlannedChannel.ROUTER, routerLoadMicrosPerRequest);
+      cores.replaceAll((_, micros) -> Math.rint(micros * perSecond / 1e3) / 1e3);
+      Copy copy = new Copy();
+      copy.targetCores = cores;
+      return copy.build();
+    }
+
     private PlanContent withSizing(Sizing sizing) {
       Copy copy = new Copy();
       copy.nodeImage = sizing.nodeImage() == null ? nodeImage : sizing.nodeImage();
@@ -221,6 +237,7 @@ public record PlanSpec(
       Predicted predicted = predicted();
       PlannedObjects objects = objects();
       @Nullable Boolean keepsPartNames = keepsPartNames();
+      @Nullable Map<String, Double> targetCores = targetCores();
 
       PlanContent build() {
         return new PlanContent(
@@ -242,7 +259,8 @@ public record PlanSpec(
             certificate,
             keepsPartNames,
             replication,
-            podDefaults);
+            podDefaults,
+            targetCores);
       }
     }
   }

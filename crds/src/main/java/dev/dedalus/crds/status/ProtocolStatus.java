@@ -265,6 +265,15 @@ public record ProtocolStatus(
               "The smallest number of routers with which the plan for the autoscaler's current"
                   + " target starts.")
           @Nullable Integer routersMin,
+      @JsonPropertyDescription(
+              "The number of routers over which the autoscaler spreads the idempotency keys. The"
+                  + " field is absent unless such keys have saturated a router.")
+          @Nullable Integer homeRouters,
+      @JsonPropertyDescription(
+              "The cost factors that the autoscaler has measured at saturation, in addition to"
+                  + " `spec.plan.costFactors`. They only relate the components and the routers to"
+                  + " each other. A change of the program, the workload or the costs discards them.")
+          @Nullable Map<String, Double> costFactors,
       @JsonPropertyDescription("The revision of the library with which the active plan was made.")
           @Nullable Integer libraryRevision,
       @JsonPropertyDescription(

@@ -330,6 +330,10 @@ public enum Reason {
       GoalMet,
       "A node is saturated, and the autoscaler's last growth did not raise the throughput.",
       "Look for expensive requests on few keys. The autoscaler resumes when the load changes."),
+  StorageFull(
+      GoalMet,
+      "Routers reject requests with 507, because data or stored answers fill a storage quota.",
+      "See [Storage quota](../operate/storage.md#storage-quota)."),
   SlowDisk(
       GoalMet,
       "A node mostly waits for fsyncs of 20 ms or more. The status is `Unknown`.",

@@ -1,6 +1,7 @@
 package dev.dedalus.operator.build;
 
 import dev.dedalus.crds.PodSettings;
+import dev.dedalus.crds.resource.PlanSpec.PlannedChannel;
 import dev.dedalus.crds.resource.PlanSpec.PlannedPart;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.ResourceRequirements;
@@ -12,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the requests and limits of pods. The CPU request is the predicted load at the throughput
- * goal plus a quarter, and at least 50m. There is no CPU limit, because a throttled node delays the
- * whole protocol.
+ * goal or the autoscaler's target, plus a quarter, and at least 50m. There is no CPU limit, because
+ * a throttled node delays the whole protocol.
  *
  * <p>Under memory pressure, a kubelet first evicts the pods that exceed their request, regardless
  * of disruption budgets. An idle process uses up to 210 MiB. The heap of a node with a WAL grows
@@ -29,17 +30,25 @@ final class Resources {
   private Resources() {}
 
   static ResourceRequirements ofNode(Blueprint blueprint, PlannedPart part) {
-    return of(blueprint, part.loadMicrosPerRequest(), part.hasLogs());
+    return of(blueprint, part.name(), part.loadMicrosPerRequest(), part.hasLogs());
   }
 
   static ResourceRequirements ofRouter(Blueprint blueprint) {
-    return of(blueprint, blueprint.plan().routerLoadMicrosPerRequest(), false);
+    return of(
+        blueprint, PlannedChannel.ROUTER, blueprint.plan().routerLoadMicrosPerRequest(), false);
   }
 
   private static ResourceRequirements of(
-      Blueprint blueprint, double microsPerRequest, boolean hasWal) {
+      Blueprint blueprint, String part, double microsPerRequest, boolean hasWal) {
     Map<String, Quantity> requests = new TreeMap<>();
-    requests.put("cpu", cpu(microsPerRequest, blueprint.spec().goals().throughput()));
+    Double goal = blueprint.spec().goals().throughput();
+    // The target is fixed with the plan, so that the autoscaler never restarts a pod.
+    Map<String, Double> target = blueprint.plan().targetCores();
+    requests.put(
+        "cpu",
+        goal == null && target != null
+            ? withMargin(target.getOrDefault(part, 0.0))
+            : cpu(microsPerRequest, goal));
     if (blueprint.plan().hasFirstPodDefaults()) {
       requests.put("memory", MEMORY_FIRST);
     } else if (!hasWal) {
@@ -53,8 +62,11 @@ final class Resources {
 
   static Quantity cpu(double microsPerRequest, @Nullable Double throughput) {
     // cores = seconds of CPU per second = µs per request / 10^6 * requests per second
-    double cores = throughput == null ? 0 : microsPerRequest / 1e6 * throughput * MARGIN;
-    return cpu(Math.max(MILLIS_MIN, (long) Math.ceil(cores * 1000)));
+    return withMargin(throughput == null ? 0 : microsPerRequest / 1e6 * throughput);
+  }
+
+  private static Quantity withMargin(double cores) {
+    return cpu(Math.max(MILLIS_MIN, (long) Math.ceil(cores * MARGIN * 1000)));
   }
 
   /** Returns the defaults for a pod that takes or restores a backup. */

@@ -1,6 +1,7 @@
 package dev.dedalus.operator.decide;
 
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
+import dev.dedalus.operator.validate.Validated;
 
 /** How one plan can replace another. Plans are compared here and nowhere else. */
 enum PlanChange {
@@ -13,6 +14,16 @@ enum PlanChange {
   IN_PLACE,
   /** The new plan needs new pods, through a migration or by recreating them. */
   SWITCH;
+
+  /** Under load with idempotency keys, added routers must become homes, which takes a new plan. */
+  static PlanChange of(PlanContent running, PlanContent wanted, Validated.Valid valid) {
+    boolean isKeyed =
+        valid.target().homes() > 0
+            || valid.spec().workload().requests().stream()
+                .anyMatch(request -> Boolean.TRUE.equals(request.keyed()));
+    PlanChange change = of(running, wanted);
+    return change == IN_PLACE && isKeyed && wanted.routers() > running.routers() ? SWITCH : change;
+  }
 
   static PlanChange of(PlanContent running, PlanContent wanted) {
     if (running.hash().equals(wanted.hash())) {

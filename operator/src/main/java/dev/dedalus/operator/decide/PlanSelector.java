@@ -182,7 +182,7 @@ public final class PlanSelector {
     return running
         .filter(fetched::hasConfigMap)
         .map(plan -> plan.getSpec().plan())
-        .filter(plan -> PlanChange.of(plan, wanted) == PlanChange.IN_PLACE)
+        .filter(plan -> PlanChange.of(plan, wanted, valid) == PlanChange.IN_PLACE)
         .map(plan -> apply(fetched, valid, store.resize(fetched, valid, plan, Sizing.of(wanted))));
   }
 
@@ -215,7 +215,7 @@ public final class PlanSelector {
       Fetched fetched, Validated.Valid valid, PlanResource wanted, Optional<PlanResource> running) {
     if (running.isPresent()) {
       PlanContent now = running.get().getSpec().plan();
-      switch (PlanChange.of(now, wanted.getSpec().plan())) {
+      switch (PlanChange.of(now, wanted.getSpec().plan(), valid)) {
         case NONE -> {
           return apply(fetched, valid, wanted);
         }

@@ -78,7 +78,8 @@ public final class PlanContents {
         "holds: " + plan.steps().size() + " steps, each derived again",
         null,
         RecordedState.replication(plan.placement()),
-        PlanContent.POD_DEFAULTS_LATEST);
+        PlanContent.POD_DEFAULTS_LATEST,
+        null);
   }
 
   /** The durability is there only where nodes log. */

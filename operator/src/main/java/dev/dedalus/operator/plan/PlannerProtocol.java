@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import dev.dedalus.operator.validate.CheckOutcome;
 import dev.dedalus.operator.validate.CheckRequest;
+import dev.dedalus.operator.validate.ScalingTarget;
 import dev.dedalus.plan.Goals;
 import java.util.OptionalInt;
 
@@ -52,6 +53,7 @@ final class PlannerProtocol {
   record Check(CheckRequest source) implements Request {}
 
   /** Asks for a {@link PlanOutcome}. */
-  record Search(CheckRequest source, Goals goals, String nodeImage, OptionalInt routers)
+  record Search(
+      CheckRequest source, Goals goals, ScalingTarget target, String nodeImage, OptionalInt routers)
       implements Request {}
 }

@@ -2,6 +2,7 @@ package dev.dedalus.operator.plan;
 
 import dev.dedalus.certificate.Certificate;
 import dev.dedalus.certificate.CertificateChecker;
+import dev.dedalus.cost.CostFactors;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.crds.Goals.Autoscale;
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
@@ -11,13 +12,16 @@ import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.operator.build.PlanConfigMap;
 import dev.dedalus.operator.validate.FindingMessage;
+import dev.dedalus.operator.validate.ScalingTarget;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.plan.search.Planner;
 import dev.dedalus.syntax.Finding;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** Searches the plan of a spec, as {@code dedalus plan} does. */
 public final class ProtocolPlanner {
@@ -28,6 +32,7 @@ public final class ProtocolPlanner {
    *
    * @param reading of a valid spec
    * @param goals replace those of the spec
+   * @param target provides the autoscaler's cost factors and homes
    * @param nodeImage what the plan's nodes will run
    * @param routers how many the plan begins with; absent: as many as serve the goals best
    * @throws dev.dedalus.plan.search.PlanningStoppedException if patience was over before the search
@@ -36,18 +41,45 @@ public final class ProtocolPlanner {
   public static PlanOutcome plan(
       ReadResult reading,
       Goals goals,
+      ScalingTarget target,
       String nodeImage,
       OptionalInt routers,
       CancellationToken cancellation) {
-    PlanningOutcome planning = search(reading, goals, cancellation);
+    PlanningOutcome planning = search(reading, goals, target.factors(), cancellation);
     if (!planning.findings().isEmpty()) {
       Finding finding = planning.findings().getFirst();
       Reason reason = planning.plan().isPresent() ? Reason.GoalUnreachable : Reason.ProgramInvalid;
       return new PlanOutcome.Failed(reason, FindingMessage.of(finding));
     }
     Plan found = planning.plan().orElseThrow();
-    Plan plan = routers.isPresent() ? found.withRouters(routers.getAsInt()) : found;
-    return outcome(plan, PlanJson.write(plan), nodeImage);
+    Plan plan =
+        routers.isPresent()
+            ? found.withRouters(routers.getAsInt())
+            : withHomes(reading, found, target);
+    PlanOutcome outcome = outcome(plan, PlanJson.write(plan), nodeImage);
+    if (target.throughput() > 0 && outcome instanceof PlanOutcome.Made(var content, var packed)) {
+      double reached = Math.min(target.throughput(), plan.predicted().throughputPerSecond());
+      return new PlanOutcome.Made(content.withTarget(reached), packed);
+    }
+    return outcome;
+  }
+
+  /** Adds as many of the target's homes as the spec allows beside the nodes of a plan. */
+  private static Plan withHomes(ReadResult reading, Plan plan, ScalingTarget target) {
+    Autoscale range = range(reading);
+    int room = range == null ? 0 : range.maxPods() - plan.placement().nodes().size();
+    int homes = Math.min(target.homes(), Math.min(room, plan.goals().routersMax()));
+    return homes > plan.routers()
+        ? Planner.reestimate(
+            plan.withRouters(homes),
+            plan.workload(),
+            plan.goals(),
+            inputs(reading, plan.goals(), target.factors()).profile())
+        : plan;
+  }
+
+  private static @Nullable Autoscale range(ReadResult reading) {
+    return reading.manifest().orElseThrow().protocol().spec().goals().autoscale();
   }
 
   /**
@@ -55,11 +87,11 @@ public final class ProtocolPlanner {
    * than there may be, and if the most are not enough, all of these.
    */
   private static PlanningOutcome search(
-      ReadResult reading, Goals goals, CancellationToken cancellation) {
-    Inputs inputs = inputs(reading, goals);
+      ReadResult reading, Goals goals, CostFactors factors, CancellationToken cancellation) {
+    Inputs inputs = inputs(reading, goals, factors);
     MachineProfile profile = inputs.profile();
     PlanningOutcome found = PlanningOutcome.searchWithoutSpare(reading, inputs, cancellation);
-    Autoscale range = reading.manifest().orElseThrow().protocol().spec().goals().autoscale();
+    Autoscale range = range(reading);
     if (range == null || goals.throughputPerSecond().isEmpty() || found.plan().isEmpty()) {
       return found.withSpareRouter(profile);
     }
@@ -69,12 +101,13 @@ public final class ProtocolPlanner {
       return pods == range.minPods() ? found : found.withSpareRouter(profile);
     }
     Goals most = goals.within(OptionalDouble.empty(), Math.max(pods, range.minPods()));
-    return PlanningOutcome.search(reading, inputs(reading, most), cancellation);
+    return PlanningOutcome.search(reading, inputs(reading, most, factors), cancellation);
   }
 
-  private static Inputs inputs(ReadResult reading, Goals goals) {
+  private static Inputs inputs(ReadResult reading, Goals goals, CostFactors factors) {
     Inputs read = reading.inputs().orElseThrow();
-    return new Inputs(read.name(), read.program(), read.workload(), goals, read.profile());
+    MachineProfile profile = read.profile().withFactors(read.profile().factors().times(factors));
+    return new Inputs(read.name(), read.program(), read.workload(), goals, profile);
   }
 
   /** What is applied: a plan whose certificate holds, and that fits into a ConfigMap. */

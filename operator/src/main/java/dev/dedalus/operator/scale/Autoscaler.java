@@ -1,6 +1,7 @@
 package dev.dedalus.operator.scale;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.dedalus.cost.CostFactors;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.ConditionType;
@@ -80,7 +81,7 @@ public final class Autoscaler {
     Scaling scaling =
         plan.isOfSpec()
             ? monitor.decide(plan, chosen, Optional.ofNullable(status.migration()))
-            : Scaling.keep(withinRange(chosen, plan));
+            : Scaling.keep(afterEdit(chosen, plan));
     boolean isGrowing = !scaling.target().equals(plan.target());
     return new ScaledSpec(
         valid.withTarget(scaling.target()),
@@ -123,13 +124,18 @@ public final class Autoscaler {
         sample.readings());
   }
 
-  /** Drops the bounds of a target that could keep the planner from following an edited range. */
-  private static ScalingTarget withinRange(ScalingTarget chosen, RunningPlan plan) {
+  /**
+   * Drops the bounds of a target that could keep the planner from following an edited range, and
+   * the factors that were measured for another program or workload.
+   */
+  private static ScalingTarget afterEdit(ScalingTarget chosen, RunningPlan plan) {
     if (plan.pods() < plan.range().minPods()) {
       return ScalingTarget.NONE;
     }
-    return plan.pods() > plan.range().maxPods() && chosen.routersMin() > 1
-        ? new ScalingTarget(chosen.throughput(), chosen.shardsMax(), 1)
-        : chosen;
+    CostFactors factors = plan.hasCurrentFactors() ? plan.target().factors() : CostFactors.NONE;
+    return plan.pods() > plan.range().maxPods()
+        ? new ScalingTarget(
+            chosen.throughput(), chosen.shardsMax(), Math.min(1, chosen.routersMin()), 0, factors)
+        : chosen.withFactors(factors);
   }
 }

@@ -1,5 +1,8 @@
 package dev.dedalus.operator.scale;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.dedalus.cost.CostFactors;
 import dev.dedalus.crds.status.Reason;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,6 +21,9 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
 
   /** Returns the finding; empty if pods are missing or compiling, and nothing else is evident. */
   Optional<GoalReport> report() {
+    if (load.exceedsQuota()) {
+      return Optional.of(ofFullStorage());
+    }
     if (goal().isPresent() && capacityMin() >= goal().getAsDouble()) {
       String figures = format("the pods can serve at least %,.0f requests/s", capacityMin());
       return Optional.of(
@@ -44,6 +50,21 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
     return dependsOnCpu ? load.perSecond() / utilization : load.perSecond();
   }
 
+  private GoalReport ofFullStorage() {
+    return finding(
+        Reason.StorageFull,
+        "routers reject requests with 507; "
+            + (isGrowing
+                ? "the autoscaler has asked for a larger plan"
+                : "raise the nodes' memory limit or volume size, or replace idempotency keys with sessions"),
+        load.fullestNode()
+            .map(node ->
+                format(
+                    "%s used %.0f%% of a storage quota or of the budget for stored answers",
+                    node.name(), 100 * node.fullness()))
+            .orElse(""));
+  }
+
   private GoalReport ofNode(PodLoad node) {
     String bottleneck = "a node of " + node.part() + " is saturated";
     OptionalDouble hot = plan.hotKeyShare(node, load);
@@ -63,7 +84,26 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
               + " load to change; look for expensive requests on few keys",
           figures(node));
     }
-    return finding(Reason.NodesSaturated, bottleneck + "; " + nodeRemedy(node), figures(node));
+    return finding(
+        Reason.NodesSaturated, bottleneck + "; " + nodeRemedy(node), figures(node) + patch(node));
+  }
+
+  /** Returns the merge patch with which the planner sizes the pods for a fixed goal, or nothing. */
+  private String patch(PodLoad node) {
+    CostFactors measured = new MeasuredCosts(plan, load, node).forSpec();
+    if (goal().isEmpty() || measured.byName().equals(plan.valid().spec().plan().costFactors())) {
+      return "";
+    }
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    ObjectNode spec = patch.putObject("spec");
+    measured.byName().forEach(spec.putObject("plan").putObject("costFactors")::put);
+    if (routersNeeded() >= plan.valid().goals().routersMax()) {
+      // Each router also pays for its connections to the added nodes.
+      spec.putObject("access")
+          .putObject("routers")
+          .put("max", Math.min(ROUTERS_MAX, 2 * routersNeeded()));
+    }
+    return "; the patch " + patch + " plans with the measured costs";
   }
 
   private String nodeRemedy(PodLoad node) {
@@ -72,10 +112,10 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
     }
     String limit = node.cores() < 1 ? "raise its CPU limit, or " : "";
     if (goal().isPresent()) {
-      return limit
-          + format(
-              "replace spec.goals.throughput with autoscale, or with a maxPods above %d",
-              plan.pods());
+      return limit + "set spec.plan.costFactors, or replace spec.goals.throughput with autoscale";
+    }
+    if (routersNeeded() > plan.valid().goals().routersMax()) {
+      return "the routers could not serve more nodes, so raise spec.access.routers.max";
     }
     return "the planner finds no faster plan within spec.goals.autoscale, so "
         + limit
@@ -84,11 +124,23 @@ record GoalAssessment(RunningPlan plan, ProtocolLoad load, boolean isGrowing, bo
             : "raise maxPods if the program can use more pods");
   }
 
-  private GoalReport ofRouter(PodLoad router) {
+  private int routersNeeded() {
     double growth = goal().orElse(load.perSecond()) / Math.max(1, load.perSecond());
-    int needed =
-        (int)
-            Math.min(ROUTERS_MAX, Math.ceil(growth * load.busyRouters() / RouterCount.UTILIZATION));
+    return (int)
+        Math.min(ROUTERS_MAX, Math.ceil(growth * load.busyRouters() / RouterCount.UTILIZATION));
+  }
+
+  private GoalReport ofRouter(PodLoad router) {
+    if (plan.hasSaturatedHome(load)) {
+      return finding(
+          Reason.RoutersSaturated,
+          "requests with idempotency keys saturate the routers with which the plan started; "
+              + (goal().isPresent()
+                  ? "mark these requests as keyed in spec.workload"
+                  : "the autoscaler spreads the keys over more routers"),
+          figures(router));
+    }
+    int needed = routersNeeded();
     if (needed <= load.routers().count()) {
       return finding(
           Reason.RoutersSaturated,

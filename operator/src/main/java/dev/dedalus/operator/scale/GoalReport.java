@@ -33,6 +33,7 @@ public record GoalReport(Reason reason, String summary, String figures, boolean 
     return reason == Reason.NodesSaturated
         || reason == Reason.RoutersSaturated
         || reason == Reason.HotKey
+        || reason == Reason.StorageFull
         || reason == Reason.ScalingIneffective;
   }
 

@@ -103,6 +103,7 @@ final class LoadWindow {
             pods.size() == planned,
             replied > 0 || hasLost ? replied : routerRate(Counter.SENT, from, to),
             hasLost,
+            routerRate(Counter.OVER_QUOTA, from, to) > 0,
             from.keys().flatMap(earlier -> to.keys().map(keys -> keys.since(earlier)))));
   }
 

@@ -9,7 +9,6 @@ import io.fabric8.kubernetes.api.model.ResourceRequirements;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 
 /**
  * The few numbers that the operator retains from one pod's page of metrics.
@@ -17,7 +16,8 @@ import java.util.stream.Stream;
  * @param part the value of the pod's label; empty for a router
  * @param cores the pod's CPU allowance: its limit, but at most the one core that runs its rules
  * @param startSeconds identifies the process, whose counters start at 0
- * @param fullness the highest fraction of a storage quota in use; 0 without a quota
+ * @param fullness the highest fraction in use of a storage quota, or of the budget for stored
+ *     answers; 0 without a quota
  */
 record PodCounters(
     String part,
@@ -27,7 +27,7 @@ record PodCounters(
     double fullness,
     Map<Counter, Double> values) {
 
-  /** The counters, each with the metrics whose sum it is. */
+  /** The counters. */
   enum Counter {
     CPU_SECONDS,
     COMPILE_SECONDS,
@@ -37,25 +37,30 @@ record PodCounters(
     ARRIVALS,
     FSYNCS,
     WAL_SECONDS,
+    RECEIVED,
     SENT,
     REPLIED,
-    LOST;
+    LOST,
+    OVER_QUOTA;
 
-    private Stream<String> metrics() {
+    private double read(MetricsText page) {
       return switch (this) {
-        case CPU_SECONDS -> Stream.of("process_cpu_seconds_total");
-        case COMPILE_SECONDS -> Stream.of("process_compile_seconds_total");
-        case WORK_SECONDS -> Stream.of("dedalus_work_seconds_total");
-        case STEPS -> Stream.of("dedalus_steps_total");
-        case STEP_SECONDS -> Stream.of("dedalus_step_seconds_total");
-        case ARRIVALS -> Stream.of("dedalus_messages_received_total");
-        case FSYNCS -> Stream.of("dedalus_log_forces_total");
-        case WAL_SECONDS -> Stream.of("dedalus_log_seconds_total");
-        case SENT -> Stream.of("dedalus_router_requests_sent_total");
-        case REPLIED -> Stream.of("dedalus_router_requests_replied_total");
+        case CPU_SECONDS -> page.sum("process_cpu_seconds_total");
+        case COMPILE_SECONDS -> page.sum("process_compile_seconds_total");
+        case WORK_SECONDS -> page.sum("dedalus_work_seconds_total");
+        case STEPS -> page.sum("dedalus_steps_total");
+        case STEP_SECONDS -> page.sum("dedalus_step_seconds_total");
+        case ARRIVALS -> page.sum("dedalus_messages_received_total");
+        case FSYNCS -> page.sum("dedalus_log_forces_total");
+        case WAL_SECONDS -> page.sum("dedalus_log_seconds_total");
+        case RECEIVED -> page.sum("dedalus_client_requests_total");
+        case SENT -> page.sum("dedalus_router_requests_sent_total");
+        case REPLIED -> page.sum("dedalus_router_requests_replied_total");
         case LOST ->
-            Stream.of(
-                "dedalus_router_requests_refused_total", "dedalus_router_requests_timed_out_total");
+            page.sum("dedalus_router_requests_refused_total")
+                + page.sum("dedalus_router_requests_timed_out_total");
+        case OVER_QUOTA ->
+            page.sums("dedalus_router_request_errors_total", "kind").getOrDefault("quota", 0.0);
       };
     }
   }
@@ -64,7 +69,7 @@ record PodCounters(
     MetricsText page = reading.page();
     Map<Counter, Double> values = new EnumMap<>(Counter.class);
     for (Counter counter : Counter.values()) {
-      values.put(counter, counter.metrics().mapToDouble(page::sum).sum());
+      values.put(counter, counter.read(page));
     }
     return new PodCounters(
         pod.getMetadata().getLabels().getOrDefault(ObjectLabels.PART, ""),
@@ -88,10 +93,12 @@ record PodCounters(
 
   private static double fullness(MetricsText page) {
     Map<String, Double> limits = page.sums("dedalus_quota_limit_bytes", "resource");
+    double answers =
+        page.sum("dedalus_answers_used_bytes")
+            / Math.max(1, page.sum("dedalus_answers_budget_bytes"));
     return page.sums("dedalus_quota_used_bytes", "resource").entrySet().stream()
         .mapToDouble(used -> used.getValue() / Math.max(1, limits.getOrDefault(used.getKey(), 0.0)))
-        .max()
-        .orElse(0);
+        .reduce(answers, Math::max);
   }
 
   boolean isRouter() {

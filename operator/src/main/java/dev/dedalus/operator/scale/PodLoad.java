@@ -13,9 +13,16 @@ import dev.dedalus.operator.scale.PodCounters.Counter;
  * @param cores see {@link PodCounters#cores}
  * @param utilization the CPU use without JIT compilation, as a fraction of the pod's allowance
  * @param fullness the highest fraction of a storage quota in use at the later reading
+ * @param servedRatio the requests that a router sent to nodes, divided by those from its clients
  */
 record PodLoad(
-    String name, String part, double cores, double utilization, State state, double fullness) {
+    String name,
+    String part,
+    double cores,
+    double utilization,
+    State state,
+    double fullness,
+    double servedRatio) {
   /** The utilization from which a pod is busy. */
   static final double BUSY = 0.85;
 
@@ -39,6 +46,9 @@ record PodLoad(
 
   /** The fraction of the time that a node waits for a slow disk, at least. */
   private static final double SLOW_DISK_SHARE = 0.5;
+
+  /** A router forwards, or receives forwarded requests, if its served ratio is this far from 1. */
+  private static final double FORWARDING = 1.25;
 
   enum State {
     /** The pod can take more load. */
@@ -69,7 +79,9 @@ record PodLoad(
     } else {
       state = hasSlowDisk(from, to) ? State.SLOW_DISK : State.NORMAL;
     }
-    return new PodLoad(name, to.part(), to.cores(), utilization, state, to.fullness());
+    double received = to.rate(Counter.RECEIVED, from);
+    double served = received > 0 ? to.rate(Counter.SENT, from) / received : 1;
+    return new PodLoad(name, to.part(), to.cores(), utilization, state, to.fullness(), served);
   }
 
   private static boolean hasLargeSteps(PodCounters from, PodCounters to) {
@@ -93,6 +105,14 @@ record PodLoad(
 
   boolean isRouter() {
     return part.isEmpty();
+  }
+
+  boolean forwards() {
+    return servedRatio <= 1 / FORWARDING;
+  }
+
+  boolean receivesForwarded() {
+    return servedRatio >= FORWARDING;
   }
 
   boolean isSaturated() {

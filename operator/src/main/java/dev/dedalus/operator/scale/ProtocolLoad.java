@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param isComplete whether these are all pods of the plan
  * @param perSecond the answered requests of all routers, or the sent ones if none has a reply
  * @param hasLostRequests whether routers rejected requests for overload, or requests timed out
+ * @param exceedsQuota whether routers rejected requests because of a storage quota
  * @param keys empty if the program has no shard key, or the node image does not sample keys
  */
 record ProtocolLoad(
@@ -22,6 +23,7 @@ record ProtocolLoad(
     boolean isComplete,
     double perSecond,
     boolean hasLostRequests,
+    boolean exceedsQuota,
     Optional<KeyRanges> keys) {
   ProtocolLoad {
     pods = List.copyOf(pods);
@@ -64,6 +66,7 @@ record ProtocolLoad(
   boolean isCalm() {
     return isComplete
         && !hasLostRequests
+        && !exceedsQuota
         && pods.stream().allMatch(pod -> pod.state() == PodLoad.State.NORMAL);
   }
 }

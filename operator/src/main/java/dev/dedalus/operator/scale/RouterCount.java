@@ -25,9 +25,7 @@ final class RouterCount {
     if (!history.isCalm()) {
       return routers;
     }
-    // Idempotency keys have their homes among the initial routers.
-    int initial = plan.resource().getSpec().plan().routers();
-    int floor = Math.max(initial, plan.range().minPods() - plan.nodes());
+    int floor = Math.max(plan.homes(), plan.range().minPods() - plan.nodes());
     return Math.min(routers, Math.max(floor, enough(plan, history)));
   }
 

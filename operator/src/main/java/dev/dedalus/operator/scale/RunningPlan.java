@@ -41,6 +41,11 @@ record RunningPlan(PlanResource resource, Validated.Valid valid) {
     return valid.isSameSpec(PlanStore.inputs(resource));
   }
 
+  /** Whether the target's cost factors were measured for the spec's program and workload. */
+  boolean hasCurrentFactors() {
+    return valid.fitsFactorsOf(PlanStore.inputs(resource));
+  }
+
   /** The bounds of the spec, which must be autoscaled. */
   Autoscale range() {
     return Objects.requireNonNull(valid.spec().goals().autoscale());
@@ -48,6 +53,18 @@ record RunningPlan(PlanResource resource, Validated.Valid valid) {
 
   int routers() {
     return content().routers();
+  }
+
+  /** The routers with which the plan started. Only they are the homes of idempotency keys. */
+  int homes() {
+    return resource.getSpec().plan().routers();
+  }
+
+  /** Whether a home is saturated by requests that added routers forward to it. */
+  boolean hasSaturatedHome(ProtocolLoad load) {
+    return routers() > homes()
+        && load.routers().anyMatch(router -> router.isSaturated() && router.receivesForwarded())
+        && load.routers().anyMatch(PodLoad::forwards);
   }
 
   int nodes() {
@@ -123,7 +140,7 @@ record RunningPlan(PlanResource resource, Validated.Valid valid) {
     return part(node).map(PlannedPart::partitions).orElse(1);
   }
 
-  private Optional<PlannedPart> part(PodLoad node) {
+  Optional<PlannedPart> part(PodLoad node) {
     return content().components().stream()
         .filter(part -> ObjectLabels.value(part.name()).equals(node.part()))
         .findFirst();

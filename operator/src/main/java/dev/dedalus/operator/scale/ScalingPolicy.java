@@ -41,12 +41,17 @@ record ScalingPolicy(
       return Scaling.keep(chosen);
     }
     int routers = RouterCount.inPlace(plan, load, history);
-    Optional<Scaling> nodes =
-        isProposed ? Optional.empty() : grow(chosen, routers).or(() -> shrink(chosen));
-    return nodes.orElseGet(() -> resize(chosen, routers));
+    Optional<Scaling> replanned =
+        isProposed
+            ? Optional.empty()
+            : grow(chosen, routers).or(() -> shrink(chosen)).or(() -> rehome(chosen, routers));
+    return replanned.orElseGet(() -> resize(chosen, routers));
   }
 
   private boolean isObsolete(ScalingTarget proposed) {
+    if (proposed.withHomes(0).equals(plan.target().withHomes(0))) {
+      return proposed.homes() > plan.target().homes() ? history.isCalm() : !load.isCalm();
+    }
     if (proposed.throughput() >= plan.target().throughput()) {
       return history.isUnsaturated() && load.fullness() < FULL;
     }
@@ -67,8 +72,14 @@ record ScalingPolicy(
         new ScalingTarget(
             Math.max(chosen.throughput(), Math.ceil(plan.capacity())),
             plan.shardsAfterSplit(),
-            Math.min(routers, RouterCount.afterGrowth(load)));
-    if (larger.throughput() == chosen.throughput() && larger.shardsMax() == chosen.shardsMax()) {
+            Math.min(routers, RouterCount.afterGrowth(load)),
+            0,
+            saturated
+                .map(one -> new MeasuredCosts(plan, load, one).forTarget())
+                .orElse(chosen.factors()));
+    if (larger.throughput() == chosen.throughput()
+        && larger.shardsMax() == chosen.shardsMax()
+        && larger.factors().equals(chosen.factors())) {
       // The planner has already found no larger plan within the bounds of the spec.
       return Optional.empty();
     }
@@ -110,7 +121,31 @@ record ScalingPolicy(
             "for %d minutes, the nodes used at most %.0f%% of their CPU, at up to %,.0f requests/s",
             LoadHistory.LENGTH.toMinutes(), 100 * demand / plan.capacity(), perSecond);
     int routers = RouterCount.enough(plan, history);
-    return Optional.of(change(chosen, new ScalingTarget(enough, plan.shards(), routers), why));
+    ScalingTarget smaller = new ScalingTarget(enough, plan.shards(), routers, 0, chosen.factors());
+    return Optional.of(change(chosen, smaller, why));
+  }
+
+  /** Only a migration changes the number of homes, so routers are first added in place. */
+  private Optional<Scaling> rehome(ScalingTarget chosen, int routers) {
+    int homes;
+    if (routers != plan.routers()) {
+      return Optional.empty();
+    } else if (plan.hasSaturatedHome(load)) {
+      homes = routers;
+    } else if (history.isCalm() && 2 * RouterCount.enough(plan, history) <= chosen.homes()) {
+      homes = RouterCount.enough(plan, history);
+    } else {
+      return Optional.empty();
+    }
+    String message =
+        format(
+            "the routers use %.0f%% of their CPU at %,.0f requests/s, so a new plan spreads the"
+                + " idempotency keys over %d of them",
+            100 * load.busyRouters() / routers, load.perSecond(), homes);
+    return Optional.of(
+            new Scaling(
+                chosen.withHomes(homes), OptionalInt.empty(), event(homes > plan.homes(), message)))
+        .filter(_ -> homes != chosen.homes());
   }
 
   private Scaling resize(ScalingTarget chosen, int routers) {

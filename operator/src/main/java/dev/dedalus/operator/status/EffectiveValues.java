@@ -1,5 +1,6 @@
 package dev.dedalus.operator.status;
 
+import dev.dedalus.cost.CostFactors;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.status.ProtocolStatus.Effective;
 import dev.dedalus.library.LibraryRevision;
@@ -15,7 +16,7 @@ final class EffectiveValues {
     if (!(validated instanceof Validated.Valid valid)) {
       return Optional.empty();
     }
-    ScalingTarget target = ScalingTarget.ofInputs(valid.inputsHash());
+    ScalingTarget target = valid.target();
     return Optional.of(
         new Effective(
             valid.program().parameters(),
@@ -26,6 +27,8 @@ final class EffectiveValues {
             target.throughput() == 0 ? null : target.throughput(),
             target.shardsMax() == 0 ? null : target.shardsMax(),
             target.routersMin() == 0 ? null : target.routersMin(),
+            target.homes() == 0 ? null : target.homes(),
+            target.factors().equals(CostFactors.NONE) ? null : target.factors().byName(),
             valid.library().running().number(),
             valid.library().hasUpdate() ? LibraryRevision.LATEST.number() : null));
   }

@@ -56,6 +56,9 @@ final class InputsHash {
     if (!spec.plan().profile().isEmpty()) {
       inputs.put("profile", spec.plan().profile());
     }
+    if (!spec.plan().costFactors().isEmpty()) {
+      inputs.put("costFactors", spec.plan().costFactors());
+    }
     ClientCalls calls = ManifestWorkload.calls(spec);
     if (!calls.equals(ClientCalls.BINARY)) {
       inputs.put("calls", List.of(calls.tls(), calls.tokens()));
@@ -72,6 +75,19 @@ final class InputsHash {
             configMap.map(InputsHash::texts).orElse(""),
             spec.parameters(),
             revision.number()));
+  }
+
+  /** Returns the hash of everything that the predicted costs of a placement depend on. */
+  static String ofCosts(
+      ProtocolSpec spec, Optional<ConfigMapProgram> configMap, LibraryRevision revision) {
+    return hash(
+        List.of(
+            ofProgram(spec, configMap, revision),
+            spec.workload(),
+            ManifestWorkload.calls(spec),
+            spec.durability().mode(),
+            spec.plan().profile(),
+            spec.plan().costFactors()));
   }
 
   static String hash(Object inputs) {

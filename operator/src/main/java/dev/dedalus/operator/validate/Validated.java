@@ -45,8 +45,12 @@ public sealed interface Validated {
     /** Returns the spec with the autoscaler's target, as far as the spec's own bounds allow it. */
     public Valid withTarget(ScalingTarget target) {
       Autoscale range = spec.goals().autoscale();
-      if (target.throughput() == 0 || range == null) {
+      if (range == null || (target.throughput() == 0 && target.homes() == 0)) {
         return this;
+      }
+      String hash = inputsHash + target.suffix(costsHash());
+      if (target.throughput() == 0) {
+        return new Valid(spec, source, program, goals, hash, library);
       }
       ShardBounds shards = goals.shards();
       Goals chosen =
@@ -62,7 +66,21 @@ public sealed interface Validated {
               target.shardsMax() == 0
                   ? shards
                   : new ShardBounds(shards.min(), Math.min(shards.max(), target.shardsMax())));
-      return new Valid(spec, source, program, chosen, inputsHash + target.suffix(), library);
+      return new Valid(spec, source, program, chosen, hash, library);
+    }
+
+    /** Returns the target that {@link #withTarget} has added. */
+    public ScalingTarget target() {
+      return ScalingTarget.ofInputs(inputsHash);
+    }
+
+    /** Whether other inputs have cost factors that were measured for this program and workload. */
+    public boolean fitsFactorsOf(String otherInputsHash) {
+      return otherInputsHash.contains("/c" + costsHash());
+    }
+
+    private String costsHash() {
+      return InputsHash.ofCosts(spec, source.configMap(), source.revision());
     }
 
     /** Whether other inputs differ from these at most in the target and the bound on shards. */

@@ -55,6 +55,7 @@ class PlanChangeTest {
             two.certificate(),
             null,
             null,
+            null,
             null);
     assertEquals(PlanChange.SWITCH, PlanChange.of(old, routers(3)));
   }

@@ -307,13 +307,23 @@ class AsyncPlannerTest {
           "slow",
           cancellation ->
               ProtocolPlanner.plan(
-                  slowReading, slow.goals(), "image", OptionalInt.empty(), cancellation));
+                  slowReading,
+                  slow.goals(),
+                  slow.target(),
+                  "image",
+                  OptionalInt.empty(),
+                  cancellation));
       planner.ask(
           OTHER,
           "next",
           cancellation ->
               ProtocolPlanner.plan(
-                  nextReading, next.goals(), "image", OptionalInt.empty(), cancellation));
+                  nextReading,
+                  next.goals(),
+                  next.target(),
+                  "image",
+                  OptionalInt.empty(),
+                  cancellation));
       answers.await();
       PlanOutcome.Failed outcome =
           (PlanOutcome.Failed) planner.ask(ASKER, "slow", cancellation -> plan()).orElseThrow();

@@ -121,6 +121,6 @@ class AutoscalerTest {
   }
 
   private ProtocolLoad calm() {
-    return new ProtocolLoad(now, List.of(), true, 0, false, Optional.empty());
+    return new ProtocolLoad(now, List.of(), true, 0, false, false, Optional.empty());
   }
 }

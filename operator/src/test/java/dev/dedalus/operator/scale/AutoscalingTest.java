@@ -7,15 +7,21 @@ import static dev.dedalus.operator.scale.ScalingScenario.SMALL_NODES;
 import static dev.dedalus.operator.scale.ScalingScenario.SMALL_ROUTERS;
 import static dev.dedalus.operator.scale.ScalingScenario.autoscaled;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.operator.build.ObjectLabels;
 import io.fabric8.kubernetes.api.model.Pod;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -163,7 +169,7 @@ class AutoscalingTest {
     store.assertGoal("False", Reason.ScalingIneffective);
 
     store.load.hasHiddenSkew = false;
-    store.offer(3 * CAPACITY, 5);
+    store.offer(3 * CAPACITY, 3);
     assertEquals(4, store.status().shards());
   }
 
@@ -261,6 +267,78 @@ class AutoscalingTest {
     }
     store.offer(10, 15);
     assertEquals(List.of(FIRST, "2s 2p", "4s 4p"), store.sizes);
+  }
+
+  @Test
+  void storedAnswersGetPartitionsBeforeTheirBudgetIsExceeded() {
+    ScalingScenario store = autoscaled(SMALL_NODES);
+    for (int minute = 1; minute <= 24; minute++) {
+      store.load.answers = 0.05 * minute;
+      store.offer(10, 1);
+      assertTrue(store.load.answers < 0.875 * store.partitions());
+    }
+    store.offer(10, 15);
+
+    assertEquals(List.of(FIRST, "2s 2p"), store.sizes);
+  }
+
+  @Test
+  void keysThatSaturateTheirHomeAreSpreadByAMigrationWithTheSameShards() {
+    ScalingScenario store = autoscaled(SMALL_ROUTERS);
+    store.load.run = "unlimited";
+    store.load.isKeyed = true;
+    String plan = store.status().activePlan();
+    store.offer(Double.MAX_VALUE, 2);
+    double demand = 1.5 * store.load.served();
+
+    store.offer(demand, 30);
+    assertEquals(demand, store.load.served());
+    assertNotEquals(plan, store.status().activePlan());
+    store.assertGoal("True", Reason.KeepingUp);
+
+    store.offer(10, 30);
+    assertEquals(1, store.routers.getLast());
+    assertEquals(List.of(FIRST), store.sizes);
+  }
+
+  /** The model predicts that single calls limit this plan, but its nodes have a low CPU limit. */
+  @Test
+  void measuredCostsLetNodesGrowAgainstThePrediction() {
+    String http = SMALL_NODES + ", workload: {transport: Http}";
+    ScalingScenario store = autoscaled(http);
+    store.offer(1.05 * CAPACITY, 12);
+    assertEquals(List.of(FIRST, "2s 2p"), store.sizes);
+    Map<String, Double> learned = Objects.requireNonNull(store.effective().costFactors());
+    assertTrue(learned.getOrDefault("router", 1.0) < 0.2, learned::toString);
+
+    store.edit("autoscale: {minPods: 4, maxPods: 50}", http);
+    store.restartOperator();
+    store.offer(1.05 * CAPACITY, 15);
+    assertEquals(learned, store.effective().costFactors());
+
+    store.edit(AUTOSCALE, SMALL_NODES);
+    assertNull(store.effective().costFactors());
+    assertEquals(List.of(FIRST, "2s 2p"), store.sizes);
+  }
+
+  @Test
+  void aNewPlanRequestsItsPredictedLoad() {
+    assertEquals(Set.of("50m"), nodeRequests(autoscaled(SMALL_NODES)));
+    assertEquals(Set.of("250m"), nodeRequests(split()), "the limit lowers the request");
+
+    ScalingScenario store = split();
+    store.edit(AUTOSCALE, NO_LIMITS);
+    int millis = Integer.parseInt(List.copyOf(nodeRequests(store)).getFirst().replace("m", ""));
+    assertTrue(millis >= 500 && millis <= 875, millis + "m");
+  }
+
+  private static Set<String> nodeRequests(ScalingScenario store) {
+    return store.protocol.pods().stream()
+        .filter(pod -> pod.getMetadata().getLabels().containsKey(ObjectLabels.PART))
+        .map(pod ->
+            String.valueOf(
+                pod.getSpec().getContainers().getFirst().getResources().getRequests().get("cpu")))
+        .collect(Collectors.toSet());
   }
 
   @Test

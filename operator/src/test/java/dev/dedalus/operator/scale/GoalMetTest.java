@@ -7,8 +7,10 @@ import static dev.dedalus.operator.scale.ScalingScenario.SMALL_ROUTERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.encoding.Json;
 import dev.dedalus.operator.status.Kstatus;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,37 @@ class GoalMetTest {
   }
 
   @Test
+  void theOfferedPatchMeetsTheGoal() throws Exception {
+    double goal = 1.2 * CAPACITY;
+    ScalingScenario store = withGoal(goal, SMALL_NODES);
+    store.offer(goal, 4);
+    String message = store.assertGoal("False", Reason.NodesSaturated);
+    JsonNode patch = Json.MAPPER.readTree(message.replaceAll(".* the patch (\\S+) .*", "$1"));
+    assertEquals(1, store.sizes.size());
+
+    store.edit(goal(goal), SMALL_NODES + ", plan: " + patch.at("/spec/plan"));
+    store.offer(goal, 4);
+
+    assertEquals(goal, store.load.served());
+    assertTrue(store.partitions() <= 4, store.size());
+    store.assertGoal("True", Reason.CapacitySufficient);
+  }
+
+  @Test
+  void requestsThatGet507MissTheGoal() {
+    ScalingScenario store = withGoal(100, NO_LIMITS);
+    store.load.run = "unlimited";
+    store.offer(500, 4);
+    store.assertGoal("True", Reason.CapacitySufficient);
+
+    store.load.answers = 0.9;
+    store.offer(500, 2);
+
+    String message = store.assertGoal("False", Reason.StorageFull);
+    assertTrue(message.contains("used 90% of"), message);
+  }
+
+  @Test
   void theNamedNumberOfRoutersMeetsTheGoal() {
     double goal = ReferenceLoad.of("unlimited", 256, "router").replies();
     ScalingScenario store = withGoal(goal, SMALL_ROUTERS);
@@ -73,6 +106,26 @@ class GoalMetTest {
     int needed = Integer.parseInt(message.replaceAll(".* (\\d+) routers are needed.*", "$1"));
     store.edit(goal(goal), ScalingScenario.smallRouters(needed, needed));
     store.offer(goal, 12);
+    store.assertGoal("True", Reason.CapacitySufficient);
+  }
+
+  @Test
+  void routersForKeyedRequestsBecomeHomes() {
+    double goal = 0.8 * ReferenceLoad.of("unlimited", 256, "router").replies();
+    ScalingScenario store = withGoal(goal, SMALL_ROUTERS);
+    store.load.run = "unlimited";
+    store.load.isKeyed = true;
+    store.offer(goal, 4);
+    String three = ScalingScenario.smallRouters(3, 3);
+    store.edit(goal(goal), three);
+    store.offer(goal, 12);
+    String message = store.assertGoal("False", Reason.RoutersSaturated);
+    assertTrue(message.contains("mark these requests as keyed"), message);
+
+    store.edit(
+        goal(goal), three + ", workload: {transport: Http, requests: [{name: put, keyed: true}]}");
+    store.offer(goal, 4);
+
     store.assertGoal("True", Reason.CapacitySufficient);
   }
 

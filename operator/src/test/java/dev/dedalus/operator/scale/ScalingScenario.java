@@ -98,7 +98,7 @@ final class ScalingScenario {
     if (sizes.isEmpty() || !size().equals(sizes.getLast())) {
       sizes.add(size());
     }
-    int count = Objects.requireNonNull(status().effective()).routers();
+    int count = effective().routers();
     if (routers.isEmpty() || count != routers.getLast()) {
       routers.add(count);
     }
@@ -111,6 +111,10 @@ final class ScalingScenario {
 
   int partitions() {
     return status().components().getFirst().partitions();
+  }
+
+  ProtocolStatus.Effective effective() {
+    return Objects.requireNonNull(status().effective());
   }
 
   ProtocolStatus status() {

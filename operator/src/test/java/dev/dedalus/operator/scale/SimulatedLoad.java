@@ -30,6 +30,9 @@ public final class SimulatedLoad {
   /** The time until clients have moved connections to an added router. */
   private static final Duration RECONNECTED = Duration.ofMinutes(3);
 
+  /** What a forwarded request costs its home, relative to an HTTP call. This is an assumption. */
+  private static final double FORWARDED = 0.7;
+
   /** The requests per second that clients would send. */
   public volatile double demand;
 
@@ -44,6 +47,12 @@ public final class SimulatedLoad {
 
   /** Whether all clients stay at the first router. */
   public volatile boolean hasOneConnection;
+
+  /** Whether all requests have an idempotency key. */
+  public volatile boolean isKeyed;
+
+  /** The stored answers, in budgets of one node. From seven eighths on, requests get 507. */
+  public volatile double answers;
 
   /** False for a node image that does not sample keys. */
   public volatile boolean samplesKeys = true;
@@ -105,30 +114,41 @@ public final class SimulatedLoad {
     served =
         Math.min(
             demand, ReferenceLoad.sweep(run, "leader").getLast().replies() / share(0, partitions));
-    loaded.forEach(router -> served = Math.min(served, loaded.size() * capacity(router)));
+    List<Pod> homes = isKeyed ? initialRouters(pods) : loaded;
+    double forwarded = 1.0 / homes.size() - 1.0 / loaded.size();
+    double busiest = 1.0 / loaded.size() + FORWARDED * forwarded;
+    loaded.forEach(router -> served = Math.min(served, capacity(router) / busiest));
     for (Pod pod : pods) {
       Map<String, Double> rates =
           isRouter(pod)
-              ? routerRates(loaded.contains(pod) ? served / loaded.size() : 0)
+              ? routerRates(
+                  loaded.contains(pod) ? served / loaded.size() : 0,
+                  homes.contains(pod) ? served / homes.size() : 0,
+                  answers / partitions)
               : ReferenceLoad.at(
                   run,
                   label(pod, ObjectLabels.INSTANCE).equals("0") ? "leader" : "follower",
                   served * share(ordinal(pod), partitions));
-      HealthReading reading = advance(pod, rates, isRouter(pod) ? 0 : data / partitions, now);
+      HealthReading reading = advance(pod, rates, isRouter(pod) ? 0 : 1.0 / partitions, now);
       if (!isSilent.test(pod)) {
         readings.put(pod.getMetadata().getName(), reading);
       }
     }
   }
 
-  private List<Pod> loadedRouters(List<Pod> pods, Instant now) {
+  private List<Pod> initialRouters(List<Pod> pods) {
     List<Pod> routers = pods.stream().filter(SimulatedLoad::isRouter).toList();
     Instant first =
-        routers.stream().map(pod -> process(pod).start).min(Instant::compareTo).orElse(now);
-    return routers.stream()
+        routers.stream().map(pod -> process(pod).start).min(Instant::compareTo).orElseThrow();
+    return routers.stream().filter(pod -> process(pod).start.equals(first)).toList();
+  }
+
+  private List<Pod> loadedRouters(List<Pod> pods, Instant now) {
+    List<Pod> initial = initialRouters(pods);
+    return pods.stream()
+        .filter(SimulatedLoad::isRouter)
         .filter(pod -> !hasOneConnection || ordinal(pod) == 0)
-        .filter(pod ->
-            process(pod).start.equals(first) || now.isAfter(process(pod).start.plus(RECONNECTED)))
+        .filter(pod -> initial.contains(pod) || now.isAfter(process(pod).start.plus(RECONNECTED)))
         .toList();
   }
 
@@ -156,8 +176,13 @@ public final class SimulatedLoad {
     return Double.POSITIVE_INFINITY;
   }
 
-  private Map<String, Double> routerRates(double perSecond) {
-    Map<String, Double> rates = new TreeMap<>(ReferenceLoad.at("unlimited", "router", perSecond));
+  private Map<String, Double> routerRates(double received, double perSecond, double answerShare) {
+    double calls = received + FORWARDED * Math.max(0, perSecond - received);
+    Map<String, Double> rates = new TreeMap<>(ReferenceLoad.at("unlimited", "router", calls));
+    rates.put("dedalus_client_requests_total{kind=\"http\"}", received);
+    rates.put("dedalus_router_requests_sent_total", perSecond);
+    rates.put(
+        "dedalus_router_request_errors_total{kind=\"quota\"}", answerShare >= 0.875 ? received : 0);
     rates.put("dedalus_router_requests_replied_total", perSecond);
     rates.put("dedalus_router_requests_timed_out_total", timeoutsPerSecond);
     for (int range = 0; samplesKeys && range < RANGES; range++) {
@@ -168,7 +193,7 @@ public final class SimulatedLoad {
     return rates;
   }
 
-  private HealthReading advance(Pod pod, Map<String, Double> rates, double fullness, Instant now) {
+  private HealthReading advance(Pod pod, Map<String, Double> rates, double share, Instant now) {
     Counters process = process(pod);
     double seconds = Duration.between(process.read, now).toMillis() / 1e3;
     process.read = now;
@@ -176,7 +201,9 @@ public final class SimulatedLoad {
     StringBuilder page = new StringBuilder();
     process.counters.forEach((metric, value) -> page.append(metric + " " + value + "\n"));
     page.append("process_start_time_seconds " + process.start.getEpochSecond() + "\n")
-        .append("dedalus_quota_used_bytes{resource=\"memory\"} " + fullness * 1e9 + "\n")
+        .append("dedalus_quota_used_bytes{resource=\"memory\"} " + data * share * 1e9 + "\n")
+        .append("dedalus_answers_used_bytes " + answers * share * 1e9 + "\n")
+        .append("dedalus_answers_budget_bytes 1e9\n")
         .append("dedalus_quota_limit_bytes{resource=\"memory\"} 1e9\n");
     return reading(Duration.between(process.start, now), page.toString());
   }

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.dedalus.cost.CostFactors;
 import dev.dedalus.operator.Samples;
 import dev.dedalus.operator.ShardedStore;
+import java.util.Map;
 import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +31,16 @@ class ScalingTargetTest {
   void theInputsRecordTheTarget() {
     for (ScalingTarget target :
         new ScalingTarget[] {
-          ScalingTarget.NONE, new ScalingTarget(1.25, 0, 0), new ScalingTarget(1e9, 64, 100)
+          ScalingTarget.NONE,
+          new ScalingTarget(1.25, 0, 0),
+          new ScalingTarget(1e9, 64, 100),
+          ScalingTarget.NONE.withHomes(3),
+          new ScalingTarget(
+              5,
+              2,
+              1,
+              4,
+              CostFactors.from(Map.of("router", CostFactors.MIN, "store", CostFactors.MAX)))
         }) {
       String inputs = valid.withTarget(target).withShardsMin(4).inputsHash();
       assertEquals(target, ScalingTarget.ofInputs(inputs));

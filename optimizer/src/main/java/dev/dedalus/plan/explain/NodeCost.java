@@ -53,6 +53,7 @@ public record NodeCost(
     Prediction prediction = costed.prediction();
     double micros = prediction.loadMicrosPerRequest().getOrDefault(name, 0.0);
     double busy = micros * prediction.throughputPerSecond() / 1e6;
+    terms.replaceAll((_, term) -> costed.loads().factors().of(name) * term);
     double shared = terms.values().stream().mapToDouble(Double::doubleValue).sum();
     terms.replace(BATCHES, Math.max(0, micros - shared));
     return new NodeCost(name, nodes, micros, terms, busy);

@@ -1,5 +1,6 @@
 package dev.dedalus.plan.search;
 
+import dev.dedalus.cost.CostFactors;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.PartLoad;
@@ -69,9 +70,10 @@ final class NodeGroups {
   /**
    * A group.
    *
+   * @param factor multiplies all its costs
    * @param least how many nodes it may have
    */
-  private record Member(PartLoad load, RequestKey bursts, int least, int most) {}
+  private record Member(PartLoad load, double factor, RequestKey bursts, int least, int most) {}
 
   /** A gate whose downstream group can have several partitions. */
   private record GateLink(int from, int to, GateTraffic traffic) {}
@@ -106,13 +108,24 @@ final class NodeGroups {
   static NodeGroups of(
       Placement placement, Loads loads, MachineProfile profile, PartitionLocality locality) {
     List<Member> members = new ArrayList<>();
-    members.add(new Member(loads.router(), RequestKey.REQUEST, 1, WaterFilling.MOST));
+    members.add(
+        new Member(
+            loads.router(),
+            loads.factors().of(CostFactors.ROUTER),
+            RequestKey.REQUEST,
+            1,
+            WaterFilling.MOST));
     Map<String, Double> components = new HashMap<>();
     components.put(Route.CLIENT, loads.router().instanceMicros());
     for (Part part : placement.parts()) {
       PartLoad load = loads.part(part.name());
       members.add(
-          new Member(load, locality.burstsOf(part.name()), 1, locality.partitionsMax(part.name())));
+          new Member(
+              load,
+              loads.factors().of(part.name()),
+              locality.burstsOf(part.name()),
+              1,
+              locality.partitionsMax(part.name())));
       components.merge(part.component(), load.instanceMicros(), Double::sum);
     }
     List<Route> routes = Routes.of(placement);
@@ -203,7 +216,7 @@ final class NodeGroups {
           limited.isEmpty()
               ? goals.routersMax()
               : splittable.test(parts.get(limited.size() - 1).name()) ? member.most() : 1;
-      limited.add(new Member(member.load(), member.bursts(), least, most));
+      limited.add(new Member(member.load(), member.factor(), member.bursts(), least, most));
     }
     return new NodeGroups(
         profile, limited, gates, sockets, alignedSockets, locality, wholeMicros, callMicros);
@@ -234,8 +247,8 @@ final class NodeGroups {
       }
       groups.add(
           new Group(
-              micros,
-              each,
+              member.factor() * micros,
+              member.factor() * each,
               profile.skew(),
               member.load().instances(),
               member.least(),

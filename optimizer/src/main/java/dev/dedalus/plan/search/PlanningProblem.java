@@ -69,6 +69,7 @@ public record PlanningProblem(
         Meter.measure(placement, traffic, cancellation::throwIfCancelled, listener);
     Loads loads =
         Loads.of(measured, profile)
+            .withFactors(placement, profile.factors())
             .withCalls(
                 workload.calls().micros(profile, workload.keyedShare(), measured.router().bytes()));
     if (measured.truncated()) {

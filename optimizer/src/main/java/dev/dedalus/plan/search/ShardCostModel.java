@@ -5,6 +5,7 @@ import static dev.dedalus.plan.search.ShardCoefficients.NODE_WORK;
 import static dev.dedalus.plan.search.ShardCoefficients.ROUTER_WORK;
 import static dev.dedalus.plan.search.ShardCoefficients.RULES_PER_OPERATION;
 
+import dev.dedalus.cost.CostFactors;
 import dev.dedalus.cost.Loads;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.cost.PartLoad;
@@ -103,8 +104,10 @@ public final class ShardCostModel {
       double overhead = batchMicros(group, shards, counts) / batchRequests;
       int nodes = counts.get(group) * load(group).instances();
       double calls = group == 0 ? ofOneShard().callMicros() : 0;
-      nodeMicros.add(work[group] + overhead + calls / counts.get(group));
-      total += totalWork(group) + nodes * overhead + calls;
+      double factor =
+          profile.factors().of(group == 0 ? CostFactors.ROUTER : parts.get(group - 1).component());
+      nodeMicros.add(factor * (work[group] + overhead + calls / counts.get(group)));
+      total += factor * (totalWork(group) + nodes * overhead + calls);
       pods += nodes;
     }
     return new ShardSizing(shards, counts, nodeMicros, total, pods);

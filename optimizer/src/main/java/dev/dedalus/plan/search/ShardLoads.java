@@ -118,7 +118,7 @@ final class ShardLoads {
                     busiestNode(name, Shard.COUNT_MAX, 1),
                     total(name),
                     load.instances())));
-    return new Loads(parts, first.router(), first.callMicros(), first.measured());
+    return new Loads(parts, first.router(), first.callMicros(), first.measured(), first.factors());
   }
 
   /** Returns the work of all nodes of a part together. */
