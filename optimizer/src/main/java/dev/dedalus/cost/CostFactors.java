@@ -57,8 +57,7 @@ public record CostFactors(SortedMap<String, Double> byName) {
    *
    * @param name that of the factor
    * @param predictedMicros with the current factors
-   * @param isLoaded whether the process is near its capacity. Otherwise, more load would lower its
-   *     time per request.
+   * @param isLoaded whether more load would hardly lower its time per request
    */
   public record Measured(String name, double micros, double predictedMicros, boolean isLoaded) {
     private double ratio() {

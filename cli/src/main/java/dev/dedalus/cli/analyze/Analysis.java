@@ -27,8 +27,14 @@ record Analysis(
     Workload workload,
     List<PartCosts> parts,
     Remedy remedy) {
-  /** From this utilization on, the costs per request hardly fall with more load. */
-  private static final double LOADED = 0.7;
+  /** The utilization from which a loaded part counts as the bottleneck. */
+  private static final double BOTTLENECK = 0.7;
+
+  /** From this utilization on, a router's costs per request hardly fall with more load. */
+  private static final double ROUTER_LOADED = 0.35;
+
+  /** The same for a node with large steps. Below it, heartbeats and timers could dominate. */
+  private static final double NODE_LOADED = 0.1;
 
   /** The size of a large step (docs/operate/scaling.md#saturation). */
   private static final double STEP_MESSAGES = 32;
@@ -39,7 +45,7 @@ record Analysis(
    * The busiest process of a part, or the busiest router.
    *
    * @param utilization as a fraction of its CPU allowance
-   * @param isLoaded whether it is near its capacity. A node with small steps is not.
+   * @param isLoaded whether more load would hardly lower its costs per request
    */
   record PartCosts(
       String name,
@@ -87,13 +93,13 @@ record Analysis(
         costs.micros(name),
         utilization,
         costs.skew(name),
-        utilization >= LOADED && (isRouter || hasLargeSteps));
+        isRouter ? utilization >= ROUTER_LOADED : utilization >= NODE_LOADED && hasLargeSteps);
   }
 
   /** Returns the part that limits the throughput; empty if the load is too low to tell. */
   Optional<PartCosts> bottleneck() {
     return parts.stream()
-        .filter(PartCosts::isLoaded)
+        .filter(part -> part.isLoaded() && part.utilization() >= BOTTLENECK)
         .max(Comparator.comparingDouble(PartCosts::utilization));
   }
 

@@ -78,6 +78,17 @@ class AnalysisTest {
   }
 
   @Test
+  void largeStepsShowTheCostsBeforeAnyPodIsBusy() {
+    Analysis analysis =
+        Analysis.of(deployment(Map.of()), load(ClientTransport.BINARY, 30_000, 2, 10, LARGE_STEPS));
+
+    assertEquals(Optional.empty(), analysis.bottleneck());
+    double factor = analysis.remedy().patch().at("/spec/plan/costFactors/leader").asDouble();
+    assertEquals(
+        10, factor * PLAN.predicted().loadMicrosPerRequest().getOrDefault("leader", 0.0), 0.5);
+  }
+
+  @Test
   void aCpuLimitMakesAPodBusier() {
     ObservedLoad load = load(ClientTransport.HTTP, 4_000, 60, 25, SMALL_STEPS);
 
