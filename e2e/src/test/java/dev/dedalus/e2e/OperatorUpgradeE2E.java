@@ -119,7 +119,8 @@ class OperatorUpgradeE2E {
     Release.FIFTH.require();
     install(Release.FIFTH);
     String raft =
-        "program: {library: raft}\n  goals: {maxPods: 4}\n  durability: {whenDeleted: Delete}";
+        "program: {library: raft}\n  goals: {autoscale: {minPods: 4, maxPods: 10}}"
+            + "\n  durability: {whenDeleted: Delete}";
     store.run(NAME, raft);
     protocol.awaitTlsReason("MutualTls");
     store.fill(NAME);
@@ -131,6 +132,7 @@ class OperatorUpgradeE2E {
     protocol.await(
         "the new operator", () -> protocol.status("conditions").contains("newer node image"));
     store.awaitReady(NAME);
+    assertTrue(protocol.status("conditions").contains("GoalMet"));
     assertEquals(
         "DedalusProtocol DedalusProtocol DedalusProtocol",
         store.field("pvc", "{.items[*].metadata.ownerReferences[*].kind}").strip());
