@@ -20,15 +20,18 @@ import dev.dedalus.transport.address.AddressFile;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -49,6 +52,15 @@ final class Deployment implements AutoCloseable {
 
   /** Empties the control groups of an interrupted test, so that they can be deleted. */
   private final Thread onExit = new Thread(() -> pods.forEach(Pod::kill));
+
+  /** Below the ephemeral range, so that no outgoing connection takes a port during a restart. */
+  private final Iterator<String> ports =
+      new SplittableRandom()
+          .ints(12_000, 30_000)
+          .distinct()
+          .filter(Deployment::isFree)
+          .mapToObj(Integer::toString)
+          .iterator();
 
   private @Nullable PartitionedNetwork network;
 
@@ -127,14 +139,16 @@ final class Deployment implements AutoCloseable {
       List<String> java = new ArrayList<>(release.java(process.mainClass()));
       java.addAll(
           List.of("--plan", plan.toString(), "--addresses", addresses.toString(), "--node", name));
-      if (nodes.contains(name)) {
-        java.addAll(List.of("--data", data.resolve(name).toString()));
-      }
+      java.addAll(List.of("--port", ports.next(), "--health-port", ports.next()));
+      java.addAll(
+          nodes.contains(name)
+              ? List.of("--data", data.resolve(name).toString())
+              : List.of("--client-port", ports.next()));
       pods.add(new Pod(name, java, environment, logs.resolve(name + ".log")));
     }
     for (Pod pod : pods) {
       await("the ports of " + pod.name(), START_MAX, () -> pod.announcement().isPresent());
-      pod.keepPorts();
+      pod.recordPorts();
     }
     records.add(
         pods.stream().filter(pod -> pod.ports().copyPort().isPresent()).map(Pod::name).toList());
@@ -149,6 +163,14 @@ final class Deployment implements AutoCloseable {
     awaitReady();
     double quota = memory(nodes().getLast().metrics(), "limit");
     assertTrue(quota < MemoryGroup.LIMIT_BYTES, "the JVM ignores its control group");
+  }
+
+  private static boolean isFree(int port) {
+    try (var _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
+      return true;
+    } catch (IOException taken) {
+      return false;
+    }
   }
 
   List<Pod> pods() {

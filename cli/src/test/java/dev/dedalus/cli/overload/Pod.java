@@ -50,13 +50,9 @@ final class Pod implements AutoCloseable {
     return output().stream().flatMap(line -> PortAnnouncement.read(line).stream()).findFirst();
   }
 
-  /** Makes later starts use the ports that the process has announced. */
-  void keepPorts() {
-    PortAnnouncement first = announcement().orElseThrow();
-    List<String> words = command.command();
-    words.addAll(List.of("--port", "" + first.port(), "--health-port", "" + first.healthPort()));
-    first.clientPort().ifPresent(port -> words.addAll(List.of("--client-port", "" + port)));
-    ports = first;
+  /** Records the ports that the process has announced. */
+  void recordPorts() {
+    ports = announcement().orElseThrow();
   }
 
   PortAnnouncement ports() {
