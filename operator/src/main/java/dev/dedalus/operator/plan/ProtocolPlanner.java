@@ -17,6 +17,7 @@ import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.plan.search.GoalBounds;
 import dev.dedalus.plan.search.Planner;
 import dev.dedalus.syntax.Finding;
 import java.util.OptionalDouble;
@@ -58,7 +59,9 @@ public final class ProtocolPlanner {
             : withHomes(reading, found, target);
     PlanOutcome outcome = outcome(plan, PlanJson.write(plan), nodeImage);
     if (target.throughput() > 0 && outcome instanceof PlanOutcome.Made(var content, var packed)) {
-      double reached = Math.min(target.throughput(), plan.predicted().throughputPerSecond());
+      double reached =
+          Math.min(
+              target.throughput(), GoalBounds.UTILISATION * plan.predicted().throughputPerSecond());
       return new PlanOutcome.Made(content.withTarget(reached), packed);
     }
     return outcome;

@@ -4,7 +4,10 @@ import dev.dedalus.cost.CostFactors;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Derives cost factors from a load that saturates a node. */
+/**
+ * Derives cost factors from a load that saturates a node. Those of nodes never fall, because a
+ * component with little load may need its partitions for its data.
+ */
 record MeasuredCosts(RunningPlan plan, ProtocolLoad load, PodLoad saturated) {
   private static final double MICROS_PER_SECOND = 1e6;
 
@@ -45,7 +48,7 @@ record MeasuredCosts(RunningPlan plan, ProtocolLoad load, PodLoad saturated) {
                     measured.add(
                         new CostFactors.Measured(
                             part.component(),
-                            micros * node.utilization(),
+                            Math.max(micros * node.utilization(), part.loadMicrosPerRequest()),
                             part.loadMicrosPerRequest(),
                             node.isSaturated()))));
     return current.corrected(measured);

@@ -93,9 +93,8 @@ record PodCounters(
 
   private static double fullness(MetricsText page) {
     Map<String, Double> limits = page.sums("dedalus_quota_limit_bytes", "resource");
-    double answers =
-        page.sum("dedalus_answers_used_bytes")
-            / Math.max(1, page.sum("dedalus_answers_budget_bytes"));
+    double budget = page.sum("dedalus_answers_budget_bytes");
+    double answers = budget > 0 ? page.sum("dedalus_answers_used_bytes") / budget : 0;
     return page.sums("dedalus_quota_used_bytes", "resource").entrySet().stream()
         .mapToDouble(used -> used.getValue() / Math.max(1, limits.getOrDefault(used.getKey(), 0.0)))
         .reduce(answers, Math::max);

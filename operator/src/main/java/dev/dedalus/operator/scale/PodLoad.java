@@ -79,8 +79,8 @@ record PodLoad(
     } else {
       state = hasSlowDisk(from, to) ? State.SLOW_DISK : State.NORMAL;
     }
-    double received = to.rate(Counter.RECEIVED, from);
-    double served = received > 0 ? to.rate(Counter.SENT, from) / received : 1;
+    double served =
+        Math.max(1, to.rate(Counter.SENT, from)) / Math.max(1, to.rate(Counter.RECEIVED, from));
     return new PodLoad(name, to.part(), to.cores(), utilization, state, to.fullness(), served);
   }
 

@@ -15,7 +15,7 @@ import dev.dedalus.plan.Goals;
  */
 public record GoalBounds(double micros, long pods, double cpuMicros, double cores) {
   /** The maximum utilization of a node at the promised throughput. */
-  static final double UTILISATION = 0.7;
+  public static final double UTILISATION = 0.7;
 
   /** The maximum number of pods of any plan. */
   public static final int PODS_MAX = 10_000;
