@@ -119,7 +119,7 @@ class LibraryRevisionsTest {
 
   /** A change of the library needs a new {@link LibraryRevision}. */
   @ParameterizedTest
-  @ValueSource(ints = {4, 5})
+  @ValueSource(ints = {4, 5, 6})
   void aLaterRevisionIsAsReleased(int number) throws IOException {
     LibraryRevision revision = new LibraryRevision(number);
     List<String> pinned =

@@ -7,14 +7,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cli.Outcome;
 import dev.dedalus.courier.Handlers;
-import dev.dedalus.encoding.Json;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.ManifestInputs;
 import dev.dedalus.plan.ProgramText;
 import dev.dedalus.syntax.SourceText;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -98,13 +95,9 @@ class ReleasedWorkflowIT {
           .command()
           .await(() -> running.call("relay", "opened", "9").out().contains("done"), "the timer");
 
-      JsonNode letters;
-      try (InputStream in = URI.create(running.url() + "/v1/dead-letters").toURL().openStream()) {
-        letters = Json.MAPPER.readTree(in).path("letters");
-      }
+      JsonNode letters = running.deadLetters();
       assertEquals(1, letters.size(), letters::toString);
-      String retry = "/v1/dead-letters/" + letters.get(0).path("id").asText() + "/retry";
-      assertEquals(200, running.status(retry, "application/json", ""));
+      assertEquals(200, running.retry(letters.get(0)));
       assertTrue(hasVisits(running, 201));
     }
   }

@@ -140,6 +140,18 @@ record Running(CliProcess command, Path temporary, JsonNode description) impleme
             .build());
   }
 
+  /** Returns the first page of a service's dead letters. */
+  JsonNode deadLetters() throws Exception {
+    HttpRequest request = HttpRequest.newBuilder(URI.create(url() + "/v1/dead-letters")).build();
+    return new ObjectMapper().readTree(send(request).body()).path("letters");
+  }
+
+  /** Retries a dead letter, and returns the status. */
+  int retry(JsonNode letter) {
+    String path = "/v1/dead-letters/" + letter.path("id").asText() + "/retry";
+    return status(path, "application/json", "");
+  }
+
   /** The sum of a metric of a process over its labels. */
   double metric(String member, String name) throws Exception {
     URI uri =
