@@ -40,6 +40,7 @@ class DocumentationIT {
   @Test
   void commandsThatStartNothingAreDone() throws Exception {
     Set<String> commands = commands("check", "explain", "plan", "test");
+    commands.removeAll(analyses());
     assertFalse(commands.isEmpty());
     // The help text wraps the long examples of convert, but the generated page does not.
     List<String> conversions =
@@ -58,6 +59,7 @@ class DocumentationIT {
     Set<String> commands = commands("run", "bench");
     calls().keySet().forEach(protocol -> commands.remove(running(protocol)));
     commands.removeIf(command -> command.contains("--restore")); // DataFolderIT has a backup
+    commands.removeAll(benchmarksByUrl());
     assertFalse(commands.isEmpty());
     for (String command : commands) {
       assertDone(shortened(words(command)));
@@ -86,6 +88,43 @@ class DocumentationIT {
         assertEquals(0, running.command().status());
       }
     }
+  }
+
+  @Tag("slow-docs")
+  @Test
+  void analysesObserveALoadedProtocol() throws Exception {
+    assertFalse(analyses().isEmpty());
+    for (String command : analyses()) {
+      String sample = "crds/samples/" + words(command).getLast() + ".yaml";
+      try (Running running = Running.start(temporary, sample);
+          CliProcess load =
+              CliProcess.start(
+                  temporary, "bench", "--url", running.url(), "--seconds", "900", sample)) {
+        load.await(running::hasReplied, "a reply");
+        assertDoneInProcess(words(command));
+      }
+    }
+  }
+
+  @Tag("slow-docs")
+  @Test
+  void benchmarksByUrlLoadARunningProtocol() throws Exception {
+    assertFalse(benchmarksByUrl().isEmpty());
+    for (String command : benchmarksByUrl()) {
+      List<String> words = shortened(words(command));
+      try (Running running = Running.start(temporary, words(command).getLast())) {
+        replace(words, "--url", running.url());
+        assertDone(words);
+      }
+    }
+  }
+
+  private static List<String> benchmarksByUrl() throws IOException {
+    return commands("bench").stream().filter(one -> one.contains("--url")).toList();
+  }
+
+  private static List<String> analyses() throws IOException {
+    return commands("explain").stream().filter(one -> one.contains("--analyze")).toList();
   }
 
   /** The calls that are shown, by protocol. */

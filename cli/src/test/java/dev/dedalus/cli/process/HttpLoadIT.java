@@ -83,7 +83,7 @@ class HttpLoadIT {
                 "--outstanding",
                 outstanding,
                 manifest(MIX.formatted(transport, false)))) {
-      load.await(() -> hasReplied(running), "a reply");
+      load.await(running::hasReplied, "a reply");
 
       Outcome explain =
           InProcess.run(temporary, "explain", "--analyze", "items", "--output", "json");
@@ -97,14 +97,6 @@ class HttpLoadIT {
       analysis
           .path("parts")
           .forEach(part -> assertTrue(part.path("measuredMicros").asDouble() > 0, explain.out()));
-    }
-  }
-
-  private static boolean hasReplied(Running running) {
-    try {
-      return running.metric("router-0", "dedalus_router_requests_replied_total") > 1_000;
-    } catch (Exception unreachable) {
-      throw new AssertionError(unreachable);
     }
   }
 

@@ -164,6 +164,15 @@ record Running(CliProcess command, Path temporary, JsonNode description) impleme
         .sum();
   }
 
+  /** Whether the first router has answered a thousand requests. */
+  boolean hasReplied() {
+    try {
+      return metric("router-0", "dedalus_router_requests_replied_total") > 1_000;
+    } catch (Exception unreachable) {
+      throw new AssertionError(unreachable);
+    }
+  }
+
   private static HttpResponse<String> send(HttpRequest request) throws Exception {
     try (HttpClient client = HttpClient.newHttpClient()) {
       return client.send(request, HttpResponse.BodyHandlers.ofString());
