@@ -45,8 +45,22 @@ class TransportPlansTest {
     Plan http = plan(STORE.formatted("Http", "maxPods: 7"));
 
     assertEquals(1, http.placement().shards());
-    assertTrue(http.routers() >= 3, http.predicted()::toString);
+    assertEquals(4, http.routers());
     assertTrue(plan(STORE.formatted("Binary", "maxPods: 7")).placement().shards() > 1);
+  }
+
+  @Test
+  void singleCallsGetThePodsThatNodesCannotUse() {
+    String routers = ", access: {routers: {max: 64}}";
+    Plan small = plan(STORE.formatted("Http", "maxPods: 10") + routers);
+    Plan large =
+        plan(
+            STORE.formatted("Http", "maxPods: 60")
+                + routers
+                + ", plan: {rewrites: {disabled: [sharding]}}");
+
+    assertEquals(7, small.routers());
+    assertTrue(large.routers() < 16, large.predicted()::toString);
   }
 
   @Test

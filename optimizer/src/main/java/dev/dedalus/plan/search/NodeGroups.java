@@ -273,12 +273,16 @@ final class NodeGroups {
     return weakest.batchGain(Math.clamp(Math.min(burstRequests, spread), 1, partitions));
   }
 
-  /** Returns the load of a router if each of its batches reaches all its nodes. */
+  /**
+   * Returns the load that a router may really have, if each of its batches reaches all its nodes.
+   * HTTP needs a wider margin: more load makes a request cheaper for nodes, but not for routers.
+   */
   double routerMicrosMax(List<Integer> counts) {
     Group routers = at(counts).getFirst();
+    double margin = callMicros > 0 ? 1 / ShardCoefficients.ROUTER_LOAD_MAX : 1;
     double unused =
         operations(0, counts.getFirst(), counts::get) / Math.max(1, sockets(0, counts)) - 1;
-    return routers.load(counts.getFirst()) + unused * routers.eachMicros();
+    return margin * routers.load(counts.getFirst()) + unused * routers.eachMicros();
   }
 
   private double clients() {
