@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** {@code kubectl port-forward} to a Service, and requests through it. */
+/** {@code kubectl port-forward} to a Service or a pod, and requests through it. */
 final class PortForward implements AutoCloseable {
   private static final Pattern FORWARDING =
       Pattern.compile("Forwarding from 127\\.0\\.0\\.1:(\\d+).*");
@@ -30,9 +30,14 @@ final class PortForward implements AutoCloseable {
 
   static PortForward open(TestCluster cluster, String namespace, String service, int port)
       throws IOException {
+    return toObject(cluster, namespace, "service/" + service, port);
+  }
+
+  /** Forwards to an object such as {@code pod/NAME}. */
+  static PortForward toObject(TestCluster cluster, String namespace, String object, int port)
+      throws IOException {
     List<String> words = new ArrayList<>(cluster.kubectlCommand());
-    words.addAll(
-        List.of("--namespace", namespace, "port-forward", "service/" + service, ":" + port));
+    words.addAll(List.of("--namespace", namespace, "port-forward", object, ":" + port));
     Process kubectl = new ProcessBuilder(words).redirectErrorStream(true).start();
     BufferedReader lines =
         new BufferedReader(new InputStreamReader(kubectl.getInputStream(), StandardCharsets.UTF_8));

@@ -6,6 +6,10 @@ import dev.dedalus.admin.health.MetricsText;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.build.Ports;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,10 +78,15 @@ record ScaledStore(KeyValues namespace, String name) {
             "--output=name",
             "--selector=app.kubernetes.io/instance=" + name + "," + ObjectLabels.ROLE + "=router");
     for (String pod : pods.lines().toList()) {
-      String path =
-          "/api/v1/namespaces/%s/pods/%s:%d/proxy/metrics"
-              .formatted(namespace.namespace(), pod.substring("pod/".length()), Ports.HEALTH);
-      values.add(MetricsText.read(namespace.kubectl("get", "--raw", path)).sum(metric));
+      // The NetworkPolicy blocks the API server's proxy.
+      try (PortForward forward =
+              PortForward.toObject(namespace.cluster(), namespace.namespace(), pod, Ports.HEALTH);
+          InputStream page = URI.create(forward.address() + "/metrics").toURL().openStream()) {
+        values.add(
+            MetricsText.read(new String(page.readAllBytes(), StandardCharsets.UTF_8)).sum(metric));
+      } catch (IOException failure) {
+        throw new UncheckedIOException(failure);
+      }
     }
     return values;
   }

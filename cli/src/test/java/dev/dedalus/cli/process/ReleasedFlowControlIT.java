@@ -46,8 +46,7 @@ class ReleasedFlowControlIT {
   @Test
   void theServiceExpandsAsReleased() throws IOException {
     String pinned =
-        Files.readString(MANIFEST)
-            .replace("  program:\n", "  program:\n    libraryRevision: 6\n");
+        Files.readString(MANIFEST).replace("  program:\n", "  program:\n    libraryRevision: 6\n");
     Inputs inputs =
         ManifestInputs.read(new SourceText("depot.yaml", pinned)).inputs().orElseThrow();
 
