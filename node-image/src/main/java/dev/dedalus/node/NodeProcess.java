@@ -469,7 +469,7 @@ public final class NodeProcess implements Receiver, NodeCommands.Node, AutoClose
   }
 
   /** Waits until this closed node has released its ports and its directory. */
-  void awaitClosed() {
+  public void awaitClosed() {
     group.terminationFuture().awaitUninterruptibly();
     wal.ifPresent(NodeWal::awaitClosed);
     // The next start loads its own state, and a lingering thread may still refer to this object.

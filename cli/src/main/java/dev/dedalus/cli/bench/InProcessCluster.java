@@ -42,6 +42,7 @@ public final class InProcessCluster implements AutoCloseable {
 
   private final Map<String, Address> addresses = new ConcurrentHashMap<>();
   private final AddressBook book = name -> Optional.ofNullable(addresses.get(name));
+  private final List<NodeProcess> nodes = new ArrayList<>();
   private final List<AutoCloseable> opened = new ArrayList<>();
   private final List<BenchTarget.Member> members = new ArrayList<>();
   private final List<InetSocketAddress> clients = new ArrayList<>();
@@ -71,7 +72,6 @@ public final class InProcessCluster implements AutoCloseable {
 
   private void open(Plan plan, Path data) throws IOException {
     threads.addAll(QuotaTarget.Whole.current().threads());
-    List<NodeProcess> nodes = new ArrayList<>();
     for (PhysicalNode node : plan.placement().nodes()) {
       nodes.add(open(plan, node, data));
     }
@@ -185,5 +185,7 @@ public final class InProcessCluster implements AutoCloseable {
         throw new IllegalStateException("nodes and routers close without exceptions", e);
       }
     }
+    // A snapshot may still be in progress, and the caller deletes the directories next.
+    nodes.forEach(NodeProcess::awaitClosed);
   }
 }
