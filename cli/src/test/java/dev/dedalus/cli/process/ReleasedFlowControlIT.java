@@ -6,10 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cli.Outcome;
-import dev.dedalus.inputs.Inputs;
-import dev.dedalus.inputs.ManifestInputs;
-import dev.dedalus.plan.ProgramText;
-import dev.dedalus.syntax.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,14 +41,7 @@ class ReleasedFlowControlIT {
 
   @Test
   void theServiceExpandsAsReleased() throws IOException {
-    String pinned =
-        Files.readString(MANIFEST).replace("  program:\n", "  program:\n    libraryRevision: 6\n");
-    Inputs inputs =
-        ManifestInputs.read(new SourceText("depot.yaml", pinned)).inputs().orElseThrow();
-
-    assertEquals(
-        PlanFile.read(unpack().resolve("plan.json")).programText(),
-        ProgramText.of(inputs.program()));
+    ReleasedExpansion.require(MANIFEST, 6, unpack());
   }
 
   @Test

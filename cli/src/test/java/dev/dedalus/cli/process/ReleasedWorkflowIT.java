@@ -7,10 +7,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.cli.Outcome;
 import dev.dedalus.courier.Handlers;
-import dev.dedalus.inputs.Inputs;
-import dev.dedalus.inputs.ManifestInputs;
-import dev.dedalus.plan.ProgramText;
-import dev.dedalus.syntax.SourceText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,15 +42,7 @@ class ReleasedWorkflowIT {
 
   @Test
   void theServiceExpandsAsReleased() throws IOException {
-    String pinned =
-        Files.readString(FILES.resolve("relay.yaml"))
-            .replace("  program:\n", "  program:\n    libraryRevision: 5\n");
-    Inputs inputs =
-        ManifestInputs.read(new SourceText("relay.yaml", pinned)).inputs().orElseThrow();
-
-    assertEquals(
-        PlanFile.read(unpack().resolve("plan.json")).programText(),
-        ProgramText.of(inputs.program()));
+    ReleasedExpansion.require(FILES.resolve("relay.yaml"), 5, unpack());
   }
 
   @Test
