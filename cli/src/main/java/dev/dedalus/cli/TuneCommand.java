@@ -153,8 +153,9 @@ final class TuneCommand implements Callable<Integer> {
                     file.name()
                         + " uses a program of the library, which cannot be edited;"
                         + " `dedalus explain` shows what limits its plan"));
-    MachineProfile profile = source.profile().map(inputs.get()::on).orElse(inputs.get()).profile();
-    PlanningOutcome planning = plan(reading, inputs.get().on(profile), limit);
+    Inputs profiled = source.profile().map(inputs.get()::on).orElse(inputs.get());
+    MachineProfile profile = profiled.profile();
+    PlanningOutcome planning = plan(reading, profiled, limit);
     loader.report(planning.findings());
     if (planning.plan().isPresent()) {
       StoredPlan.warn(planning.plan().get(), terminal);
