@@ -90,6 +90,8 @@ func (c *cluster) startControlPlane(entry *os.File, controllers bool, hostPorts 
 		// Aggregation and webhooks go straight to pod addresses: there is no
 		// kube-proxy beside the API server.
 		apiArgs = append(apiArgs, "--bind-address=0.0.0.0", "--advertise-address="+ctlAddr, "--enable-aggregator-routing=true")
+		// For the policy in addons.yaml.
+		apiArgs = append(apiArgs, "--feature-gates=MutatingAdmissionPolicy=true", "--runtime-config=admissionregistration.k8s.io/v1beta1=true")
 	}
 	s.Procs = append(s.Procs, sandbox.Proc{Name: "kube-apiserver", Args: apiArgs})
 	if !api || controllers {

@@ -37,6 +37,9 @@ class AutoscaleE2E {
   /** Longer than a pod must be saturated. */
   private static final Duration WINDOW = Duration.ofSeconds(130);
 
+  /** The time in which {@link #GROWING} fills a node so far that it splits. */
+  private static final Duration FILLING = Duration.ofMinutes(7);
+
   private final TestCluster cluster;
   private final KeyValues namespace;
 
@@ -49,6 +52,7 @@ class AutoscaleE2E {
   @BeforeAll
   void installTheOperator() {
     new Charts(cluster).prepare(NAMESPACE);
+    Namespaces.useOptimizingJit(cluster, NAMESPACE);
   }
 
   @AfterAll
@@ -108,7 +112,7 @@ class AutoscaleE2E {
                   == 2);
       assertFalse(routers.hasTarget());
 
-      data.await("a split", () -> data.size().startsWith("2s 2p"));
+      data.await("a split", FILLING, () -> data.size().startsWith("2s 2p"));
       data.awaitGoal("True KeepingUp");
       growing.requireRunning();
     }

@@ -1,13 +1,11 @@
 package dev.dedalus.e2e;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
 import java.io.IOException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -40,15 +38,9 @@ class ChangingFE2E {
     }
   }
 
-  /** Twenty pods start on one machine, which can take longer than a single wait. */
   private static void migrate(KeyValues store, String spec) throws IOException {
     String before = store.activePlan("kv");
-    store.apply("kv", spec);
-    long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(15);
-    while (store.activePlan("kv").equals(before)) {
-      assertTrue(System.nanoTime() - deadline < 0, () -> store.field("ded/kv", "{.status}"));
-      LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(2));
-    }
     store.run("kv", spec);
+    assertNotEquals(before, store.activePlan("kv"));
   }
 }

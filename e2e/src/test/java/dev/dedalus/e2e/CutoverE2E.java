@@ -72,6 +72,7 @@ class CutoverE2E {
   @BeforeEach
   void installTheOperator() {
     new Charts(cluster).prepare(NAMESPACE);
+    Namespaces.useOptimizingJit(cluster, NAMESPACE);
   }
 
   @AfterEach

@@ -64,6 +64,7 @@ class DnsCacheBenchmark {
   void theCacheAddsAtMostASecond() throws IOException {
     assertTrue(cachingCorefile.contains(CACHE), "the cluster has no DNS cache");
     new Charts(cluster).prepare(NAMESPACE);
+    Namespaces.useOptimizingJit(cluster, NAMESPACE);
     store.run(NAME, STORE.formatted("Text"));
     NewKeys keys = new NewKeys();
     List<Long> cached = new ArrayList<>();

@@ -28,6 +28,7 @@ class NodeImageE2E {
   @BeforeEach
   void createNamespace() {
     Namespaces.create(cluster, "node-image");
+    Namespaces.useOptimizingJit(cluster, "node-image");
     // The API server refuses every pod there that could do more than it must.
     cluster.kubectl(
         "label", "namespace", "node-image", "pod-security.kubernetes.io/enforce=restricted");

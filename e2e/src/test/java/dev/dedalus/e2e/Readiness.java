@@ -5,8 +5,7 @@ import dev.dedalus.testcluster.TestClusterException;
 
 /** Waits for a protocol or a pod to become ready. */
 final class Readiness {
-  /** Allows for a migration in which over 30 pods share two cores. */
-  private static final String TIMEOUT = "--timeout=14m";
+  private static final String TIMEOUT = "--timeout=5m";
 
   private Readiness() {}
 

@@ -18,8 +18,8 @@ import java.util.function.BooleanSupplier;
 
 /** An autoscaled {@code store} that starts with three servers and one router. */
 record ScaledStore(KeyValues namespace, String name) {
-  /** A throttled pod must finish JIT compilation before its load counts. */
-  private static final Duration WAIT_MAX = Duration.ofMinutes(15);
+  /** Three of the operator's windows: for JIT compilation, for measuring, and for a migration. */
+  private static final Duration WAIT_MAX = Duration.ofMinutes(6);
 
   /** Each poll starts kubectl, which takes CPU time from the pods. */
   private static final Duration POLL = Duration.ofSeconds(5);
@@ -102,10 +102,15 @@ record ScaledStore(KeyValues namespace, String name) {
   }
 
   void await(String what, BooleanSupplier condition) {
+    await(what, Duration.ZERO, condition);
+  }
+
+  /** Waits for a decision whose cause takes some time to arise. */
+  void await(String what, Duration cause, BooleanSupplier condition) {
     long start = System.nanoTime();
     while (!condition.getAsBoolean()) {
       assertTrue(
-          System.nanoTime() - start < WAIT_MAX.toNanos(),
+          System.nanoTime() - start < WAIT_MAX.plus(cause).toNanos(),
           () ->
               "waited for " + what + ": " + namespace.kubectl("get", "ded", name, "--output=yaml"));
       LockSupport.parkNanos(POLL.toNanos());

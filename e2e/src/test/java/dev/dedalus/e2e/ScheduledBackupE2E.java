@@ -272,6 +272,8 @@ class ScheduledBackupE2E {
   /** Prints the figures of docs/reference/performance.md. Both replicas are in the backup. */
   @Test
   void aBackupOfAGigabyteFitsTheJobsMemoryLimit() throws Exception {
+    Namespaces.useOptimizingJit(cluster, OLD);
+    Namespaces.useOptimizingJit(cluster, NEW);
     String large =
         "durability: {size: 8Gi}\n  components: {replica: {resources: {limits: {memory: 4Gi}}}}\n  ";
     apply(before, secret(secretKey()), protocol(8, large + backup("0 0 29 2 *", "large/")));

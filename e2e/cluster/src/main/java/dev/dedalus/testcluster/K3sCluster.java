@@ -31,7 +31,7 @@ final class K3sCluster implements TestCluster {
   private static final String BUSYBOX = "busybox:1.37";
   private static final String SERVER = "k3s-server";
   private static final String TOKEN = "test-cluster";
-  private static final Duration LIMIT = Duration.ofMinutes(15);
+  private static final Duration LIMIT = Duration.ofMinutes(6);
   private static final String TIMEOUT = "--timeout=240s";
   private static final String LOCAL_VOLUMES =
       """

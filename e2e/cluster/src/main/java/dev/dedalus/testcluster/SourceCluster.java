@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The cluster that {@code e2e/cluster} builds; its README says how it works. */
 final class SourceCluster implements TestCluster {
-  private static final Duration LIMIT = Duration.ofMinutes(15);
+  private static final Duration LIMIT = Duration.ofMinutes(6);
 
   private final Path script;
   private final Path folder;
