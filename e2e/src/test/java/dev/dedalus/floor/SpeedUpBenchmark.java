@@ -75,7 +75,7 @@ class SpeedUpBenchmark {
 
   private static double speedUp(Path checkout, Path manifest, Headline headline) throws Exception {
     List<String> command =
-        new ArrayList<>(List.of("./dedalus", "bench", "--compare", "--rounds=1", "--output=json"));
+        new ArrayList<>(List.of("./dedalus", "bench", "--compare", "--output=json"));
     command.addAll(List.of(headline.options().split(" ", -1)));
     command.add(manifest.toString());
     JsonNode report = new JsonMapper().readTree(output(Processes.launch(command, checkout)));
