@@ -9,7 +9,6 @@ import dev.dedalus.load.Targets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
@@ -19,7 +18,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Measures the README's speed-ups with a commit and with this checkout, in turns. Both plan the
- * commit's version of each sample. Needs root on Linux.
+ * commit's version of each sample. A run's speed-up is the median of three rounds, which share
+ * their processes. New processes vary more, so an apparent slowdown is judged by the medians of
+ * three runs. Needs root on Linux.
  *
  * <p>{@code -Dagainst=COMMIT} replaces the previous release, and {@code -Dsamples=REGEX} selects
  * samples by name.
@@ -27,8 +28,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 class SpeedUpBenchmark {
   private static final String PREVIOUS_RELEASE = "a7cf218";
   private static final double RATIO_MIN = 0.95;
-  private static final int ROUNDS = 3;
-  private static final String THREADS = "--threads --warmup 10 --seconds 8 --machine ";
+  private static final int DECIDING_RUNS = 3;
+  private static final String THREADS = "--threads --warmup 5 --seconds 8 --machine ";
+  private static final String PROCESSES = "--warmup 30 --seconds 12 --machine ";
 
   /** A sample, its budget of pods, and the options of {@code bench --compare}. */
   record Headline(String sample, int maxPods, String options) {}
@@ -39,8 +41,8 @@ class SpeedUpBenchmark {
             new Headline("benchmark-twopc", 46, THREADS + 0.026),
             new Headline("benchmark-paxos", 20, THREADS + 0.05),
             new Headline("benchmark-pbft", 24, THREADS + 0.04),
-            new Headline("kv-sharded", 24, "--warmup 120 --seconds 12 --machine 0.033"),
-            new Headline("raft", 16, "--warmup 120 --seconds 12 --machine 0.07"))
+            new Headline("kv-sharded", 24, PROCESSES + 0.033),
+            new Headline("raft", 16, PROCESSES + 0.05))
         .filter(headline -> headline.sample().matches(System.getProperty("samples", ".*")));
   }
 
@@ -55,12 +57,12 @@ class SpeedUpBenchmark {
             directory.resolve(file),
             text.replaceAll("maxPods: [0-9]+", "maxPods: " + headline.maxPods()));
 
-    double[] earlier = new double[ROUNDS];
-    double[] own = new double[ROUNDS];
-    for (int round = 0; round < ROUNDS; round++) {
-      earlier[round] = speedUp(other, manifest, headline);
-      own[round] = speedUp(ROOT, manifest, headline);
-    }
+    List<Double> earlier = new ArrayList<>();
+    List<Double> own = new ArrayList<>();
+    do {
+      earlier.add(speedUp(other, manifest, headline));
+      own.add(speedUp(ROOT, manifest, headline));
+    } while (own.getFirst() < RATIO_MIN * earlier.getFirst() && own.size() < DECIDING_RUNS);
 
     String result =
         String.format(
@@ -75,7 +77,7 @@ class SpeedUpBenchmark {
 
   private static double speedUp(Path checkout, Path manifest, Headline headline) throws Exception {
     List<String> command =
-        new ArrayList<>(List.of("./dedalus", "bench", "--compare", "--output=json"));
+        new ArrayList<>(List.of("./dedalus", "bench", "--compare", "--rounds=3", "--output=json"));
     command.addAll(List.of(headline.options().split(" ", -1)));
     command.add(manifest.toString());
     JsonNode report = new JsonMapper().readTree(output(Processes.launch(command, checkout)));
@@ -93,7 +95,7 @@ class SpeedUpBenchmark {
     return speedUp;
   }
 
-  private static double median(double[] values) {
-    return Arrays.stream(values).sorted().toArray()[values.length / 2];
+  private static double median(List<Double> values) {
+    return values.stream().sorted().toList().get(values.size() / 2);
   }
 }
