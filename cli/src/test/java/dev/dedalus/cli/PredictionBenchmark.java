@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What plans bring on small machines, beside what was predicted: a row of
- * docs/reference/performance.md for each, in a minute. Needs root on Linux; {@code
+ * docs/reference/performance.md for each, in two minutes. Needs root on Linux; {@code
  * -Dplans=voting:8,kv:20} chooses samples and pods.
  */
 class PredictionBenchmark {
