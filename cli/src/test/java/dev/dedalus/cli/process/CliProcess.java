@@ -74,7 +74,13 @@ final class CliProcess implements AutoCloseable {
 
   /** Starts the launcher of another build, with its arguments. */
   static CliProcess startOtherBuild(Path temporary, List<String> command) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command).directory(ROOT.toFile());
+    return startOtherBuildIn(ROOT, temporary, command);
+  }
+
+  /** Starts the launcher of another build in a folder. */
+  static CliProcess startOtherBuildIn(Path folder, Path temporary, List<String> command)
+      throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     builder.environment().put("XDG_RUNTIME_DIR", temporary.toString());
     return new CliProcess(command, builder.start());
   }

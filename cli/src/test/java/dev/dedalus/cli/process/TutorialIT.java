@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
  * output with the page. The title of a code block names a file. A {@code diff} block edits the
  * file, a title that begins with "end of" extends it, and any other block replaces it. In the
  * output, a line of two dots matches any omitted lines, and two dots within a line match any text.
+ *
+ * <p>{@code -Dcommand=LAUNCHER} runs the commands with a packaged build.
  */
 @Timeout(600)
 @Tag("slow-docs")
@@ -159,7 +162,7 @@ class TutorialIT {
 
   private void execute(String words, List<String> expected) throws Exception {
     commands++;
-    CliProcess command = CliProcess.startIn(folder, temporary, words.split(" "));
+    CliProcess command = start(words);
     Pattern pattern = pattern(expected);
     if (words.matches("(run|dev) .*")) {
       dev = Optional.of(command).filter(_ -> words.startsWith("dev "));
@@ -174,6 +177,20 @@ class TutorialIT {
       assertEquals(wrong ? 1 : 0, command.status(), command.toString());
       assertTrue(pattern.matcher(command.out()).matches(), command.toString());
     }
+  }
+
+  private CliProcess start(String words) throws IOException {
+    String launcher = System.getProperty("command");
+    if (launcher == null) {
+      return CliProcess.startIn(folder, temporary, words.split(" "));
+    }
+    // Hints in the output repeat the name by which the command was called.
+    Path link = folder.resolve("dedalus");
+    if (!Files.exists(link)) {
+      Files.createSymbolicLink(link, Path.of(launcher));
+    }
+    return CliProcess.startOtherBuildIn(
+        folder, temporary, List.of(("./dedalus " + words).split(" ")));
   }
 
   private void killAServer() throws Exception {
