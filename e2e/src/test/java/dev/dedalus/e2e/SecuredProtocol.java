@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 /** A protocol with TLS, as its status, its Secrets and its pods show it. */
 record SecuredProtocol(KeyValues store, String name) {
   /** A switch takes three deliveries by the kubelets, of up to 90 seconds each, and a rollout. */
-  private static final Duration WAIT_MAX = Duration.ofMinutes(5);
+  private static final Duration WAIT_MAX = Duration.ofMinutes(8);
 
   private static final Duration POLL = Duration.ofSeconds(2);
 
