@@ -13,12 +13,10 @@ import dev.dedalus.operator.scale.ReferenceLoad;
 import dev.dedalus.operator.scale.SimulatedLoad;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
-import io.fabric8.kubernetes.api.model.events.v1.Event;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
@@ -96,20 +94,8 @@ class AutoscaleIT {
       load.demand = 0;
       ProtocolResource again = awaitOther(fixture, large);
       assertEquals(few, pods(again));
-      List<String> events =
-          fixture
-              .client
-              .events()
-              .v1()
-              .events()
-              .inNamespace(fixture.namespace)
-              .list()
-              .getItems()
-              .stream()
-              .filter(event -> event.getReason().startsWith("Load"))
-              .map(Event::getNote)
-              .toList();
-      assertTrue(events.getFirst().contains("is saturated at"), events.toString());
+      fixture.awaitEvent("LoadRose", "is saturated at");
+      fixture.awaitEvent("LoadFell", "the nodes used at most");
     }
   }
 

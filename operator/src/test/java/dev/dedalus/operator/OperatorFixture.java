@@ -51,6 +51,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -69,6 +70,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.commons.util.ExceptionUtils;
 
@@ -484,22 +486,25 @@ final class OperatorFixture implements AutoCloseable {
     }
   }
 
-  /** Notes of a protocol's events with this reason. */
+  /** Notes of a protocol's events with this reason, the oldest first. */
   List<String> events(String protocol, String reason) {
-    return client.events().v1().events().inNamespace(namespace).list().getItems().stream()
-        .filter(event -> reason.equals(event.getReason()))
-        .filter(event -> event.getRegarding().getName().equals(protocol))
+    return eventsInOrder(protocol, reason).map(Event::getNote).toList();
+  }
+
+  /** Notes of a protocol's Warning events with this reason, the oldest first. */
+  List<String> warnings(String protocol, String reason) {
+    return eventsInOrder(protocol, reason)
+        .filter(event -> "Warning".equals(event.getType()))
         .map(Event::getNote)
         .toList();
   }
 
-  /** Notes of a protocol's Warning events with this reason. */
-  List<String> warnings(String protocol, String reason) {
+  /** The API server lists events by their names, which are random. */
+  private Stream<Event> eventsInOrder(String protocol, String reason) {
     return client.events().v1().events().inNamespace(namespace).list().getItems().stream()
-        .filter(event -> reason.equals(event.getReason()) && "Warning".equals(event.getType()))
+        .filter(event -> reason.equals(event.getReason()))
         .filter(event -> event.getRegarding().getName().equals(protocol))
-        .map(Event::getNote)
-        .toList();
+        .sorted(Comparator.comparing(event -> event.getEventTime().getTime()));
   }
 
   /** Makes all pods ready, as a kubelet would, until the protocol is. */
