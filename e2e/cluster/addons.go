@@ -19,7 +19,8 @@ func (c *cluster) applyAddons() error {
 	}
 	cmd := exec.Command(exe, "kubectl", "--kubeconfig", c.path("kubeconfig"), "apply", "--server-side", "--field-manager=testcluster", "-f", "-")
 	cmd.Env = append(os.Environ(), "KUBECACHEDIR="+c.path("kubectl-cache")) // and not below $HOME
-	seconds, cache := "30", "cache 30" // of addresses and missing names, as kubeadm long had it
+	// CoreDNS caches addresses and missing names for 30 seconds, as in older versions of kubeadm.
+	seconds, cache := "30", "cache 30"
 	if os.Getenv("TESTCLUSTER_DNS_CACHE") == "false" {
 		seconds, cache = "1", ""
 	}
