@@ -38,7 +38,7 @@ class AutoscaleE2E {
   private static final Duration WINDOW = Duration.ofSeconds(130);
 
   /** The time in which {@link #GROWING} fills a node so far that it splits. */
-  private static final Duration FILLING = Duration.ofMinutes(7);
+  private static final Duration FILLING = Duration.ofMinutes(11);
 
   private final TestCluster cluster;
   private final KeyValues namespace;
