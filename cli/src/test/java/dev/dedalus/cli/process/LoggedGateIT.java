@@ -91,20 +91,17 @@ class LoggedGateIT {
         NumberingLoad load = new NumberingLoad(running)) {
       running.command().await(() -> isAnswered(running), "a reply");
       running.signal("STOP", List.of(PARTITION));
-      while (waitingBytes(running) < WINDOW_BYTES) {
-        CompletableFuture<?> burst = burst(load);
-        running
-            .command()
-            .await(() -> burst.isDone() || waitingBytes(running) >= WINDOW_BYTES, "a full gate");
-      }
-      var _ = load.add(0);
-      running.command().await(() -> metric(running, "dedalus_arrivals_waiting") > 0, "a backlog");
-      double held = waitingBytes(running);
-      // The upstream node still answers the barriers of the other partition.
-      var _ =
-          CompletableFuture.anyOf(
-                  IntStream.range(0, 8).mapToObj(load::last).toArray(CompletableFuture[]::new))
-              .get();
+      double held;
+      // The gate can open again when the other partition acknowledges its last batches.
+      do {
+        fillGate(running, load);
+        held = waitingBytes(running);
+        // The upstream node still answers the barriers of the other partition.
+        var _ =
+            CompletableFuture.anyOf(
+                    IntStream.range(0, 8).mapToObj(load::last).toArray(CompletableFuture[]::new))
+                .get();
+      } while (!isHeld(running));
       assertEquals(held, waitingBytes(running), WINDOW_BYTES / 8.0);
       assertTrue(held < WINDOW_BYTES * 1.125, held + " bytes");
 
@@ -112,6 +109,17 @@ class LoggedGateIT {
       running.command().await(() -> waitingBytes(running) == 0, "an empty gate");
       NumberingLoad.requireStored(load.acknowledged(), temporary, NAME);
     }
+  }
+
+  private static void fillGate(Running running, NumberingLoad load) {
+    while (!isHeld(running)) {
+      CompletableFuture<?> burst = burst(load);
+      running.command().await(() -> burst.isDone() || isHeld(running), "a full gate");
+    }
+  }
+
+  private static boolean isHeld(Running running) {
+    return waitingBytes(running) >= WINDOW_BYTES && metric(running, "dedalus_arrivals_waiting") > 0;
   }
 
   private static CompletableFuture<?> burst(NumberingLoad load) {
