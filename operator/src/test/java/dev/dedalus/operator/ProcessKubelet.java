@@ -24,6 +24,7 @@ import java.net.Proxy;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -37,7 +38,8 @@ import java.util.stream.Stream;
 
 /**
  * Runs the pods of a namespace as real processes, each with a loopback address of its own. It needs
- * Linux. Volumes are filled once, and a process that exits is not restarted.
+ * Linux. Only the volume record is refreshed after a pod has started, and a process that exits is
+ * not restarted.
  */
 final class ProcessKubelet implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -51,6 +53,10 @@ final class ProcessKubelet implements AutoCloseable {
   private final Map<String, Running> running = new ConcurrentHashMap<>();
 
   private record Running(String uid, Process process, Path root) {}
+
+  private interface VolumeWriter {
+    void write(Volume volume, Path target) throws IOException;
+  }
 
   ProcessKubelet(KubernetesClient client, String namespace, Path directory) throws Exception {
     this.client = client;
@@ -80,6 +86,7 @@ final class ProcessKubelet implements AutoCloseable {
     for (Pod pod : pods) {
       String name = pod.getMetadata().getName();
       try {
+        forEachMount(pod, this::refreshRecord);
         if (!running.containsKey(name)) {
           running.put(name, start(pod));
         }
@@ -101,18 +108,26 @@ final class ProcessKubelet implements AutoCloseable {
     }
   }
 
-  private Running start(Pod pod) throws IOException {
-    String name = pod.getMetadata().getName();
-    Path root = directory.resolve(name + "-" + pod.getMetadata().getUid());
-    Container container = pod.getSpec().getContainers().getFirst();
-    for (VolumeMount mount : container.getVolumeMounts()) {
-      Path target = Files.createDirectories(Path.of(root + mount.getMountPath()));
+  private Path root(Pod pod) {
+    return directory.resolve(pod.getMetadata().getName() + "-" + pod.getMetadata().getUid());
+  }
+
+  private void forEachMount(Pod pod, VolumeWriter writer) throws IOException {
+    for (VolumeMount mount : pod.getSpec().getContainers().getFirst().getVolumeMounts()) {
+      Path target = Files.createDirectories(Path.of(root(pod) + mount.getMountPath()));
       for (Volume volume : pod.getSpec().getVolumes()) {
         if (volume.getName().equals(mount.getName())) {
-          fill(volume, target);
+          writer.write(volume, target);
         }
       }
     }
+  }
+
+  private Running start(Pod pod) throws IOException {
+    String name = pod.getMetadata().getName();
+    Path root = root(pod);
+    Container container = pod.getSpec().getContainers().getFirst();
+    forEachMount(pod, this::fill);
     UnaryOperator<String> inRoot = word -> word.startsWith("/") ? root + word : word;
     List<String> words = new ArrayList<>();
     words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -131,7 +146,7 @@ final class ProcessKubelet implements AutoCloseable {
     return new Running(pod.getMetadata().getUid(), builder.start(), root);
   }
 
-  /** Writes the plan or the certificates. Other volumes stay empty. */
+  /** Writes the plan or the certificates. */
   private void fill(Volume volume, Path target) throws IOException {
     if (volume.getName().equals("plan")) {
       String name = volume.getConfigMap().getName();
@@ -146,6 +161,20 @@ final class ProcessKubelet implements AutoCloseable {
         Secret secret = client.secrets().inNamespace(namespace).withName(name).require();
         decode(secret.getData(), target);
       }
+    }
+  }
+
+  /** A node with an empty volume waits for the record, which may be created after its pod. */
+  private void refreshRecord(Volume volume, Path target) throws IOException {
+    if (!volume.getName().equals("storage-records")) {
+      return;
+    }
+    String name = volume.getConfigMap().getName();
+    ConfigMap record = client.configMaps().inNamespace(namespace).withName(name).get();
+    Map<String, String> files = record == null ? Map.of() : record.getData();
+    for (Map.Entry<String, String> file : files.entrySet()) {
+      Path staged = Files.writeString(directory.resolve("staged"), file.getValue());
+      Files.move(staged, target.resolve(file.getKey()), StandardCopyOption.ATOMIC_MOVE);
     }
   }
 
