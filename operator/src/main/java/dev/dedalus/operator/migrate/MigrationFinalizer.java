@@ -134,7 +134,7 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
     ProtocolResource protocol = fetched.protocol();
     Blueprint blueprint =
         store.blueprint(protocol, plan.getSpec(), Validation.specOrDefaults(protocol));
-    if (!isPaused || fetched.ownSets().stream().anyMatch(MigrationFinalizer::isMigrationTarget)) {
+    if (!isPaused || hasRoutersToRestore()) {
       restoreRouters(writer, blueprint);
     }
     if (!plan.getSpec().wasMigrated() || isReady()) {
@@ -146,6 +146,12 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
     Optional<String> pending = complete(client, writer, store, tasks, blueprint);
 
     return Applied.held(Reason.Moving, pending.orElse("waiting for the nodes to become ready"));
+  }
+
+  /** The old routers outlast the annotations of the new StatefulSets by at least one reconcile. */
+  private boolean hasRoutersToRestore() {
+    return fetched.ownSets().stream().anyMatch(MigrationFinalizer::isMigrationTarget)
+        || RouterSelector.routers(fetched).stream().anyMatch(this::isOfPreviousPlan);
   }
 
   private void restoreRouters(ObjectWriter writer, Blueprint blueprint) {

@@ -1,0 +1,48 @@
+package dev.dedalus.operator.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import java.util.Objects;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** A pause that arrives between any two writes of a commit leaves the routers of one plan. */
+@Tag("slow-administration")
+class PausedMigrationTest {
+  @Test
+  void theRoutersOfOnePlanRemain() {
+    int steps = stepsUntilCommit();
+    boolean hasDeletedRouters = false;
+    for (int writes = 0; !hasDeletedRouters; writes++) {
+      SimulatedCluster cluster = growing();
+      cluster.run(steps - 1);
+      cluster.restartOperator(writes);
+      cluster.runWithoutOperator();
+      hasDeletedRouters = routerSets(cluster) == 1;
+      cluster.edit("paused: true");
+      cluster.run(10);
+      assertEquals(1, routerSets(cluster), "paused after " + writes + " writes");
+    }
+  }
+
+  private static int stepsUntilCommit() {
+    SimulatedCluster cluster = growing();
+    String old = cluster.protocol().getStatus().activePlan();
+    int steps = 0;
+    for (; Objects.equals(old, cluster.protocol().getStatus().activePlan()); steps++) {
+      cluster.run(1);
+    }
+    return steps;
+  }
+
+  private static SimulatedCluster growing() {
+    SimulatedCluster cluster = new SimulatedCluster(false, "{}");
+    cluster.edit(SimulatedCluster.GROW);
+    return cluster;
+  }
+
+  private static int routerSets(SimulatedCluster cluster) {
+    return cluster.uids(StatefulSet.class, "router").size();
+  }
+}
