@@ -19,9 +19,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
@@ -259,79 +256,44 @@ class AsyncPlannerTest {
     assertEquals(Reason.PlanningTooLong, outcome.reason());
   }
 
-  /** Each request makes a node count to 900,000: measuring it takes minutes. */
   @Test
   @Tag("tier-2")
-  void aProgramThatIsTooMuchToPlanDoesNotHoldUpTheNext() throws InterruptedException {
-    CountDownLatch answers = new CountDownLatch(2);
-    try (ExecutorService thread = Executors.newSingleThreadExecutor()) {
-      AsyncPlanner planner =
-          new AsyncPlanner(
-              thread, Duration.ofSeconds(1), new PlanningMetrics(new SimpleMeterRegistry()));
-      planner.listen(asker -> answers.countDown());
-      Validated.Valid slow =
-          Samples.valid(
-              """
-              apiVersion: dedalus.dev/v1alpha1
-              kind: DedalusProtocol
-              metadata: {name: slow}
-              spec:
-                program:
-                  inline: |
-                    program slow;
-                    request ask(id: int) -> said;
-                    reply said(id: int);
-                    component server {
-                      left(c, id, 100000) :- ask(c, id).
-                      fact last(0).
-                      left(c, id, n - 1) :+ left(c, id, n), last(l), n > l.
-                      said@c(id) :~ left(c, id, 0).
-                    }
-                goals: {maxPods: 9}
-                durability: {mode: Ephemeral}
-              """);
-      Validated.Valid next =
-          Samples.valid(
-              """
-              apiVersion: dedalus.dev/v1alpha1
-              kind: DedalusProtocol
-              metadata: {name: next}
-              spec:
-                program: {library: benchmark/voting}
-                durability: {mode: Ephemeral}
-              """);
-      ReadResult slowReading = new ProgramChecker().read(slow.source());
-      ReadResult nextReading = new ProgramChecker().read(next.source());
-      planner.ask(
-          ASKER,
-          "slow",
-          cancellation ->
-              ProtocolPlanner.plan(
-                  slowReading,
-                  slow.goals(),
-                  slow.target(),
-                  "image",
-                  OptionalInt.empty(),
-                  cancellation));
-      planner.ask(
-          OTHER,
-          "next",
-          cancellation ->
-              ProtocolPlanner.plan(
-                  nextReading,
-                  next.goals(),
-                  next.target(),
-                  "image",
-                  OptionalInt.empty(),
-                  cancellation));
-      answers.await();
-      PlanOutcome.Failed outcome =
-          (PlanOutcome.Failed) planner.ask(ASKER, "slow", cancellation -> plan()).orElseThrow();
-      assertEquals(Reason.PlanningTooLong, outcome.reason());
-      assertEquals("no plan was found in 1 s", outcome.message().split(":", -1)[0]);
-      assertInstanceOf(
-          PlanOutcome.Made.class, planner.ask(OTHER, "next", cancellation -> plan()).orElseThrow());
-    }
+  void aRealSearchThatExceedsItsBudgetDoesNotHoldUpTheNext() {
+    Validated.Valid spec =
+        Samples.valid(
+            """
+            apiVersion: dedalus.dev/v1alpha1
+            kind: DedalusProtocol
+            metadata: {name: voting}
+            spec:
+              program: {library: benchmark/voting}
+              goals: {maxPods: 26}
+              durability: {mode: Ephemeral}
+            """);
+    AsyncPlanner planner = planner(Duration.ofMinutes(1));
+    planner.ask(ASKER, "slow", cancellation -> search(spec, withSecondPerPoll(cancellation)));
+    planner.ask(OTHER, "next", cancellation -> search(spec, cancellation));
+    runAll();
+
+    assertEquals(List.of(OTHER, ASKER), told);
+    assertInstanceOf(PlanOutcome.Made.class, planner.ask(OTHER, "next", _ -> plan()).orElseThrow());
+    PlanOutcome.Failed outcome =
+        (PlanOutcome.Failed) planner.ask(ASKER, "slow", _ -> plan()).orElseThrow();
+    assertEquals(Reason.PlanningTooLong, outcome.reason());
+    assertEquals("no plan was found in 60 s", outcome.message().split(":", -1)[0]);
+  }
+
+  private CancellationToken withSecondPerPoll(CancellationToken cancellation) {
+    return () -> {
+      cpuTime = cpuTime.plusSeconds(1);
+      return cancellation.isCancelled();
+    };
+  }
+
+  private static PlanOutcome search(Validated.Valid spec, CancellationToken cancellation) {
+    ReadResult reading = new ProgramChecker().read(spec.source());
+    return ProtocolPlanner.plan(
+        reading, spec.goals(), spec.target(), "image", OptionalInt.empty(), cancellation);
   }
 
   @Test
