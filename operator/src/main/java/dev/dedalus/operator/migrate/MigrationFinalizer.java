@@ -134,7 +134,7 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
     ProtocolResource protocol = fetched.protocol();
     Blueprint blueprint =
         store.blueprint(protocol, plan.getSpec(), Validation.specOrDefaults(protocol));
-    if (!isPaused || hasRoutersToRestore()) {
+    if (!isPaused || hasUnfinishedRouterSwitch()) {
       restoreRouters(writer, blueprint);
     }
     if (!plan.getSpec().wasMigrated() || isReady()) {
@@ -149,7 +149,7 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
   }
 
   /** The old routers outlast the annotations of the new StatefulSets by at least one reconcile. */
-  private boolean hasRoutersToRestore() {
+  private boolean hasUnfinishedRouterSwitch() {
     return fetched.ownSets().stream().anyMatch(MigrationFinalizer::isMigrationTarget)
         || RouterSelector.routers(fetched).stream().anyMatch(this::isOfPreviousPlan);
   }

@@ -1,6 +1,7 @@
 package dev.dedalus.operator.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.Objects;
@@ -10,11 +11,14 @@ import org.junit.jupiter.api.Test;
 /** A pause that arrives between any two writes of a commit leaves the routers of one plan. */
 @Tag("slow-administration")
 class PausedMigrationTest {
+  private static final int WRITES_MAX = 200;
+
   @Test
   void theRoutersOfOnePlanRemain() {
     int steps = stepsUntilCommit();
     boolean hasDeletedRouters = false;
     for (int writes = 0; !hasDeletedRouters; writes++) {
+      assertTrue(writes < WRITES_MAX, "the commit never deletes the old routers");
       SimulatedCluster cluster = growing();
       cluster.run(steps - 1);
       cluster.restartOperator(writes);
@@ -29,11 +33,7 @@ class PausedMigrationTest {
   private static int stepsUntilCommit() {
     SimulatedCluster cluster = growing();
     String old = cluster.protocol().getStatus().activePlan();
-    int steps = 0;
-    for (; Objects.equals(old, cluster.protocol().getStatus().activePlan()); steps++) {
-      cluster.run(1);
-    }
-    return steps;
+    return cluster.await(() -> !Objects.equals(old, cluster.protocol().getStatus().activePlan()));
   }
 
   private static SimulatedCluster growing() {

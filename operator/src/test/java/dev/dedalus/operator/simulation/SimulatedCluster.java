@@ -242,11 +242,12 @@ final class SimulatedCluster {
     await(() -> condition(ConditionType.Ready).isPresent() && servers.isReadable());
   }
 
-  void await(BooleanSupplier condition) {
-    for (int steps = 0; steps < STEPS_MAX; steps++) {
+  /** Runs until the condition holds, and returns the number of steps. */
+  int await(BooleanSupplier condition) {
+    for (int steps = 1; steps <= STEPS_MAX; steps++) {
       run(1);
       if (condition.getAsBoolean()) {
-        return;
+        return steps;
       }
     }
     throw new AssertionError("no progress: " + protocol().getStatus().waitingFor());
