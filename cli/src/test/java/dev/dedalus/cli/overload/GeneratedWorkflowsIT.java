@@ -33,13 +33,22 @@ class GeneratedWorkflowsIT {
   /** A wide loop of small messages in a nearly full service exhausts the heap of version 0.5.0. */
   private static final long LOOP_SEED = 83_315;
 
+  /** A loop through three channels, which resumes after each drop of one of them. */
+  private static final long LONG_LOOP_SEED = 83_290;
+
+  /** Whether a drop ends a loop depends on where its messages are, so a correction follows. */
+  private static final int DROPS_BEFORE_CORRECTION = 2;
+
   @TestFactory
   Stream<DynamicTest> workflowsEndOrStallUntilTheirRepair() {
     long first =
         Long.getLong("overload.seed", SERVICES * LocalDate.now(ZoneOffset.UTC).toEpochDay());
     LongStream pinned =
-        Long.getLong("overload.seed") == null ? LongStream.of(LOOP_SEED) : LongStream.empty();
+        Long.getLong("overload.seed") == null
+            ? LongStream.of(LOOP_SEED, LONG_LOOP_SEED)
+            : LongStream.empty();
     return LongStream.concat(pinned, LongStream.range(first, first + SERVICES))
+        .distinct()
         .mapToObj(seed -> DynamicTest.dynamicTest("seed " + seed, () -> run(seed)));
   }
 
@@ -121,7 +130,8 @@ class GeneratedWorkflowsIT {
   /** Returns the number of messages that the repairs have dropped. */
   private static long repairUntilQuiet(
       Deployment service, RandomWorkflow workflow, SplittableRandom random) throws Exception {
-    boolean mayCorrect = !workflow.corrected().equals(workflow) && random.nextBoolean();
+    boolean hasLoop = !workflow.corrected().equals(workflow);
+    int dropsBeforeCorrection = random.nextBoolean() ? 0 : DROPS_BEFORE_CORRECTION;
     long dropped = 0;
     for (int repairs = 0; repairs < REPAIRS_MAX; repairs++) {
       long known = dropped;
@@ -135,7 +145,7 @@ class GeneratedWorkflowsIT {
       }
       System.out.printf(
           "%s stalled with %d messages%n", stalled, service.gauge("dedalus_messages_pending"));
-      if (mayCorrect && repairs == 0) {
+      if (hasLoop && repairs == dropsBeforeCorrection) {
         service.migrate(workflow.corrected().manifest().withShards(4));
       } else {
         dropped +=
