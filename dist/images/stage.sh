@@ -72,6 +72,10 @@ if ! grep -qF "$mark" "$log/out" || [ ! -s "$log/classes.aot" ]; then
   cat "$log/out" "$log/err" >&2
   exit 1
 fi
+if awk -v mark="$mark" 'index($0, mark) { exit } 1' "$log/out" | grep 'Unlinked class' >&2; then
+  echo "stage.sh: the JVM excluded classes while the training for $out was running; see class-cache.args" >&2
+  exit 1
+fi
 "$runtime/opt/java/bin/java" "-XX:AOTCache=$log/classes.aot" -XX:AOTMode=on -XX:MaxRAM=512m -Xlog:aot+codecache+init \
   "@$log/java.args" --dry-run "${words[@]}" >"$log/out" 2>&1 || { cat "$log/out" >&2 && exit 1; }
 if grep 'Loaded [1-9][0-9]* AOT code entries' "$log/out" >&2; then
