@@ -11,7 +11,7 @@ spec:
     seccompProfile: {type: RuntimeDefault}
   containers:
     - name: node
-      image: dedalus/dedalus-node:0.6.0
+      image: dedalus/dedalus-node:0.7.0
       args:
         - -XX:AOTMode=on
         - dev.dedalus.node.NodeMain
