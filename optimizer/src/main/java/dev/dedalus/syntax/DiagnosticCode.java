@@ -10,6 +10,7 @@ public enum DiagnosticCode {
   TOO_DEEP("DED-0004", Severity.ERROR, "nesting too deep"),
   MISPLACED_STATEMENT("DED-0005", Severity.ERROR, "misplaced statement"),
   INCLUDE_CYCLE("DED-0006", Severity.ERROR, "include cycle"),
+  REMOVED_FORM("DED-0007", Severity.ERROR, "removed form of the language"),
 
   UNKNOWN_RELATION("DED-0101", Severity.ERROR, "unknown relation"),
   UNKNOWN_COMPONENT("DED-0102", Severity.ERROR, "unknown component"),
