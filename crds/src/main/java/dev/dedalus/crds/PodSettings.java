@@ -26,7 +26,7 @@ public record PodSettings(
                   + " 50m of CPU and 256Mi of memory, but a node with a write-ahead log requests"
                   + " its memory limit. Plans of earlier releases request 128Mi."
                   + " With a throughput goal or a target of the autoscaler, the default CPU"
-                  + " request is the pod's predicted load plus 25%, and at least 50m.")
+                  + " request is the pod's predicted load plus 25%, from 50m to one core.")
           @Quantity
           @Size(max = 8)
           Map<String, @Size(max = 32) String> requests,

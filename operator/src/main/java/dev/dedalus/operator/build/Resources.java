@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the requests and limits of pods. The CPU request is the predicted load at the throughput
- * goal or the autoscaler's target, plus a quarter, and at least 50m. There is no CPU limit, because
- * a throttled node delays the whole protocol.
+ * goal or the autoscaler's target, plus a quarter, from 50m to the one core that a process can use.
+ * There is no CPU limit, because a throttled node delays the whole protocol.
  *
  * <p>Under memory pressure, a kubelet first evicts the pods that exceed their request, regardless
  * of disruption budgets. An idle process uses up to 210 MiB. The heap of a node with a WAL grows
@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Resources {
   private static final int MILLIS_MIN = 50;
+  private static final int MILLIS_MAX = 1000;
   private static final double MARGIN = 1.25;
   private static final Quantity MEMORY_FIRST = new Quantity("128Mi");
   private static final Quantity MEMORY = new Quantity("256Mi");
@@ -66,7 +67,7 @@ final class Resources {
   }
 
   private static Quantity withMargin(double cores) {
-    return cpu(Math.max(MILLIS_MIN, (long) Math.ceil(cores * MARGIN * 1000)));
+    return cpu(Math.clamp((long) Math.ceil(cores * MARGIN * 1000), MILLIS_MIN, MILLIS_MAX));
   }
 
   /** Returns the defaults for a pod that takes or restores a backup. */

@@ -53,6 +53,12 @@ class ResourcesTest {
   }
 
   @Test
+  void cpuNeverExceedsTheOneCoreThatAProcessCanUse() {
+    assertEquals("1", cpu(9, 100_000.0));
+    assertEquals("1", cpu(38.6, 1e18));
+  }
+
+  @Test
   void cpuHasALeast() {
     assertEquals("50m", cpu(4, null));
     assertEquals("50m", cpu(0.001, 10.0));
