@@ -104,6 +104,7 @@ final class Applier {
   /** Steps 1 and 2. A commit needs no more. */
   void storePlans() {
     decision.plans().store(writer::write);
+    decision.settings().record(decision.action(), writer);
     volumes.prepare(decision.volumes());
   }
 

@@ -1,6 +1,5 @@
 package dev.dedalus.operator;
 
-import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.Reason;
@@ -64,16 +63,15 @@ record Decider(
     PlanStore store = new PlanStore(drafts, drafts::configMap, settings);
     VolumeDecision selected = select(observed, scaled.validated(), drafts, store);
 
-    ProtocolSpec spec =
-        scaled.validated() instanceof Validated.Valid valid
-            ? valid.spec()
-            : Validation.specOrDefaults(protocol);
+    SettingsInForce inForce = SettingsInForce.of(observed, scaled.validated(), selected.action());
     Function<PlanResource, Blueprint> blueprints =
-        plan -> store.blueprint(protocol, plan.getSpec(), spec);
+        plan -> store.blueprint(protocol, plan.getSpec(), inForce.spec());
     notice.observe(protocol);
     boolean isAnnounced = notice.hasElapsed(protocol);
     ReconcileAction action =
-        RouterResize.apply(selected.action(), scaled.routers(), fetched, store);
+        inForce.isEarlier()
+            ? inForce.action()
+            : RouterResize.apply(inForce.action(), scaled.routers(), fetched, store);
     if (action instanceof ReconcileAction.Recreate recreate && isAnnounced) {
       action =
           new ReconcileAction.Commit(
@@ -81,7 +79,7 @@ record Decider(
     } else if (action instanceof ReconcileAction.Migrate migrate) {
       action = advance(migrate, observed, blueprints, drafts);
     }
-    return new Decision(scaled, action, blueprints, isAnnounced, drafts, selected);
+    return new Decision(scaled, action, blueprints, isAnnounced, drafts, selected, inForce);
   }
 
   private Optional<Validated> validate(Observation observed) {

@@ -12,8 +12,8 @@ import java.util.function.Function;
 /**
  * The result of stage 2.
  *
- * @param blueprints gives the blueprint of a plan with the spec, or with defaults if that is
- *     unusable
+ * @param blueprints gives the blueprint of a plan with the spec in force, or with defaults if that
+ *     is unusable
  * @param isAnnounced whether the notice period is over, so that requests may be interrupted
  * @param plans must be stored before the action is applied
  */
@@ -23,7 +23,8 @@ record Decision(
     Function<PlanResource, Blueprint> blueprints,
     boolean isAnnounced,
     PlanDrafts plans,
-    VolumeDecision volumes) {
+    VolumeDecision volumes,
+    SettingsInForce settings) {
   Blueprint blueprint(PlanResource plan) {
     return blueprints.apply(plan);
   }

@@ -203,7 +203,7 @@ public final class ObjectWriter {
               serialization.convertValue(
                   orphan.getMetadata().getManagedFields(), ArrayNode.class)));
     }
-    return send(orphan, object -> client().resource(object).patch(MERGE, patch.toString()));
+    return merge(orphan, patch);
   }
 
   /**
@@ -252,6 +252,18 @@ public final class ObjectWriter {
         path[path.length - 1],
         client().getKubernetesSerialization().convertValue(value, JsonNode.class));
     counted(client().resource(actual).patch(MERGE, root.toString()));
+  }
+
+  /** Sets an annotation that later writes of the whole object leave alone. */
+  public void annotate(HasMetadata actual, String name, String value) {
+    ObjectNode patch = JsonNodeFactory.instance.objectNode();
+    patch.putObject("metadata").putObject("annotations").put(name, value);
+    var _ = merge(actual, patch);
+  }
+
+  /** Applies a merge patch, and returns the object as the next reconcile will see it. */
+  <T extends HasMetadata> T merge(T actual, JsonNode patch) {
+    return send(actual, object -> client().resource(object).patch(MERGE, patch.toString()));
   }
 
   /** Sets whether the deletion of a StatefulSet also deletes its claims. */

@@ -193,7 +193,9 @@ public final class PlanSelector {
         : new ReconcileAction.Wait(verdict);
   }
 
-  /** The spec is valid but its plan may not run: the running plan gets the spec's pod settings. */
+  /**
+   * The spec is valid but its plan may not run: the running plan stays, with the settings in force.
+   */
   private static ReconcileAction keep(
       Verdict verdict, Optional<PlanResource> running, ProtocolSpec spec) {
     return running.isPresent()
