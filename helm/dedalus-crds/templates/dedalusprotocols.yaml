@@ -950,7 +950,7 @@ spec:
                       maxLength: 253
                       type: string
                     libraryRevision:
-                      description: "The revision of the library, for `library` and for included `lib/` files. If absent, a new protocol starts with the latest revision and a running protocol keeps its own. Setting a newer revision adopts it by a live migration."
+                      description: "The lowest revision of the library that the program needs, for `library` and for included `lib/` files. Programs are always compiled with the operator's revision. A higher number than that is an error."
                       minimum: 1.0
                       type: integer
                   type: object

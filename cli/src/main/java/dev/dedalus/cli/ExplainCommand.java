@@ -9,7 +9,6 @@ import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.cost.MachineProfile;
 import dev.dedalus.inputs.Inputs;
-import dev.dedalus.inputs.ShardedRevision;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.search.Planner;
 import dev.dedalus.process.ExitStatus;
@@ -113,12 +112,6 @@ final class ExplainCommand implements Callable<Integer> {
       terminal.print(
           Explanation.of(
               found.plan(), found.inputs().profile(), found.texts(), found.advice(), output));
-      if (enough) {
-        found
-            .manifest()
-            .flatMap(ShardedRevision::hint)
-            .ifPresent(hint -> terminal.errors().println("note: " + hint));
-      }
     }
     return enough ? ExitStatus.DONE : ExitStatus.WRONG_INPUT;
   }

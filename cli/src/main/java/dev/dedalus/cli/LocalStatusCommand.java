@@ -2,12 +2,10 @@ package dev.dedalus.cli;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.dedalus.admin.plan.PlanFile;
 import dev.dedalus.admin.watch.ProtocolMonitor;
 import dev.dedalus.admin.watch.StatusSnapshot;
 import dev.dedalus.admin.watch.StatusSnapshotJson;
 import dev.dedalus.cli.running.RunningProtocols;
-import dev.dedalus.cli.running.ScalingHint;
 import dev.dedalus.cli.running.WatchedProtocol;
 import dev.dedalus.cli.table.LiveStatusTable;
 import dev.dedalus.cli.terminal.CommandException;
@@ -16,8 +14,6 @@ import dev.dedalus.cli.terminal.Screen;
 import dev.dedalus.cli.terminal.StopSignal;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.process.ExitStatus;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -117,23 +113,9 @@ final class LocalStatusCommand implements Callable<Integer> {
       return ExitStatus.DONE;
     }
     terminal.print(text(pictures));
-    if (output == OutputFormat.text) {
-      pictures.forEach(snapshot -> scalingHint(snapshot.protocol()).ifPresent(terminal::print));
-    }
     return pictures.stream().allMatch(StatusSnapshot::isReady)
         ? ExitStatus.DONE
         : ExitStatus.FAILED;
-  }
-
-  private Optional<String> scalingHint(String protocol) {
-    Optional<Path> plan = running.find(protocol).flatMap(found -> found.reach().plan());
-    try {
-      return plan.isEmpty()
-          ? Optional.empty()
-          : ScalingHint.of(PlanFile.read(plan.get())).map(hint -> "\n" + hint + "\n");
-    } catch (IOException stopped) {
-      return Optional.empty();
-    }
   }
 
   private List<StatusSnapshot> look() throws CommandException {

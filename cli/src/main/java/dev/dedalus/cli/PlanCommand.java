@@ -4,7 +4,6 @@ import dev.dedalus.cli.table.PlanTable;
 import dev.dedalus.cli.terminal.CommandException;
 import dev.dedalus.cli.terminal.OutputFormat;
 import dev.dedalus.cli.terminal.Terminal;
-import dev.dedalus.inputs.ShardedRevision;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.PlanText;
@@ -69,11 +68,6 @@ final class PlanCommand implements Callable<Integer> {
       return ExitStatus.WRONG_INPUT;
     }
     Plan plan = prepared.get().plan();
-    prepared
-        .get()
-        .manifest()
-        .flatMap(ShardedRevision::hint)
-        .ifPresent(hint -> terminal.errors().println("note: " + hint));
     if (emit.isPresent()) {
       terminal.print(PlanText.emit(plan));
       return ExitStatus.DONE;

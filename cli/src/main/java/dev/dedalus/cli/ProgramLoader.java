@@ -19,10 +19,8 @@ import dev.dedalus.inputs.EditableTexts;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.PlanningOutcome;
 import dev.dedalus.inputs.ReadResult;
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
-import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.syntax.DiagnosticJson;
 import dev.dedalus.syntax.DiagnosticText;
 import dev.dedalus.syntax.Finding;
@@ -79,7 +77,7 @@ final class ProgramLoader {
   private final Terminal terminal;
   private final SourceArguments source;
   private final OutputFormat output;
-  private Optional<ReadResult> accepted = Optional.empty();
+  private boolean hasWarned;
 
   ProgramLoader(Terminal terminal, SourceArguments source, OutputFormat output) {
     this.terminal = terminal;
@@ -153,24 +151,14 @@ final class ProgramLoader {
     return accept(InputReader.read(source.file(), source.parameters()));
   }
 
-  /** The revision of the library that the file has selected. */
-  LibraryFiles library() {
-    return accepted
-        .flatMap(ReadResult::manifest)
-        .map(manifest -> manifest.protocol().spec().program().libraryRevision())
-        .map(LibraryRevision::new)
-        .map(LibraryFiles::new)
-        .orElseGet(LibraryFiles::new);
-  }
-
   /** Prints warnings only the first time that the file is read. */
   Optional<Inputs> accept(ReadResult reading) {
     if (reading.inputs().isEmpty()) {
 
       report(reading.findings());
-    } else if (accepted.isEmpty()) {
+    } else if (!hasWarned) {
       warn(reading);
-      accepted = Optional.of(reading);
+      hasWarned = true;
     }
     return reading.inputs();
   }

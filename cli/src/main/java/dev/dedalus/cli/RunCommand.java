@@ -11,7 +11,6 @@ import dev.dedalus.cli.running.MigratableProtocol;
 import dev.dedalus.cli.running.OldProcesses;
 import dev.dedalus.cli.running.RouterAccess;
 import dev.dedalus.cli.running.RunningProtocols;
-import dev.dedalus.cli.running.ScalingHint;
 import dev.dedalus.cli.running.StoredShards;
 import dev.dedalus.cli.table.BenchTable;
 import dev.dedalus.cli.table.PlanTable;
@@ -222,7 +221,6 @@ final class RunCommand implements Callable<Integer> {
     if (output == OutputFormat.text) {
       terminal.print(PlanTable.of(name, prepared.plan()) + "\n");
     }
-    ScalingHint.of(prepared.plan()).ifPresent(terminal.errors()::println);
     prepared.manifest().stream()
         .flatMap(manifest -> IgnoredSecurityFields.warnings(manifest.spec(), access).stream())
         .forEach(terminal.errors()::println);

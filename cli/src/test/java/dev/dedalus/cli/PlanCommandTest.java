@@ -88,14 +88,6 @@ class PlanCommandTest {
     }
   }
 
-  @Test
-  void saysThatALaterRevisionWouldScale() {
-    Outcome planned = Outcome.of("plan", FOLDER.resolve("earlier-revision.yaml").toString());
-    assertEquals(0, planned.status());
-    assertTrue(
-        planned.errors().contains("note: chain would scale with more pods"), planned.errors());
-  }
-
   /** The documentation shows this picture. */
   @Test
   void drawsPlans() throws IOException {

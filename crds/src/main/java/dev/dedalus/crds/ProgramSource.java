@@ -33,9 +33,9 @@ public record ProgramSource(
                 + " protocol waits for it.")
         @Nullable ConfigMapRef configMapRef,
     @JsonPropertyDescription(
-            "The revision of the library, for `library` and for included `lib/` files. If absent, a"
-                + " new protocol starts with the latest revision and a running protocol keeps its"
-                + " own. Setting a newer revision adopts it by a live migration.")
+            "The lowest revision of the library that the program needs, for `library` and for"
+                + " included `lib/` files. Programs are always compiled with the operator's"
+                + " revision. A higher number than that is an error.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable
         @Min(1)

@@ -59,9 +59,11 @@ public final class ManifestInputs {
       return new ReadResult(source, Optional.empty(), problems, Optional.empty());
     }
     Manifest manifest = result.manifest().get();
-    LibraryRevision revision = revision(manifest, LibraryRevision.LATEST);
     return read(
-        manifest, ProgramText.local(manifest, new LibraryFiles(revision)), revision, Supplier::get);
+        manifest,
+        ProgramText.local(manifest, new LibraryFiles()),
+        LibraryRevision.LATEST,
+        Supplier::get);
   }
 
   /**
@@ -85,22 +87,21 @@ public final class ManifestInputs {
         ManifestProfile.of(manifest.protocol().spec().plan()));
   }
 
-  /** Returns the library revision that a manifest names, or the given one if it names none. */
-  public static LibraryRevision revision(Manifest manifest, LibraryRevision otherwise) {
-    Integer named = manifest.protocol().spec().program().libraryRevision();
-    return named == null ? otherwise : new LibraryRevision(named);
-  }
-
   /**
    * Checks a manifest and the program that it names.
    *
    * @param configMap the ConfigMap's entries, if the manifest names one and there is a cluster
    */
   public static ReadResult of(Manifest manifest, Optional<ConfigMapProgram> configMap) {
-    return of(manifest, configMap, revision(manifest, LibraryRevision.LATEST));
+    return of(manifest, configMap, LibraryRevision.LATEST);
   }
 
-  /** The same with a given revision of the library, whichever the manifest names. */
+  /**
+   * The same with a given revision of the library.
+   *
+   * @param revision {@link LibraryRevision#LATEST}, or {@link LibraryRevision#FIRST} to reproduce
+   *     the plan of volumes that release 2 has left
+   */
   public static ReadResult of(
       Manifest manifest, Optional<ConfigMapProgram> configMap, LibraryRevision revision) {
     return of(manifest, configMap, revision, Supplier::get);
@@ -181,15 +182,18 @@ public final class ManifestInputs {
   }
 
   private Optional<CheckedProgram> program() {
-    if (!revision.isKnown()) {
+    ProgramSource program = manifest.protocol().spec().program();
+    Integer minimum = program.libraryRevision();
+    int latest = LibraryRevision.LATEST.number();
+    if (minimum != null && minimum > latest) {
       add(
           ManifestCode.UNKNOWN_PROGRAM,
           "spec.program.libraryRevision",
-          "this version has no library revision " + revision.number(),
-          "its latest revision is " + LibraryRevision.LATEST.number());
+          "the program needs library revision %d or later, but this version has revision %d"
+              .formatted(minimum, latest),
+          "upgrade Dedalus, or remove spec.program.libraryRevision");
       return Optional.empty();
     }
-    ProgramSource program = manifest.protocol().spec().program();
     String library = program.library();
     String inline = program.inline();
     if (library != null) {
@@ -228,8 +232,10 @@ public final class ManifestInputs {
       add(
           ManifestCode.UNKNOWN_PROGRAM,
           "spec.program.library",
-          "library revision " + revision.number() + " has no program \"" + name + "\"",
-          "set spec.program.libraryRevision to " + LibraryRevision.LATEST.number());
+          "the existing volumes have no record, so they must be from release 2, whose library had no program \""
+              + name
+              + "\"",
+          "name the program that wrote the volumes, or delete them, or give the protocol another name");
     } else {
       add(
           ManifestCode.UNKNOWN_PROGRAM,

@@ -187,8 +187,6 @@ public record PlanningOutcome(
     Span spot = reading.manifest().map(manifest -> spot(manifest.place(path))).orElse(Span.NONE);
     String change = isLibraryProgram(reading) ? goal.helpWithoutEdits() : goal.help();
     String help = path.endsWith("minPods") ? change.replace("maxPods", "minPods") : change;
-    String adoption =
-        isThroughput(goal) ? ShardedRevision.hint(reading).map(hint -> "; " + hint).orElse("") : "";
     String edits =
         advice
             .map(found -> sentence(found.advice()))
@@ -202,7 +200,7 @@ public record PlanningOutcome(
         spot,
         path,
         goal.message(),
-        help + adoption + edits);
+        help + edits);
   }
 
   private static boolean isLibraryProgram(ReadResult reading) {

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.ShardBounds;
 import dev.dedalus.plan.search.CancellationToken;
+import dev.dedalus.syntax.Finding;
 import dev.dedalus.syntax.SourceText;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +21,7 @@ class PlanningOutcomeTest {
   private static final String QUORUM = "program: {library: quorum-write}, ";
 
   private static final String CHAIN = "program: {library: chain}";
-  private static final String OLD_CHAIN = "program: {library: chain, libraryRevision: 2}";
+  private static final String UNSHARDED = "program: {library: benchmark/hash-set}";
 
   @Test
   void aSparePodBecomesASecondRouter() {
@@ -113,38 +113,45 @@ class PlanningOutcomeTest {
 
   @Test
   void plansWithFewerShardsThanStoredAreRefused() {
-    ReadResult old = read(OLD_CHAIN);
-    ReadResult latest = read(CHAIN);
+    ReadResult unsharded = read(UNSHARDED);
+    ReadResult sharded = read(CHAIN);
     SourceText steps = new SourceText("steps.json", "[{\"rewrite\": \"sharding\", \"shards\": 2}]");
     for (PlanningOutcome outcome :
         List.of(
-            PlanningOutcome.search(old, fourShards(old)),
-            PlanningOutcome.base(old, fourShards(old)),
-            PlanningOutcome.follow(latest, fourShards(latest), steps))) {
+            PlanningOutcome.search(unsharded, fourShards(unsharded)),
+            PlanningOutcome.base(unsharded, fourShards(unsharded)),
+            PlanningOutcome.follow(sharded, fourShards(sharded), steps))) {
       assertEquals(Optional.empty(), outcome.plan());
       assertEquals("DED-0706", outcome.findings().getFirst().code());
     }
   }
 
   @Test
-  void onlyAnUnshardedRevisionOfAShardedProgramGetsTheHint() {
-    LibraryRevision second = new LibraryRevision(2);
-    assertTrue(ShardedRevision.hint("chain", second).isPresent());
-    assertEquals(ShardedRevision.hint("chain", second), ShardedRevision.hint(read(OLD_CHAIN)));
-    assertEquals(Optional.empty(), ShardedRevision.hint("chain", LibraryRevision.LATEST));
-    assertEquals(Optional.empty(), ShardedRevision.hint(read(CHAIN)));
-    assertEquals(Optional.empty(), ShardedRevision.hint("lock", second));
-  }
-
-  @Test
   @Tag("slow-rewrites")
-  void anUnreachableGoalProposesTheRevisionAndNoEditOfTheLibrary() {
-    ReadResult reading = read(OLD_CHAIN + ", goals: {throughput: 200000}");
+  void anUnreachableGoalProposesNoEditOfTheLibrary() {
+    ReadResult reading = read(UNSHARDED + ", goals: {maxPods: 5, throughput: 20000000}");
     String help =
         PlanningOutcome.search(reading, inputs(reading)).findings().getFirst().help().orElseThrow();
     assertTrue(help.startsWith("set the throughput to "), help);
-    assertTrue(help.contains("would scale with more pods after adopting library revision"), help);
     assertFalse(help.contains("change"), help);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7})
+  void aNamedRevisionIsAMinimum(int revision) {
+    ReadResult named = read("program: {library: chain, libraryRevision: %d}".formatted(revision));
+    assertEquals(
+        dev.dedalus.plan.ProgramText.of(inputs(read(CHAIN)).program()),
+        dev.dedalus.plan.ProgramText.of(inputs(named).program()));
+  }
+
+  @Test
+  void aLaterRevisionThanTheLatestIsAnError() {
+    ReadResult reading = read("program: {library: chain, libraryRevision: 8}");
+    assertEquals(Optional.empty(), reading.inputs());
+    assertEquals(
+        List.of("the program needs library revision 8 or later, but this version has revision 7"),
+        reading.findings().stream().map(Finding::message).toList());
   }
 
   private static Plan plan(String spec) {

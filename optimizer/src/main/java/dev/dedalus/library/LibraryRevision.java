@@ -1,19 +1,21 @@
 package dev.dedalus.library;
 
 /**
- * A released state of the library's texts. A running protocol stays on its revision until its
- * manifest asks for another one (docs/operate/upgrades.md).
+ * A version of the library's texts. A stored plan records the revision that it was compiled with,
+ * and runs without the library, because it holds the whole expanded program.
  *
- * <p>The texts of the latest revision are in the resource directory {@code library}. For an earlier
- * revision N, {@code library-revisions/N} holds the files that revision N + 1 changed. Those files
- * must never be edited.
+ * <p>Programs compile with {@link #LATEST}, whose texts are in the resource directory {@code
+ * library}. The only other revision that compiles is {@link #FIRST}.
  */
 public record LibraryRevision(int number) {
-  /** The revision of plans that record none. */
+  /**
+   * The revision of plans that record none. Its texts are kept only to adopt volumes of release 2,
+   * which have no record of their plan.
+   */
   public static final LibraryRevision FIRST = new LibraryRevision(1);
 
-  /** The revision with which new protocols start. */
-  public static final LibraryRevision LATEST = new LibraryRevision(6);
+  /** The revision with which programs are compiled. */
+  public static final LibraryRevision LATEST = new LibraryRevision(7);
 
   /** Whether {@code lib/raft} exists, on which replicated components run. */
   public boolean hasRaft() {
@@ -31,10 +33,5 @@ public record LibraryRevision(int number) {
    */
   public boolean hasFlowControl() {
     return number >= 6;
-  }
-
-  /** Whether this build contains the revision. */
-  public boolean isKnown() {
-    return number >= FIRST.number && number <= LATEST.number;
   }
 }

@@ -5,10 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * The programs that manifests name by {@code program: {library: benchmark/voting}}, and the files
@@ -84,51 +81,6 @@ public final class ProgramLibrary {
           "lib/raft/waiting-reads.ded",
           "lib/raft/waiting.ded");
 
-  /** The revision that added each program that the first revision lacks. */
-  private static final Map<String, Integer> ADDED_IN =
-      Map.of("raft", 3, "sharded-lock", 3, "queue", 4, "store", 4);
-
-  /** The revision that added each folder of files that the first revision lacks. */
-  private static final Map<String, Integer> FOLDER_ADDED_IN =
-      Map.of("lib/paxos/reads/", 3, "lib/raft/", 4);
-
-  /**
-   * The files of {@code lib/raft} that are newer than the folder, by the revision that added them.
-   */
-  private static final Map<Integer, List<String>> ADDED_RAFT_FILES =
-      Map.of(
-          5,
-          List.of(
-              "background",
-              "containment",
-              "courier",
-              "pacing",
-              "reads",
-              "repair",
-              "service",
-              "strict-reads",
-              "timed",
-              "transactions",
-              "untimed",
-              "waiting-reads",
-              "waiting"),
-          6,
-          List.of(
-              "deliveries",
-              "installing",
-              "parking",
-              "read-index",
-              "reviews",
-              "rounds",
-              "sessions"));
-
-  private static final Map<String, Integer> FILE_ADDED_IN =
-      ADDED_RAFT_FILES.entrySet().stream()
-          .flatMap(added ->
-              added.getValue().stream()
-                  .map(name -> Map.entry("lib/raft/" + name + ".ded", added.getKey())))
-          .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue));
-
   private ProgramLibrary() {}
 
   /** All names, in order. */
@@ -138,9 +90,7 @@ public final class ProgramLibrary {
 
   /** The names of the programs that a revision has, in order. */
   public static List<String> names(LibraryRevision revision) {
-    return NAMES.stream()
-        .filter(name -> ADDED_IN.getOrDefault(name, 0) <= revision.number())
-        .toList();
+    return isLatest(revision) ? NAMES : FirstRevision.NAMES;
   }
 
   /** Returns the latest text of a program, or empty if there is none of this name. */
@@ -167,19 +117,22 @@ public final class ProgramLibrary {
 
   /** Returns the text of such a file in a revision, or empty if there is none of this name. */
   public static Optional<String> file(String name, LibraryRevision revision) {
-    String folder = name.substring(0, name.lastIndexOf('/') + 1);
-    int added = FILE_ADDED_IN.getOrDefault(name, FOLDER_ADDED_IN.getOrDefault(folder, 0));
-    return FILES.contains(name) && added <= revision.number()
+    return (isLatest(revision) ? FILES : FirstRevision.FILES).contains(name)
         ? Optional.of(read(name, revision))
         : Optional.empty();
   }
 
+  /** Throws for a revision whose texts this version does not contain. */
+  private static boolean isLatest(LibraryRevision revision) {
+    if (!revision.equals(LibraryRevision.LATEST) && !revision.equals(LibraryRevision.FIRST)) {
+      throw new IllegalArgumentException(
+          "this version does not contain the texts of library revision " + revision.number());
+    }
+    return revision.equals(LibraryRevision.LATEST);
+  }
+
   private static String read(String name, LibraryRevision revision) {
-    return IntStream.range(revision.number(), LibraryRevision.LATEST.number())
-        .mapToObj(number -> "/dev/dedalus/library-revisions/" + number + "/" + name)
-        .flatMap(frozen -> resource(frozen).stream())
-        .findFirst()
-        .or(() -> resource(name))
+    return resource(isLatest(revision) ? name : FirstRevision.DIRECTORY + name)
         .orElseThrow(() -> new IllegalStateException("the library lacks " + name));
   }
 

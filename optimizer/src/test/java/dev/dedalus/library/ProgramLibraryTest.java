@@ -80,8 +80,8 @@ class ProgramLibraryTest {
 
   @Test
   void anEarlierRevisionLacksALaterProgram() {
-    assertTrue(ProgramLibrary.text("sharded-lock", new LibraryRevision(2)).isEmpty());
-    assertTrue(ProgramLibrary.text("sharded-lock", new LibraryRevision(3)).isPresent());
+    assertTrue(ProgramLibrary.text("sharded-lock", LibraryRevision.FIRST).isEmpty());
+    assertTrue(ProgramLibrary.file("lib/raft/server.ded", LibraryRevision.FIRST).isEmpty());
   }
 
   @Test

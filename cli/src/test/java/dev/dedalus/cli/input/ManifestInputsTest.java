@@ -1,14 +1,12 @@
 package dev.dedalus.cli.input;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.inputs.ReadResult;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.syntax.DiagnosticText;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,6 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 class ManifestInputsTest {
   private static final Path SAMPLES = Path.of("../crds/samples");
@@ -57,21 +54,6 @@ class ManifestInputsTest {
     assertEquals(3, inputs.program().component("replica").instances());
     assertEquals(OptionalInt.of(8), inputs.goals().maxPods());
     assertEquals(Goals.Entry.ROUTERS, inputs.goals().entry());
-  }
-
-  @Test
-  void namesTheRevisionThatLacksAProgram(@TempDir Path folder) throws Exception {
-    Path manifest =
-        Files.writeString(
-            folder.resolve("locks.yaml"),
-            """
-            apiVersion: dedalus.dev/v1alpha1
-            kind: DedalusProtocol
-            metadata: {name: locks}
-            spec: {program: {library: sharded-lock, libraryRevision: 2}}
-            """);
-    String findings = DiagnosticText.print(InputReader.read(manifest, Map.of()).findings());
-    assertTrue(findings.contains("library revision 2 has no program \"sharded-lock\""), findings);
   }
 
   @Test

@@ -3,11 +3,9 @@ package dev.dedalus.operator.decide;
 import dev.dedalus.crds.Goals;
 import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.inputs.RecordedState;
-import dev.dedalus.inputs.ShardedRevision;
 import dev.dedalus.operator.plan.AsyncPlanner;
 import dev.dedalus.operator.plan.PlanOutcome;
 import dev.dedalus.operator.plan.PlanSearch;
-import dev.dedalus.operator.validate.LibraryState;
 import dev.dedalus.operator.validate.Validated;
 import dev.dedalus.placement.Shard;
 import dev.dedalus.plan.ShardBounds;
@@ -33,7 +31,6 @@ record PlanRemarks(
     return Stream.of(
             IgnoredLabels.of(valid.spec(), protocol.getName()),
             MissingEstimate.remark(plan).or(() -> unusedPods(plan)),
-            shardedRevision(plan),
             shardCap(plan))
         .flatMap(Optional::stream)
         .collect(Collectors.joining("; "));
@@ -53,20 +50,6 @@ record PlanRemarks(
     return Optional.of(
         "it uses %s of the %s pods that spec.goals.maxPods allows: %s"
             .formatted(pods, allowed, why));
-  }
-
-  /** Only for goals that ask for the highest throughput and leave pods unused. */
-  private Optional<String> shardedRevision(PlanContent plan) {
-    Goals goals = valid.spec().goals();
-    Integer allowed = goals.maxPods();
-    if (goals.autoscale() != null) {
-      allowed = goals.autoscale().maxPods();
-    }
-    boolean wouldGrow =
-        goals.throughput() == null && allowed != null && allowed > plan.predicted().pods();
-    return Optional.ofNullable(valid.spec().program().library())
-        .filter(_ -> wouldGrow && valid.library().update() == LibraryState.Update.ADDS_SHARDING)
-        .map(ShardedRevision::sentence);
   }
 
   private Optional<String> shardCap(PlanContent plan) {

@@ -87,9 +87,7 @@ public final class PlanStore {
    * names that the spec of their revision leads to.
    */
   private static PlanContent named(Validated.Valid valid, PlanContent content) {
-    int revision =
-        Objects.requireNonNullElse(
-            valid.spec().program().libraryRevision(), valid.library().running().number());
+    int revision = valid.source().revision().number();
     return revision >= PART_NAMES_REVISION ? content.withPartNames() : content;
   }
 

@@ -21,7 +21,7 @@ public final class ProgramChecker {
     LibraryRevision revision = request.revision();
     ReadResult reading = read(request);
     Update update =
-        !revision.isKnown() || revision.equals(LibraryRevision.LATEST)
+        revision.equals(LibraryRevision.LATEST)
             ? Update.NONE
             : compare(
                 reading,

@@ -9,7 +9,6 @@ import dev.dedalus.crds.manifest.ManifestResult;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.inputs.ConfigMapProgram;
-import dev.dedalus.inputs.ManifestInputs;
 import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.ProgramText;
@@ -89,7 +88,8 @@ public final class Validation {
       Optional<ConfigMapProgram> configMap,
       LibraryRevision running,
       ProgramChecks checks) {
-    LibraryRevision revision = ManifestInputs.revision(manifest, running);
+    LibraryRevision revision =
+        running.equals(LibraryRevision.FIRST) ? running : LibraryRevision.LATEST;
     CheckRequest request = new CheckRequest(resource.manifestText(), configMap, revision);
     ProtocolSpec spec = manifest.protocol().spec();
     String hash = InputsHash.withRevision(InputsHash.of(spec, configMap), revision);

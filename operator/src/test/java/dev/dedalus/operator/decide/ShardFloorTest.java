@@ -12,9 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.inputs.RecordedState;
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.InMemoryProtocol;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The number of shards of stored data never falls, whichever way a spec changes. */
@@ -142,25 +140,6 @@ class ShardFloorTest {
     ReconcileAction.Apply idle = protocol.migrate();
     assertEquals(2, shards(idle.plan()));
     assertFalse(remark(idle).contains("maxShards"), remark(idle));
-  }
-
-  @Test
-  @Tag("slow-simulation")
-  void kvScalesAfterAdoptingTheRevisionAndCannotGoBack() {
-    String kv = "program: {library: kv, libraryRevision: %d}, goals: {maxPods: 24}";
-    protocol.edit(manifest(kv.formatted(1)));
-    String remark = remark(protocol.deploy());
-    String advice = "libraryRevision to " + LibraryRevision.LATEST.number();
-    assertTrue(remark.contains("would scale") && remark.contains(advice), remark);
-
-    protocol.edit(manifest(kv.formatted(3)));
-    ReconcileAction.Apply adopted = protocol.migrate();
-    assertTrue(shards(adopted.plan()) > 1);
-    assertFalse(remark(adopted).contains("would scale"));
-
-    protocol.edit(manifest(kv.formatted(2)));
-    String message = assertInstanceOf(Verdict.Refused.class, protocol.decide().verdict()).message();
-    assertTrue(message.contains("shards cannot be merged"), message);
   }
 
   private static String remark(ReconcileAction action) {

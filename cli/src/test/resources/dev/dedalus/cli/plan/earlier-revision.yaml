@@ -1,5 +1,0 @@
-apiVersion: dedalus.dev/v1alpha1
-kind: DedalusProtocol
-metadata: {name: chain}
-spec:
-  program: {library: chain, libraryRevision: 2}
