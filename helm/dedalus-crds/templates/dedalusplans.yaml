@@ -30,11 +30,11 @@ spec:
           name: Approved
           priority: 0
           type: string
-        - jsonPath: .spec.plan.predicted.pods
+        - jsonPath: .status.pods
           name: Pods
           priority: 0
-          type: string
-        - jsonPath: .spec.plan.predicted.throughputPerSecond
+          type: integer
+        - jsonPath: .status.predictedThroughput
           name: Throughput
           priority: 0
           type: number
@@ -344,11 +344,20 @@ spec:
               properties:
                 complete:
                   default: false
-                  description: Whether all Kubernetes objects of the plan have existed at least once since the plan became active. This does not imply that the pods are ready.
+                  description: Whether all Kubernetes objects of `inventory` have existed at least once since the plan became active. This does not imply that the pods are ready.
                   type: boolean
+                inventory:
+                  description: A hash of the names of the objects that the active plan needs under the current spec. The operator uses it to tell a new object from a deleted one.
+                  type: string
                 message:
                   description: An explanation of the state for people.
                   type: string
+                pods:
+                  description: "The number of pods, including routers, with `spec.sizing` applied."
+                  type: integer
+                predictedThroughput:
+                  description: "The predicted throughput in requests per second, with `spec.sizing` applied."
+                  type: number
                 shards:
                   description: The number of shards of the plan.
                   type: integer

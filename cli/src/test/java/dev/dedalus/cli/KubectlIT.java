@@ -74,7 +74,8 @@ class KubectlIT {
         Serialization.unmarshal(Files.readString(CLUSTER.resolve("plan.yaml")), PlanResource.class);
     client.resource(plan).inNamespace(NAMESPACE).create();
     plan.setStatus(
-        new PlanStatus(PlanStatus.State.Proposed.name(), "it may not run yet", false, 1));
+        new PlanStatus(
+            PlanStatus.State.Proposed.name(), "it may not run yet", false, null, 1, null, null));
     client.resource(plan).inNamespace(NAMESPACE).patchStatus();
     String json = Outcome.of("plan", "--output", "json", SAMPLE).out();
     client
@@ -160,7 +161,8 @@ class KubectlIT {
     refused.getMetadata().setName("refused");
     client.resource(refused).inNamespace(NAMESPACE).create();
     refused.setStatus(
-        new PlanStatus(PlanStatus.State.Refused.name(), "votes would be lost", false, 1));
+        new PlanStatus(
+            PlanStatus.State.Refused.name(), "votes would be lost", false, null, 1, null, null));
     client.resource(refused).inNamespace(NAMESPACE).patchStatus();
 
     Outcome plugin = plugin("approve", "voting-small", "--plan", "refused");

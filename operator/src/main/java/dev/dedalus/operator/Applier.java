@@ -7,6 +7,7 @@ import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.apply.DesiredObject;
 import dev.dedalus.operator.apply.DriftRateLimiter;
 import dev.dedalus.operator.apply.Fingerprint;
+import dev.dedalus.operator.apply.Inventory;
 import dev.dedalus.operator.apply.ObjectApplier;
 import dev.dedalus.operator.apply.ObjectWriter;
 import dev.dedalus.operator.apply.RecreateStrategy;
@@ -73,6 +74,7 @@ final class Applier {
   /** The results for the report stage. */
   record Outcome(
       Applied workload,
+      Optional<Inventory> inventory,
       ProtocolTls tls,
       ProtocolVolumes.Report volumes,
       ProtocolBackups.Report backups) {}
@@ -150,7 +152,8 @@ final class Applier {
                 decision
                     .workload()
                     .map(active -> new BackupJobs(active, services.settings().operatorImage())));
-    return new Outcome(applied, tls, claims, backups);
+    Optional<Inventory> inventory = decision.workload().map(_ -> Inventory.of(workload));
+    return new Outcome(applied, inventory, tls, claims, backups);
   }
 
   /**
@@ -205,7 +208,7 @@ final class Applier {
   /** Updates the active plan's objects, and finishes the change that made the plan active. */
   private Applied update(PlanResource plan, List<DesiredObject> workload) {
     if (plan.getSpec().wasMigrated()) {
-      Applied applied = write(plan, workload, PlanStore.isComplete(plan));
+      Applied applied = write(plan, workload, Inventory.of(workload).wasComplete(plan));
       return new MigrationFinalizer(fetched, plan)
           .complete(
               context.getClient(), writer, store, services.migrations(), decision.blueprint(plan))
@@ -221,7 +224,7 @@ final class Applier {
       }
     }
     services.migrations().transfer().abandon(ResourceID.fromResource(fetched.protocol()));
-    return write(plan, workload, PlanStore.isComplete(plan));
+    return write(plan, workload, Inventory.of(workload).wasComplete(plan));
   }
 
   private boolean hasPodsOfPreviousPlan(PlanResource plan) {

@@ -37,7 +37,8 @@ record Reporter(
     Fetched fetched = outcome.volumes().fetched();
     ReconcileAction action = decision.action();
     ProtocolTls tls = outcome.tls();
-    new PlanStatusWriter(context, writer).write(action, outcome.workload().complete());
+    new PlanStatusWriter(context, writer)
+        .write(action, outcome.inventory(), outcome.workload().complete());
     ProtocolStatus status =
         new ProtocolStatusWriter(fetched.protocol(), context, clock)
             .write(

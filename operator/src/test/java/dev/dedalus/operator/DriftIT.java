@@ -1,6 +1,7 @@
 package dev.dedalus.operator;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.dedalus.crds.status.Condition;
 import dev.dedalus.crds.status.ConditionType;
@@ -77,6 +78,35 @@ class DriftIT {
     fixture.awaitReconcile(() -> fixture.touch("echo-peers"));
     assertEquals(List.of(), fixture.writes().subList(before, fixture.writes().size()));
     assertEquals("NodePort", service("echo").get().getSpec().getType());
+  }
+
+  @Test
+  void anObjectThatTheSpecAddsIsNoDriftUntilItIsDeleted(TestCluster cluster) throws Exception {
+    String spec = "program: {library: quorum-write}\n";
+    String backup =
+        "backup: {schedule: '0 0 29 2 *', destination: {url: 's3://backups/', endpoint:"
+            + " 'https://store.invalid', secretName: s3}}\n";
+    try (OperatorFixture own = OperatorFixture.unique(cluster, "drift")) {
+      var policy =
+          own.client
+              .network()
+              .networkPolicies()
+              .inNamespace(own.namespace)
+              .withName("store-backup-ingress");
+      own.apply("store", spec);
+      own.await("store", protocol -> protocol.getStatus().activePlan() != null);
+      own.client
+          .resource(own.plan(own.protocol("store").getStatus().activePlan()))
+          .waitUntilCondition(plan -> plan.getStatus().complete(), 60, TimeUnit.SECONDS);
+
+      long generation = own.apply("store", spec + backup).getMetadata().getGeneration();
+      own.await("store", protocol -> protocol.getStatus().observedGeneration() == generation);
+      assertNotNull(policy.get());
+      assertEquals(List.of(), own.events("store", "DriftCorrected"));
+
+      policy.delete();
+      own.awaitEvent("DriftCorrected", "NetworkPolicy/store-backup-ingress");
+    }
   }
 
   private ServiceResource<Service> service(String name) {

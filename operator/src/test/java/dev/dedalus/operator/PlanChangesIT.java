@@ -192,7 +192,7 @@ class PlanChangesIT {
   }
 
   @Test
-  void moreRoutersComeWithoutAnotherPlan() throws InterruptedException {
+  void moreRoutersComeWithoutAnotherPlan(TestCluster cluster) throws InterruptedException {
     String spec = VOTING + "goals: {maxPods: %d}\naccess: {routers: {min: %d, max: %d}}\n";
     fixture.apply("routed", spec.formatted(9, 2, 2));
     ProtocolResource before = fixture.makeReady("routed");
@@ -203,6 +203,15 @@ class PlanChangesIT {
     assertEquals("11/11", after.getStatus().pods());
     assertEquals(before.getStatus().activePlan(), after.getStatus().activePlan());
     assertEquals(4, Objects.requireNonNull(after.getStatus().effective()).routers());
+    assertNotEquals(
+        before.getStatus().predictedThroughput(), after.getStatus().predictedThroughput());
+    List<String> columns =
+        List.of(
+            cluster
+                .kubectl("get", "dedalusplans", "--no-headers", "-n", fixture.namespace)
+                .split(" +"));
+    assertEquals("11", columns.get(3));
+    assertEquals(after.getStatus().predictedThroughput(), Double.valueOf(columns.get(4)));
     Map<String, String> sets = versions("routed");
     assertNotEquals(templates.remove(ROUTERS), sets.remove(ROUTERS));
     assertEquals(templates, sets);

@@ -46,7 +46,7 @@ final class DiffCommand implements Callable<Integer> {
               ? Optional.empty()
               : Optional.of(connected.plan(status.activePlan()).getSpec().current());
       terminal.print(
-          PlanDiffTable.of(proposed.getMetadata().getName(), active, proposed.getSpec().plan()));
+          PlanDiffTable.of(proposed.getMetadata().getName(), active, proposed.getSpec().current()));
       return ExitStatus.DONE;
     }
   }

@@ -26,10 +26,13 @@ import org.jspecify.annotations.Nullable;
 @AdditionalPrinterColumn(name = "Protocol", jsonPath = ".spec.protocol")
 @AdditionalPrinterColumn(name = "State", jsonPath = ".status.state")
 @AdditionalPrinterColumn(name = "Approved", jsonPath = ".spec.approved")
-@AdditionalPrinterColumn(name = "Pods", jsonPath = ".spec.plan.predicted.pods")
+@AdditionalPrinterColumn(
+    name = "Pods",
+    jsonPath = ".status.pods",
+    type = AdditionalPrinterColumn.Type.INTEGER)
 @AdditionalPrinterColumn(
     name = "Throughput",
-    jsonPath = ".spec.plan.predicted.throughputPerSecond",
+    jsonPath = ".status.predictedThroughput",
     type = AdditionalPrinterColumn.Type.NUMBER)
 @AdditionalPrinterColumn(
     name = "Age",

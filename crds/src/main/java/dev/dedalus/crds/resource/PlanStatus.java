@@ -2,6 +2,7 @@ package dev.dedalus.crds.resource;
 
 import com.fasterxml.jackson.annotation.JsonClassDescription;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonPropertyDescription;
 import io.fabric8.generator.annotation.Default;
 import io.fabric8.generator.annotation.Required;
@@ -21,11 +22,26 @@ public record PlanStatus(
         String state,
     @JsonPropertyDescription("An explanation of the state for people.") @Required String message,
     @JsonPropertyDescription(
-            "Whether all Kubernetes objects of the plan have existed at least once since the plan"
+            "Whether all Kubernetes objects of `inventory` have existed at least once since the plan"
                 + " became active. This does not imply that the pods are ready.")
         @Default("false")
         boolean complete,
-    @JsonPropertyDescription("The number of shards of the plan.") @Nullable Integer shards) {
+    @JsonPropertyDescription(
+            "A hash of the names of the objects that the active plan needs under the current spec."
+                + " The operator uses it to tell a new object from a deleted one.")
+        @JsonInclude(JsonInclude.Include.NON_NULL)
+        @Nullable String inventory,
+    @JsonPropertyDescription("The number of shards of the plan.") @Nullable Integer shards,
+    @JsonPropertyDescription("The number of pods, including routers, with `spec.sizing` applied.")
+        @Nullable Integer pods,
+    @JsonPropertyDescription(
+            "The predicted throughput in requests per second, with `spec.sizing` applied.")
+        @Nullable Double predictedThroughput) {
+
+  /** Returns this status with an inventory, and whether all of its objects have existed. */
+  public PlanStatus withInventory(@Nullable String hash, boolean isComplete) {
+    return new PlanStatus(state, message, isComplete, hash, shards, pods, predictedThroughput);
+  }
 
   /** The stages of a plan's lifecycle. */
   public enum State {

@@ -134,7 +134,8 @@ class ConditionsPageTest {
     changed while it is true. |
 
     The operator corrects drift at most five times in ten minutes for each object. After that, it
-    reports `FieldConflict`. An object that is created late because of a quota does not count as drift.
+    reports `FieldConflict`. A missing object is no drift if a quota has delayed it, or if a change of the spec or an
+    upgrade of the operator has just changed which objects the protocol needs.
     """
         .formatted(sections);
   }

@@ -8,8 +8,6 @@ import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.crds.resource.PlanSpec.PlannedObjects;
 import dev.dedalus.crds.resource.PlanSpec.Predicted;
 import dev.dedalus.crds.resource.PlanSpec.Sizing;
-import dev.dedalus.crds.resource.PlanStatus;
-import dev.dedalus.crds.resource.PlanStatus.State;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.operator.build.Blueprint;
@@ -175,12 +173,6 @@ public final class PlanStore {
       return active;
     }
     return new ObjectNames(fetched.protocol().getMetadata().getName()).plan(hash);
-  }
-
-  /** Whether all objects of a plan have been there since it came to run. */
-  public static boolean isComplete(PlanResource plan) {
-    PlanStatus status = plan.getStatus();
-    return status != null && status.state().equals(State.Active.name()) && status.complete();
   }
 
   /**

@@ -1,14 +1,15 @@
 package dev.dedalus.operator.status;
 
 import dev.dedalus.crds.resource.PlanResource;
+import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.crds.resource.PlanStatus;
 import dev.dedalus.crds.resource.PlanStatus.State;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.inputs.RecordedState;
+import dev.dedalus.operator.apply.Inventory;
 import dev.dedalus.operator.apply.ObjectWriter;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.decide.Verdict;
-import dev.dedalus.operator.plan.PlanStore;
 import io.fabric8.kubernetes.api.model.DeletionPropagation;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import java.util.Comparator;
@@ -33,14 +34,18 @@ public final class PlanStatusWriter {
   /**
    * Updates every plan whose status has changed, and then prunes the history.
    *
-   * @param complete whether all objects of the active plan exist
+   * @param inventory the objects that the active plan needs; empty if the action did not build them
+   * @param complete whether all of them exist
    */
-  public void write(ReconcileAction action, boolean complete) {
+  public void write(ReconcileAction action, Optional<Inventory> inventory, boolean complete) {
     for (PlanResource plan : plans()) {
-      PlanStatus status = status(plan, action, complete);
+      String name = plan.getMetadata().getName();
+      boolean isActive =
+          action.activePlan().filter(one -> one.getMetadata().getName().equals(name)).isPresent();
+      PlanStatus status = isActive ? active(plan, inventory, complete) : inactive(plan, action);
       if (!status.equals(plan.getStatus())) {
         PlanResource patch = new PlanResource();
-        patch.getMetadata().setName(plan.getMetadata().getName());
+        patch.getMetadata().setName(name);
         patch.getMetadata().setNamespace(plan.getMetadata().getNamespace());
         patch.setStatus(status);
         context.resourceOperations().serverSideApplyStatus(patch);
@@ -49,38 +54,49 @@ public final class PlanStatusWriter {
     expired(plans()).forEach(old -> writer.delete(old, DeletionPropagation.BACKGROUND));
   }
 
-  private static PlanStatus status(PlanResource plan, ReconcileAction action, boolean complete) {
+  private static PlanStatus active(
+      PlanResource plan, Optional<Inventory> written, boolean complete) {
+    Optional<Inventory> inventory =
+        written.or(() ->
+            Optional.ofNullable(plan.getStatus()).map(PlanStatus::inventory).map(Inventory::new));
+    return status(plan, State.Active, "the plan is running or starting")
+        .withInventory(
+            inventory.map(Inventory::hash).orElse(null),
+            complete || inventory.filter(same -> same.wasComplete(plan)).isPresent());
+  }
+
+  private static PlanStatus inactive(PlanResource plan, ReconcileAction action) {
     String name = plan.getMetadata().getName();
-    int shards = RecordedState.shards(plan.getSpec().plan());
-    if (action.activePlan().filter(one -> one.getMetadata().getName().equals(name)).isPresent()) {
-      return new PlanStatus(
-          State.Active.name(),
-          "the plan is running or starting",
-          complete || PlanStore.isComplete(plan),
-          shards);
-    }
     if (action instanceof ReconcileAction.Migrate migrate
         && migrate.to().getMetadata().getName().equals(name)) {
-      return new PlanStatus(
-          State.Moving.name(), "a live migration to the plan is in progress", false, shards);
+      return status(plan, State.Moving, "a live migration to the plan is in progress");
     }
     if (action instanceof ReconcileAction.Recreate recreate
         && recreate.to().getMetadata().getName().equals(name)) {
-      return new PlanStatus(
-          State.Proposed.name(), "the plan starts after the notice period", false, shards);
+      return status(plan, State.Proposed, "the plan starts after the notice period");
     }
     if (action.verdict() instanceof Verdict.AwaitingApproval awaiting
         && awaiting.plan().equals(name)) {
-      return new PlanStatus(
-          State.Proposed.name(), "the plan is waiting for approval", false, shards);
+      return status(plan, State.Proposed, "the plan is waiting for approval");
     }
     if (action.verdict() instanceof Verdict.Refused refused && refused.plan().equals(name)) {
-      return new PlanStatus(
-          State.Refused.name(), "the plan would lose state of the active plan", false, shards);
+      return status(plan, State.Refused, "the plan would lose state of the active plan");
     }
     return copy(plan, action)
-        .map(copy -> new PlanStatus(State.Copied.name(), "the plan runs as " + copy, false, shards))
-        .orElse(new PlanStatus(State.Finished.name(), "the plan is not in use", false, shards));
+        .map(copy -> status(plan, State.Copied, "the plan runs as " + copy))
+        .orElseGet(() -> status(plan, State.Finished, "the plan is not in use"));
+  }
+
+  private static PlanStatus status(PlanResource plan, State state, String message) {
+    PlanContent current = plan.getSpec().current();
+    return new PlanStatus(
+        state.name(),
+        message,
+        false,
+        null,
+        RecordedState.shards(current),
+        current.predicted().pods(),
+        current.predicted().throughputPerSecond());
   }
 
   /** Returns the name of the plan in use that is a copy of this one with an ID for its volumes. */
