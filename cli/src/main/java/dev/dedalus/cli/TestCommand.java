@@ -9,7 +9,6 @@ import dev.dedalus.inputs.Inputs;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.process.ExitStatus;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.semantics.check.TestVariants;
@@ -230,7 +229,7 @@ final class TestCommand implements Callable<Integer> {
   private List<Case> cases(ProgramLoader loader, Placement placement) throws CommandException {
     List<Case> cases = new ArrayList<>();
     available(placement.program()).forEach(test -> cases.add(new Case(placement, test)));
-    for (CheckedProgram variant : TestVariants.of(placement.program(), new LibraryFiles())) {
+    for (CheckedProgram variant : TestVariants.of(placement.program())) {
       ScriptedTest test = Checker.tests(variant).getFirst();
       Optional<Placement> own =
           tested.plan().isPresent() && isChosen(test)

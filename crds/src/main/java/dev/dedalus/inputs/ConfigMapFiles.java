@@ -1,6 +1,5 @@
 package dev.dedalus.inputs;
 
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.syntax.IncludedText;
 import dev.dedalus.syntax.IncludedTexts;
@@ -17,11 +16,6 @@ final class ConfigMapFiles implements IncludedTexts {
   ConfigMapFiles(SortedMap<String, SourceText> entries, LibraryFiles library) {
     this.library = library;
     this.entries = new TreeMap<>(entries);
-  }
-
-  @Override
-  public LibraryRevision revision() {
-    return library.revision();
   }
 
   @Override

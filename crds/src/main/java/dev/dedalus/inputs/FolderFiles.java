@@ -1,7 +1,6 @@
 package dev.dedalus.inputs;
 
 import dev.dedalus.admin.failure.Causes;
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.syntax.IncludedText;
 import dev.dedalus.syntax.IncludedTexts;
@@ -30,11 +29,6 @@ public final class FolderFiles implements IncludedTexts {
 
   FolderFiles(LibraryFiles library) {
     this.library = library;
-  }
-
-  @Override
-  public LibraryRevision revision() {
-    return library.revision();
   }
 
   @Override

@@ -9,7 +9,8 @@ import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.SchemaChange;
 import dev.dedalus.plan.ShardScheme;
 import dev.dedalus.replication.RuleChange;
-import dev.dedalus.semantics.ReleasedRoles;
+import dev.dedalus.semantics.TableRoles;
+import dev.dedalus.stored.ReleasedRoles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ public final class RecordedState {
             tables.computeIfAbsent(part.component(), _ -> new ArrayList<>()).addAll(part.keeps()));
     SortedSet<String> consensus = new TreeSet<>();
     tables.forEach((component, kept) ->
-        ReleasedRoles.of(kept)
+        new TableRoles(ReleasedRoles.of(kept))
             .consensusState()
             .forEach(table -> consensus.add(DurableSchema.name(component, table))));
     return consensus;

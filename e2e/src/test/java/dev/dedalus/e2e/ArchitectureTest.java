@@ -79,7 +79,6 @@ class ArchitectureTest {
         in("dev.dedalus.certificate.."),
         in(
             "dev.dedalus.semantics.replicated..",
-            "dev.dedalus.semantics.compat..",
             "dev.dedalus.analysis..",
             "dev.dedalus.rewrite..",
             "dev.dedalus.evaluate..",
@@ -89,9 +88,7 @@ class ArchitectureTest {
 
   @Test
   void theOneNodeModelSharesNoCodeWithTheExpansion() {
-    forbid(
-        in("dev.dedalus.testing.service.."),
-        in("dev.dedalus.semantics.replicated..", "dev.dedalus.semantics.compat.."));
+    forbid(in("dev.dedalus.testing.service.."), in("dev.dedalus.semantics.replicated.."));
   }
 
   @Test

@@ -26,7 +26,7 @@ class LinksTest {
 
   /** Released files, which must not change, and this test with its deliberately broken links. */
   private static final Pattern EXEMPT =
-      Pattern.compile("/library-revisions/|/released/|/LinksTest\\.java$");
+      Pattern.compile("/revision-\\d/|/released/|/LinksTest\\.java$");
 
   /** Stands for the page of any error code. */
   private static final String PLACEHOLDER = "docs/errors/CODE.md";

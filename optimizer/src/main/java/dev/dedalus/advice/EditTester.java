@@ -7,7 +7,6 @@ import dev.dedalus.advice.edit.Names;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.search.CancellationToken;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.semantics.check.TestVariants;
@@ -96,8 +95,7 @@ final class EditTester {
   }
 
   private static List<Case> cases(CheckedProgram program) {
-    return Stream.concat(
-            Stream.of(program), TestVariants.of(program, LibraryFiles.of(program)).stream())
+    return Stream.concat(Stream.of(program), TestVariants.of(program).stream())
         .flatMap(variant -> Checker.tests(variant).stream().map(test -> new Case(variant, test)))
         .toList();
   }

@@ -16,22 +16,4 @@ public record LibraryRevision(int number) {
 
   /** The revision with which programs are compiled. */
   public static final LibraryRevision LATEST = new LibraryRevision(7);
-
-  /** Whether {@code lib/raft} exists, on which replicated components run. */
-  public boolean hasRaft() {
-    return number >= 4;
-  }
-
-  /** Whether the form {@code service} exists. Revision 4 also has its own expansion. */
-  public boolean hasServices() {
-    return number >= 5;
-  }
-
-  /**
-   * Whether messages and timers have flow control. A timer whose transaction fails is then
-   * suspended, and not deleted.
-   */
-  public boolean hasFlowControl() {
-    return number >= 6;
-  }
 }

@@ -1,5 +1,6 @@
 package dev.dedalus.library;
 
+import dev.dedalus.stored.FirstRevision;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -17,19 +17,9 @@ public final class LibraryFiles implements IncludedTexts {
     this(LibraryRevision.LATEST);
   }
 
+  /** The files of the latest or the first revision. */
   public LibraryFiles(LibraryRevision revision) {
     this.revision = revision;
-  }
-
-  /** Returns the files with which a service was expanded, and otherwise the latest ones. */
-  public static LibraryFiles of(CheckedProgram program) {
-    return new LibraryFiles(
-        program.service().map(ReplicatedService::revision).orElse(LibraryRevision.LATEST));
-  }
-
-  @Override
-  public LibraryRevision revision() {
-    return revision;
   }
 
   @Override

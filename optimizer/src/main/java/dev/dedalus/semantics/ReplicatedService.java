@@ -1,6 +1,5 @@
 package dev.dedalus.semantics;
 
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.syntax.BodyItem;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Handling;
@@ -25,7 +24,6 @@ import java.util.Set;
  * @param tables in the order of the text, like the rules and the requests
  * @param events the requests, and the derived relations that depend on a request. All other derived
  *     relations are views, which depend only on tables and facts.
- * @param revision that of the library, on which the meaning of a failed timer depends
  */
 public record ReplicatedService(
     ParsedProgram written,
@@ -35,8 +33,7 @@ public record ReplicatedService(
     List<Table> tables,
     List<ServiceRule> rules,
     List<ServiceRequest> requests,
-    Set<String> events,
-    LibraryRevision revision) {
+    Set<String> events) {
 
   /** The built-in relation with the time of the request, in milliseconds since 1970. */
   public static final String NOW = "now";

@@ -1,5 +1,6 @@
 package dev.dedalus.semantics;
 
+import dev.dedalus.stored.ReleasedRoles;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Declaration.Role;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ public record TableRoles(List<Declaration.TableRole> declarations) {
               .filter(relation -> relation.table().isPresent())
               .map(Relation::name)
               .toList();
-      roles.addAll(ReleasedRoles.of(tables).declarations());
+      roles.addAll(ReleasedRoles.of(tables));
     }
     return new TableRoles(roles);
   }

@@ -1,6 +1,5 @@
 package dev.dedalus.syntax;
 
-import dev.dedalus.library.LibraryRevision;
 import java.util.List;
 
 /** Where the files are that a program includes: a folder, a ConfigMap, the library. */
@@ -16,29 +15,6 @@ public interface IncludedTexts {
    * @param path as written
    */
   Found find(String from, String path);
-
-  /**
-   * Returns the revision of the files in {@code lib/}, which also selects a service's expansion.
-   */
-  default LibraryRevision revision() {
-    return LibraryRevision.LATEST;
-  }
-
-  /** Returns files of the same revision that another search finds. */
-  default IncludedTexts foundBy(IncludedTexts search) {
-    LibraryRevision revision = revision();
-    return new IncludedTexts() {
-      @Override
-      public Found find(String from, String path) {
-        return search.find(from, path);
-      }
-
-      @Override
-      public LibraryRevision revision() {
-        return revision;
-      }
-    };
-  }
 
   /** What was found. */
   sealed interface Found {}

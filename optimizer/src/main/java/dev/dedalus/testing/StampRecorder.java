@@ -51,15 +51,13 @@ final class StampRecorder {
    * A server has applied a transaction.
    *
    * @param background the message or the firing; otherwise the id names a request
-   * @param source the slot of a message's sender, in revision 5
-   * @param sender the hash of that key, in later revisions
+   * @param sender the hash of the key that has sent a message
    */
   record Applied(
       Shard shard,
       long index,
       History.RequestId id,
       Optional<Fact> background,
-      long source,
       long sender,
       Stamp stamp,
       boolean isDeadLetter,
@@ -143,7 +141,6 @@ final class StampRecorder {
             number(entry, 0),
             id,
             background,
-            background.isPresent() ? number(entry, 4) : 0,
             tick.containsKey(RaftSchema.LETTER_OF_ENTRY.qualified())
                 ? number(tick.get(RaftSchema.LETTER_OF_ENTRY.qualified()), 1)
                 : 0,

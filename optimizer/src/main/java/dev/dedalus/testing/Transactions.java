@@ -195,10 +195,7 @@ final class Transactions {
     if (kind == Handling.Kind.MESSAGE) {
       replay
           .delivered()
-          .computeIfAbsent(
-              new Route(
-                  hasFlowControl() ? applied.sender() : applied.source() % Shard.COUNT_MAX, key),
-              _ -> new ArrayList<>())
+          .computeIfAbsent(new Route(applied.sender(), key), _ -> new ArrayList<>())
           .add(request);
     } else if (kind == Handling.Kind.TIMER) {
       require(
@@ -221,22 +218,10 @@ final class Transactions {
       replay
           .sent()
           .computeIfAbsent(
-              new Route(source(key.orElseThrow()), model.key(message)), _ -> new ArrayList<>())
+              new Route(CanonicalBytes.hash(key.orElseThrow()), model.key(message)),
+              _ -> new ArrayList<>())
           .add(message);
     }
-  }
-
-  private boolean hasFlowControl() {
-    return model.service().revision().hasFlowControl();
-  }
-
-  /**
-   * Returns the hash of a sender. Revision 5 records only its slot, and keeps the order of that.
-   */
-  private long source(Value sender) {
-    return hasFlowControl()
-        ? CanonicalBytes.hash(sender)
-        : Shard.ofKey(sender, Shard.COUNT_MAX).index();
   }
 
   private static void require(boolean condition, String reason, Fact trigger) {

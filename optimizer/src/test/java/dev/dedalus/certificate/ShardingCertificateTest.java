@@ -129,7 +129,7 @@ class ShardingCertificateTest {
         evidence(Programs.checked(text.replace("log state", guard.formatted("k")))).isPresent());
     CheckedProgram foreign = Programs.checked(text.replace("log state", guard.formatted("_")));
     assertEquals(Optional.empty(), evidence(foreign));
-    assertEquals(1, ShardingProof.checkExpansion(foreign).size());
+    assertEquals(1, ExpansionProof.of(foreign).faults().size());
   }
 
   @Test

@@ -78,7 +78,7 @@ class LibraryRevisionsTest {
 
   /** A released program with the latest files is what a user's own program on lib/paxos is. */
   @ParameterizedTest
-  @FieldSource("dev.dedalus.library.FirstRevision#NAMES")
+  @FieldSource("dev.dedalus.stored.FirstRevision#NAMES")
   void anUpdateNeverNeedsDiscard(String name) {
     LibraryRevision old = LibraryRevision.FIRST;
     DurableSchema before = DurableSchema.of(Placement.asWritten(program(name, old, old).logged()));

@@ -133,8 +133,7 @@ public final class LibraryVariant {
                             ProgramLibrary.file(path, revision).orElseThrow(), changes.get(path))))
                 : new LibraryFiles(revision).find(from, path);
     return CHECKED.computeIfAbsent(
-        new Variant(text, parameters, changes, revision),
-        _ -> check(text, parameters, new LibraryFiles(revision).foundBy(files)));
+        new Variant(text, parameters, changes, revision), _ -> check(text, parameters, files));
   }
 
   /** Any program, on the unchanged files of a revision. */

@@ -76,7 +76,7 @@ class RaftHeadersTest {
 
   @BeforeAll
   void findUses() {
-    for (CheckedProgram program : RaftPrograms.all(LibraryRevision.LATEST)) {
+    for (CheckedProgram program : RaftPrograms.all()) {
       for (Declaration statement : RaftPrograms.statements(program)) {
         usesOf(RaftPrograms.fileOf(statement).orElse(OUTSIDE)).add(statement);
       }

@@ -49,37 +49,25 @@ final class RaftPrograms {
 
   private RaftPrograms() {}
 
-  /** Returns the names of the programs that revision 4 can compile. */
-  static List<String> withoutServices() {
-    return List.of("raft", "store", "queue", "bank", "scores", "cache");
+  /** Returns all programs. */
+  static List<CheckedProgram> all() {
+    return Stream.of("raft", "store", "queue", "bank", "scores", "cache", "tally", "gate", "relay")
+        .map(RaftPrograms::checked)
+        .toList();
   }
 
-  /** Returns the names of the programs that have neither channels nor timers. */
-  static List<String> withoutBackground() {
-    return Stream.concat(withoutServices().stream(), Stream.of("tally", "gate")).toList();
-  }
-
-  /** Returns all programs that a revision can compile. */
-  static List<CheckedProgram> all(LibraryRevision revision) {
-    Stream<String> names =
-        revision.hasServices()
-            ? Stream.concat(withoutBackground().stream(), Stream.of("relay"))
-            : withoutServices().stream();
-    return names.map(name -> checked(name, revision)).toList();
-  }
-
-  static CheckedProgram checked(String name, LibraryRevision revision) {
+  private static CheckedProgram checked(String name) {
     String text =
         switch (name) {
           case "tally" -> TALLY;
           case "gate" -> GATE;
-          default -> ProgramLibrary.text(name, revision).orElseGet(() -> Services.text(name));
+          default -> ProgramLibrary.text(name).orElseGet(() -> Services.text(name));
         };
-    CheckResult checked = Programs.checkOnce(text, Map.of(), revision);
+    CheckResult checked = Programs.checkOnce(text, Map.of(), LibraryRevision.LATEST);
     return checked.program().orElseThrow(() -> new AssertionError(checked.diagnostics()));
   }
 
-  /** Returns the paths of the latest revision's files. */
+  /** Returns the paths of the files. */
   static List<String> files() {
     return ProgramLibrary.files().stream().filter(file -> file.startsWith(FOLDER)).toList();
   }

@@ -10,7 +10,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,9 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("tier-2")
 class RaftSchemaTest {
   static Stream<LibraryRevision> revisions() {
-    return IntStream.rangeClosed(1, LibraryRevision.LATEST.number())
-        .mapToObj(LibraryRevision::new)
-        .filter(LibraryRevision::hasRaft);
+    return Stream.of(LibraryRevision.LATEST);
   }
 
   @ParameterizedTest
@@ -54,7 +51,7 @@ class RaftSchemaTest {
             .filter(role -> relations.stream().noneMatch(one -> one.name().startsWith(role.of(""))))
             .toList();
 
-    assertEquals(revision.hasServices() ? List.of() : List.of(RaftSchema.Role.SEND), missing);
+    assertEquals(revision.number() >= 5 ? List.of() : List.of(RaftSchema.Role.SEND), missing);
   }
 
   @Test
@@ -63,7 +60,7 @@ class RaftSchemaTest {
   }
 
   private static List<Relation> relations(LibraryRevision revision) {
-    return RaftPrograms.all(revision).stream().flatMap(RaftSchemaTest::relations).toList();
+    return RaftPrograms.all().stream().flatMap(RaftSchemaTest::relations).toList();
   }
 
   private static Stream<Relation> relations(CheckedProgram program) {

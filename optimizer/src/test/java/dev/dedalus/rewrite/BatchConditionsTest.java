@@ -7,8 +7,8 @@ import dev.dedalus.equivalence.CarelessRewrites;
 import dev.dedalus.evaluate.StepException;
 import dev.dedalus.evaluate.sim.SimulatedNetwork;
 import dev.dedalus.evaluate.sim.SimulationSettings;
+import dev.dedalus.function.Half;
 import dev.dedalus.function.ProgramFunction;
-import dev.dedalus.semantics.compat.Revision4ExpansionTest;
 import dev.dedalus.value.Value;
 import dev.dedalus.value.Value.ClientValue;
 import java.io.File;
@@ -192,9 +192,7 @@ public class BatchConditionsTest {
   void aBatchCallsNoCustomFunction(@TempDir Path folder)
       throws IOException, ReflectiveOperationException {
     Path services = Files.createDirectories(folder.resolve("META-INF/services"));
-    Files.writeString(
-        services.resolve(ProgramFunction.class.getName()),
-        Revision4ExpansionTest.Half.class.getName());
+    Files.writeString(services.resolve(ProgramFunction.class.getName()), Half.class.getName());
     List<URL> path = new ArrayList<>(List.of(folder.toUri().toURL()));
     for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
       path.add(Path.of(entry).toUri().toURL());

@@ -4,7 +4,6 @@ import dev.dedalus.cli.table.TestText;
 import dev.dedalus.cli.terminal.Terminal;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.semantics.check.TestVariants;
@@ -79,7 +78,7 @@ final class BackgroundTests implements AutoCloseable {
             : written;
     List<TestResult> results = new ArrayList<>();
     tests.forEach(test -> results.add(run(program, test, own)));
-    for (CheckedProgram variant : TestVariants.of(program, LibraryFiles.of(program))) {
+    for (CheckedProgram variant : TestVariants.of(program)) {
       results.add(run(variant, Checker.tests(variant).getFirst(), own));
     }
     List<String> failures =

@@ -27,7 +27,7 @@ public record ProgramTexts(SourceText main, IncludedTexts files, Map<String, Val
    * Returns the texts of a program that includes only the library, such as that of a stored plan.
    */
   public static ProgramTexts of(CheckedProgram program) {
-    return of(program, LibraryFiles.of(program), program.parameters().keySet());
+    return of(program, new LibraryFiles(), program.parameters().keySet());
   }
 
   /** Returns the texts of a program, given the names of the parameters that are set outside it. */
@@ -43,7 +43,7 @@ public record ProgramTexts(SourceText main, IncludedTexts files, Map<String, Val
   ProgramTexts with(Map<String, String> texts) {
     return new ProgramTexts(
         new SourceText(main.name(), texts.getOrDefault(main.name(), main.text())),
-        files.foundBy((from, path) -> replaced(files.find(from, path), texts)),
+        (from, path) -> replaced(files.find(from, path), texts),
         parameters);
   }
 

@@ -1,7 +1,6 @@
 package dev.dedalus.semantics.check;
 
 import dev.dedalus.function.FunctionRegistry;
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.ReplicatedService;
@@ -9,7 +8,6 @@ import dev.dedalus.semantics.Request;
 import dev.dedalus.semantics.RowRules;
 import dev.dedalus.semantics.ScriptedTest;
 import dev.dedalus.semantics.StrictMatcher;
-import dev.dedalus.semantics.compat.Revision4Expansion;
 import dev.dedalus.semantics.notation.Notation;
 import dev.dedalus.semantics.replicated.CollectedReplies;
 import dev.dedalus.semantics.replicated.Expansion;
@@ -171,7 +169,7 @@ public final class Checker {
     CheckedProgram typed = oneNode.program().get();
     Optional<ServiceAnalysis.Result> analysis =
         rowRules(source, typed, report)
-            .map(rules -> ServiceAnalysis.of(written, source, typed, rules, files.revision()));
+            .map(rules -> ServiceAnalysis.of(written, source, typed, rules));
     analysis.map(ServiceAnalysis.Result::errors).ifPresent(report::addAll);
     if (report.hasErrors()) {
       return failed(report);
@@ -202,7 +200,6 @@ public final class Checker {
             .flatMap(counts ->
                 guarded(service, report)
                     .flatMap(all -> expand(all, counts.survives(), files, report)));
-    expanded.ifPresent(program -> report.addAll(ShardingProof.checkExpansion(program)));
     return new CheckResult(
         expanded.filter(_ -> !report.hasErrors()).map(program -> program.expanding(service)),
         report.sorted());
@@ -212,24 +209,18 @@ public final class Checker {
       ReplicatedService service, int survives, IncludedTexts files, DiagnosticCollector report) {
     IncludedTexts library = files.equals(IncludedTexts.NONE) ? new LibraryFiles() : files;
     Span place = ServiceRestrictions.replicated(service.source()).orElseThrow().nameSpan();
-    LibraryRevision revision = service.revision();
-    if (!(service.isStrict() ? revision.hasServices() : revision.hasRaft())) {
+    if (library.find("", Expansion.SERVER) instanceof IncludedTexts.Missing) {
       report.add(
           DiagnosticCode.UNKNOWN_FILE,
           place,
-          service.isStrict()
-              ? "a `service` needs revision 5 of the library or a later one"
-              : "a replicated component needs `lib/raft`, which this revision of the library lacks",
-          "set spec.program.libraryRevision to " + LibraryRevision.LATEST.number());
+          "a `service` needs `lib/raft`, which library revision 1 lacks",
+          "that revision applies to existing volumes without a record; name the program that wrote"
+              + " them, or give the protocol another name");
       return Optional.empty();
     }
     DiagnosticCollector limits = new DiagnosticCollector();
-    Optional<ParsedProgram> generated =
-        revision.hasServices()
-            ? Expansion.of(service, survives)
-            : Revision4Expansion.of(service, survives);
     Optional<ParsedProgram> whole =
-        generated
+        Expansion.of(service, survives)
             .map(program -> Inclusion.expand(program, library, limits))
             .filter(_ -> !limits.hasErrors())
             .map(program -> Notation.lower(program, false).program())
@@ -282,9 +273,7 @@ public final class Checker {
     return oneNode
         .program()
         .map(typed ->
-            ServiceAnalysis.of(
-                    service.written(), source, typed, service.rowRules(), service.revision())
-                .service());
+            ServiceAnalysis.of(service.written(), source, typed, service.rowRules()).service());
   }
 
   /** Returns the checks and conversions of a program, which may have been read from a plan. */

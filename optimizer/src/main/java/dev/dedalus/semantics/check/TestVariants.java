@@ -1,6 +1,7 @@
 package dev.dedalus.semantics.check;
 
 import dev.dedalus.semantics.CheckedProgram;
+import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Diagnostic;
@@ -31,11 +32,9 @@ public final class TestVariants {
   /**
    * Returns the variants of a program, in the order of their tests. Those with errors are omitted;
    * {@link Checker#check} reports them.
-   *
-   * @param library selects the revision with which a service is expanded
    */
-  public static List<CheckedProgram> of(CheckedProgram program, IncludedTexts library) {
-    return variants(program, library, new DiagnosticCollector());
+  public static List<CheckedProgram> of(CheckedProgram program) {
+    return variants(program, new LibraryFiles(), new DiagnosticCollector());
   }
 
   /** Adds the errors of the variants to the result of checking a program. */

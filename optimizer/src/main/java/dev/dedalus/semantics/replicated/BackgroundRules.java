@@ -84,11 +84,7 @@ final class BackgroundRules {
     // The library reads these relations even if this service has no rows for them.
     out.fact(atom(RouterProtocol.SENDER, Trees.text(""), -1));
     out.declare(raft("posts"));
-    if (!service.hasFlowControl()) {
-      out.declare(raft("next_due", 0));
-      out.declare(raft("ripe", 0, 0, 0, 0, 0));
-    }
-    CourierReplies.declare(service.hasFlowControl(), out);
+    CourierReplies.declare(out);
   }
 
   private BodyItem.Literal own(String role, Object... columns) {
@@ -120,8 +116,7 @@ final class BackgroundRules {
   }
 
   private void storage() {
-    List<Term> row =
-        Trees.flatten(Term.class, fields, HOME, NUMBER, TARGET, TIME, ERROR, withFlow(FLOW));
+    List<Term> row = Trees.flatten(Term.class, fields, HOME, NUMBER, TARGET, TIME, ERROR, FLOW);
     boolean isChannel = letters.handler().trigger() instanceof Handler.Delivery;
     BodyItem stored = atom(letters.name(), row, ANY, ANY);
     BodyItem isLocal = compare(TARGET, LESS, tuple(0));
@@ -131,10 +126,7 @@ final class BackgroundRules {
             Term.Operator.ADD,
             libraryConstant("overhead"));
     Term shard = variable("g");
-    out.derive(
-        raft("posted", isChannel && letters.hasFlow() ? TARGET : DEAD, NUMBER, TIME, size),
-        stored,
-        isLocal);
+    out.derive(raft("posted", isChannel ? TARGET : DEAD, NUMBER, TIME, size), stored, isLocal);
     if (isChannel) {
       out.derive(
           raft("posted", Ownership.shardOf(TARGET), NUMBER, TIME, size),
@@ -147,11 +139,10 @@ final class BackgroundRules {
             "enclosed",
             CLIENT,
             shard,
-            tuple(
-                NUMBER, HOME, message.tag(), packing.pack(fields), TIME, ERROR, withFlow(SENDER))),
+            tuple(NUMBER, HOME, message.tag(), packing.pack(fields), TIME, ERROR, SENDER)),
         raft("encloses", CLIENT, shard, NUMBER),
         stored,
-        onlyIf(letters.hasFlow(), new BodyItem.Binding(tuple(SENDER, ANY, ANY), FLOW, Span.NONE)));
+        new BodyItem.Binding(tuple(SENDER, ANY, ANY), FLOW, Span.NONE));
     out.derive(
         atom(
             Names.of("stale", letters.name()),
@@ -159,27 +150,14 @@ final class BackgroundRules {
         raft("removes_letter", NUMBER),
         stored);
     String kept = Names.of("kept", letters.name());
-    if (letters.hasFlow()) {
-      List<BodyItem> read = List.of(raft("reads_letter", NUMBER, TARGET), stored);
-      out.derive(
-          atom(kept, row, 0),
-          raft("stores_letter", NUMBER, HOME, TARGET, TIME, ERROR, FLOW),
-          trigger);
-      // A dead letter of revision 5 has no row to fire.
-      out.derive(trigger, read, onlyIf(!isChannel, compare(TARGET, NOT_EQUAL, DEAD)));
-      out.derive(raft("stored_flow", FLOW), read);
-    } else {
-      out.derive(
-          atom(kept, fields, HOME, NUMBER, DEAD, TIME, ERROR, 0),
-          raft("buries", NUMBER, HOME, TIME, ERROR),
-          trigger);
-      out.derive(trigger, raft("revisits", NUMBER), stored, isLocal);
-    }
-  }
-
-  /** Returns the term if the letters have the column {@code raft_flow}. */
-  private List<Term> withFlow(Term term) {
-    return letters.hasFlow() ? List.of(term) : List.of();
+    List<BodyItem> read = List.of(raft("reads_letter", NUMBER, TARGET), stored);
+    out.derive(
+        atom(kept, row, 0),
+        raft("stores_letter", NUMBER, HOME, TARGET, TIME, ERROR, FLOW),
+        trigger);
+    // A dead letter that revision 5 has stored has no row to fire.
+    out.derive(trigger, read, onlyIf(!isChannel, compare(TARGET, NOT_EQUAL, DEAD)));
+    out.derive(raft("stored_flow", FLOW), read);
   }
 
   private void channel(LoweredService service, int position) {
@@ -206,13 +184,13 @@ final class BackgroundRules {
             slot(),
             TIME,
             Trees.text(""),
-            withFlow(tuple(SENDER, 0, constant(Value.of(false)))),
+            tuple(SENDER, 0, constant(Value.of(false))),
             RANK),
         numbered,
         raft("commits", entry),
         raft("home", HOME),
         raft("now", TIME),
-        onlyIf(letters.hasFlow(), raft("key_hash", SENDER)));
+        raft("key_hash", SENDER));
     out.derive(raft("posts"), sent);
     out.derive(raft("conflicts", ERROR), raft("forbids_changes", ERROR), sent);
     out.derive(

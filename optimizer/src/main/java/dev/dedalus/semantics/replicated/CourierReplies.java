@@ -15,15 +15,7 @@ final class CourierReplies {
 
   private CourierReplies() {}
 
-  static void declare(boolean hasFlowControl, GeneratedRules out) {
-    if (hasFlowControl) {
-      withFlowControl(out);
-    } else {
-      ofRevision5(out);
-    }
-  }
-
-  private static void withFlowControl(GeneratedRules out) {
+  static void declare(GeneratedRules out) {
     out.reply(
         RouterProtocol.STATUS,
         INT,
@@ -42,14 +34,6 @@ final class CourierReplies {
     out.reply(RouterProtocol.RECEIPT, INT, BOOL, INT, INT);
     out.reply(
         RouterProtocol.PARKED_PAGE, INT, set(INT, INT, INT, INT), set(INT, INT, INT, INT, BOOL));
-  }
-
-  private static void ofRevision5(GeneratedRules out) {
-    Type flagged = tuple(INT, BOOL);
-    out.reply(RouterProtocol.STATUS, INT, INT, BOOL, INT, MAIL_STATUS, flagged, flagged);
-    out.reply(RouterProtocol.TIMER_DUE);
-    out.reply(RouterProtocol.MAIL, INT, set(INT, INT, INT, BYTES, INT, STRING));
-    out.reply(RouterProtocol.RECEIPT, INT, BOOL);
   }
 
   private static Type tuple(Type... elements) {

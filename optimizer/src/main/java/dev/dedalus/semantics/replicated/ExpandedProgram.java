@@ -16,7 +16,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Assembles an ordinary program from a service's declarations and its generated rules. */
-public final class ExpandedProgram {
+final class ExpandedProgram {
 
   private final ReplicatedService service;
   private final Declaration.Component declared;
@@ -40,7 +40,7 @@ public final class ExpandedProgram {
    *
    * @param durable the tables of the library that a server keeps, apart from {@code replies}
    */
-  public static Optional<ParsedProgram> of(
+  static Optional<ParsedProgram> of(
       LoweredService service, int survives, GeneratedRules out, List<String> durable) {
     return out.body().size() > Limits.RULES
         ? Optional.empty()

@@ -14,10 +14,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Generates the ordinary program that replicates a service with {@code lib/raft}, from library
- * revision 5 on. Its component has the author's tables, facts and rules ({@link RuleCopies}), and
- * the rules of {@link RequestRules}, {@link ReplyRules} and {@link TableRules}, which connect them
- * to the library. Rules that do not depend on the service are in the library's files.
+ * Generates the ordinary program that replicates a service with {@code lib/raft}. Its component has
+ * the author's tables, facts and rules ({@link RuleCopies}), and the rules of {@link RequestRules},
+ * {@link ReplyRules} and {@link TableRules}, which connect them to the library. Rules that do not
+ * depend on the service are in the library's files.
  */
 public final class Expansion {
 
@@ -77,8 +77,6 @@ public final class Expansion {
     }
     if (written.hasBackground()) {
       BackgroundRules.generate(service, out);
-    }
-    if (service.hasFlowControl()) {
       FlowControlRules.generate(service, out);
     }
     if (service.handlers().stream().anyMatch(Handler::canWait)) {
@@ -95,10 +93,7 @@ public final class Expansion {
   private static List<String> durable(LoweredService service) {
     List<String> tables = new ArrayList<>(DURABLE);
     if (service.written().hasBackground()) {
-      tables.addAll(List.of("high_water", "cancellation", "founded"));
-    }
-    if (service.hasFlowControl()) {
-      tables.add("held_timer");
+      tables.addAll(List.of("high_water", "cancellation", "founded", "held_timer"));
     }
     return tables;
   }

@@ -25,9 +25,9 @@ import java.util.stream.Stream;
 
 /**
  * The {@link ShardingProof} for an expansion, which is all that a plan contains. It covers the
- * {@link RuleCopies} and the guarded calls of revision 4, and relies on the rest of the protocol
- * (docs/internals/rewrites.md#the-proof-in-a-plan). It assumes nothing else about the text, which
- * may have been edited.
+ * {@link RuleCopies} and the guarded calls in stored plans of revision 4, and relies on the rest of
+ * the protocol (docs/internals/rewrites.md#the-proof-in-a-plan). It assumes nothing else about the
+ * text, which may have been edited.
  *
  * @param views the key columns of the views, such as {@code size(#1)}, in order
  * @param events the same for the events of each request, such as {@code put:

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
  * Collects the statements of an expansion. Each gets the position of the declaration that it is
  * generated for, which traces and errors then name. A body consists of items and lists of items.
  */
-public final class GeneratedRules {
+final class GeneratedRules {
 
   private final Set<String> constants;
   private final SequencedSet<Declaration> globals;
@@ -40,7 +40,7 @@ public final class GeneratedRules {
   }
 
   /** Returns an empty collection at the position of the service's component. */
-  public static GeneratedRules of(LoweredService service) {
+  static GeneratedRules of(LoweredService service) {
     Set<String> constants = new HashSet<>(service.written().typed().parameters().keySet());
     service
         .written()
@@ -57,7 +57,7 @@ public final class GeneratedRules {
   }
 
   /** Adds a statement for the top level, unless it is there already. */
-  public void global(Declaration statement) {
+  void global(Declaration statement) {
     globals.add(statement);
   }
 
@@ -75,18 +75,17 @@ public final class GeneratedRules {
   }
 
   /** Declares a pure function. */
-  public void function(
-      String name, List<Relation.Column> arguments, List<Relation.Column> results) {
+  void function(String name, List<Relation.Column> arguments, List<Relation.Column> results) {
     global(new Declaration.Function(name, declared(arguments), declared(results), true, span));
   }
 
   /** Adds a copy of an author's rule as it is. */
-  public void copy(Rule rule) {
+  void copy(Rule rule) {
     body.add(new Declaration.RuleStatement(rule));
   }
 
   /** Adds a statement, and renames the variables that have the name of an author's constant. */
-  public void add(Declaration statement) {
+  void add(Declaration statement) {
     body.add(
         statement instanceof Declaration.RuleStatement(Rule rule)
             ? new Declaration.RuleStatement(TermTree.map(rule, this::avoidingConstants))
@@ -94,7 +93,7 @@ public final class GeneratedRules {
   }
 
   /** Includes a file of {@code lib/raft}. */
-  public void include(String file) {
+  void include(String file) {
     add(new Declaration.Include(file, "raft", span));
   }
 
@@ -125,7 +124,7 @@ public final class GeneratedRules {
   }
 
   /** Whether a collected rule has this relation in its head. */
-  public boolean derives(String relation) {
+  boolean derives(String relation) {
     return body.stream()
         .anyMatch(statement ->
             statement instanceof Declaration.RuleStatement(Rule rule)

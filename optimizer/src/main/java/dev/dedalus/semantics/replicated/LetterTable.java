@@ -29,13 +29,13 @@ import java.util.stream.Stream;
  * raft_target    the slot of the receiver; negative in a dead letter and in a parked message
  * raft_time      of the transaction
  * raft_error     of a dead letter
- * raft_flow      from revision 6 on: the hash of the sending key, or 0 if it is unknown; the
- *                allowance that a parked message has last needed; and whether it then multiplied
+ * raft_flow      the hash of the sending key, or 0 if it is unknown; the allowance that a parked
+ *                message has last needed; and whether it then multiplied
  * </pre>
  *
  * @param origin the table of the timers, or the one into which transactions write the messages
  */
-record LetterTable(Handler handler, Declaration.Table origin, boolean hasFlow) {
+record LetterTable(Handler handler, Declaration.Table origin) {
   private static final List<Relation.Column> ENVELOPE =
       Stream.of("home", "number", "target", "time", "error")
           .map(name ->
@@ -63,7 +63,7 @@ record LetterTable(Handler handler, Declaration.Table origin, boolean hasFlow) {
           };
       service.component().statements(Declaration.Table.class).stream()
           .filter(table -> table.name().equals(origin))
-          .forEach(table -> all.add(new LetterTable(handler, table, service.hasFlowControl())));
+          .forEach(table -> all.add(new LetterTable(handler, table)));
     }
     return all;
   }
@@ -72,8 +72,8 @@ record LetterTable(Handler handler, Declaration.Table origin, boolean hasFlow) {
     return nameFor(origin.name());
   }
 
-  private List<Relation.Column> added() {
-    return Trees.flatten(Relation.Column.class, ENVELOPE, hasFlow ? List.of(FLOW) : List.of());
+  private static List<Relation.Column> added() {
+    return Trees.flatten(Relation.Column.class, ENVELOPE, FLOW);
   }
 
   private static String nameFor(String origin) {
@@ -146,9 +146,7 @@ record LetterTable(Handler handler, Declaration.Table origin, boolean hasFlow) {
       } else if (statement instanceof Declaration.Convert convert
           && convert.rule().head().relation().equals(origin.name())) {
         all.add(conversion(convert, added(), List.of()));
-        if (hasFlow) {
-          all.add(conversion(convert, ENVELOPE, List.of(NO_FLOW)));
-        }
+        all.add(conversion(convert, ENVELOPE, List.of(NO_FLOW)));
       }
     }
     return all;

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * A service as {@link Handler}s, from which its expansion is generated. The one-node model and the
  * certificate checker must not use it, or they would repeat its mistakes.
  */
-public final class LoweredService {
+final class LoweredService {
 
   /** A body has the client and the id before the fields of a request. */
   static final int FIRST_FIELD = 2;
@@ -32,7 +32,7 @@ public final class LoweredService {
   private final List<Handler> handlers = new ArrayList<>();
 
   /** Lowers a service without errors. */
-  public LoweredService(ReplicatedService written) {
+  LoweredService(ReplicatedService written) {
     this.written = written;
     this.types = new DeclaredTypes(written.source().declarations());
     addReply(RejectReply.relation(), Outcomes.REJECTED, component().nameSpan());
@@ -103,7 +103,7 @@ public final class LoweredService {
   }
 
   /** Returns the author's declaration of the component. */
-  public Declaration.Component component() {
+  Declaration.Component component() {
     return ServiceRestrictions.replicated(written.source()).orElseThrow();
   }
 
@@ -115,11 +115,6 @@ public final class LoweredService {
   /** Returns {@code reject}, and then the declared replies in the order of the text. */
   List<Handler.Message> replies() {
     return List.copyOf(replies.values());
-  }
-
-  /** Whether the service has messages or timers, and a library with flow control. */
-  boolean hasFlowControl() {
-    return written.hasBackground() && written.revision().hasFlowControl();
   }
 
   boolean hasReads() {
@@ -145,7 +140,7 @@ public final class LoweredService {
   }
 
   /** Returns the type of the first key, or {@code int} if there is none. */
-  public Type keyType() {
+  Type keyType() {
     return handlers.stream()
         .flatMap(one ->
             one.key().stream().mapToObj(key -> one.trigger().message().fields().get(key).type()))

@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** The names in an expansion. Those of tables and columns are stored data. */
-public final class Names {
+final class Names {
 
   /** The prefix under which {@code lib/raft} is included, and of every generated relation. */
-  public static final String PREFIX = RaftSchema.PREFIX;
+  static final String PREFIX = RaftSchema.PREFIX;
 
   static final String COLUMN_PREFIX = "raft_";
 
@@ -23,7 +23,7 @@ public final class Names {
   static final String ORDINAL = RowRules.ADDED_COLUMNS.getLast();
 
   /** Tags below this one are those of the protocol's own operations and outcomes. */
-  public static final int FIRST_TAG = 10;
+  static final int FIRST_TAG = 10;
 
   private static final int TAG_BYTES = 6;
 
@@ -33,7 +33,7 @@ public final class Names {
    * Returns the number that identifies a request in the log, or a reply among the stored replies.
    * It changes with the columns, so that stored bytes are never read as other columns.
    */
-  public static long tag(Relation message) {
+  static long tag(Relation message) {
     return tag(message, Map.of());
   }
 
@@ -50,7 +50,7 @@ public final class Names {
   }
 
   /** Returns the name of a relation that has a role for one of the author's relations. */
-  public static String of(String role, String relation) {
+  static String of(String role, String relation) {
     return PREFIX + role + "::" + relation;
   }
 }

@@ -30,10 +30,10 @@ import java.util.Set;
  *
  * The column q numbers the reads of a tick, and keeps their rows and groups apart.
  */
-public final class RuleCopies {
+final class RuleCopies {
 
   /** The variable q. */
-  public static final Term READ = new Term.Variable(Names.PREFIX + "q", Span.NONE);
+  static final Term READ = new Term.Variable(Names.PREFIX + "q", Span.NONE);
 
   private final ReplicatedService service;
   private final boolean forReads;
@@ -41,7 +41,7 @@ public final class RuleCopies {
   private final Set<String> reached = new HashSet<>();
 
   /** Prepares the copies for either the reads or the commands. */
-  public RuleCopies(LoweredService lowered, boolean forReads) {
+  RuleCopies(LoweredService lowered, boolean forReads) {
     this.service = lowered.written();
     this.forReads = forReads;
     Set<ServiceRule> caused = new HashSet<>();
@@ -58,12 +58,12 @@ public final class RuleCopies {
   }
 
   /** Returns the copies of the handlers' rules. */
-  public List<Rule> rules() {
+  List<Rule> rules() {
     return originals.stream().map(this::copy).toList();
   }
 
   /** Returns the rules of the views, which only read two more columns of each table. */
-  public List<Rule> views() {
+  List<Rule> views() {
     return service.views().stream()
         .map(ServiceRule::rule)
         .map(rule -> new Rule(rule.kind(), rule.head(), body(rule), rule.span()))

@@ -1,7 +1,6 @@
 package dev.dedalus.semantics.replicated;
 
 import dev.dedalus.function.FunctionException;
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Component;
 import dev.dedalus.semantics.RejectReply;
@@ -62,12 +61,8 @@ public final class ServiceAnalysis {
    * @param typed its checked {@link OneNodeForm}
    */
   public static Result of(
-      ParsedProgram written,
-      ParsedProgram source,
-      CheckedProgram typed,
-      RowRules rowRules,
-      LibraryRevision revision) {
-    return new ServiceAnalysis(source, typed).run(written, rowRules, revision);
+      ParsedProgram written, ParsedProgram source, CheckedProgram typed, RowRules rowRules) {
+    return new ServiceAnalysis(source, typed).run(written, rowRules);
   }
 
   private static List<ServiceRule> rules(Declaration.Component declared, Component typed) {
@@ -109,7 +104,7 @@ public final class ServiceAnalysis {
     return found;
   }
 
-  private Result run(ParsedProgram written, RowRules rowRules, LibraryRevision revision) {
+  private Result run(ParsedProgram written, RowRules rowRules) {
     Component component = typed.components().getFirst();
     List<ReplicatedService.Table> tables = new ArrayList<>();
     for (Declaration.Table table : declared.statements(Declaration.Table.class)) {
@@ -137,8 +132,7 @@ public final class ServiceAnalysis {
       checkKeyed(requests);
     }
     return new Result(
-        new ReplicatedService(
-            written, source, typed, rowRules, tables, rules, requests, events, revision),
+        new ReplicatedService(written, source, typed, rowRules, tables, rules, requests, events),
         errors);
   }
 

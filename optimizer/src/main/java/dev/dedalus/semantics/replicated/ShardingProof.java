@@ -1,6 +1,5 @@
 package dev.dedalus.semantics.replicated;
 
-import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.ReplicatedService.Effect;
@@ -74,23 +73,6 @@ public final class ShardingProof {
       request.shardKey().ifPresent(key -> errors.addAll(proof.errors(request, key)));
     }
     return List.copyOf(errors);
-  }
-
-  /**
-   * Returns the errors in the expansion of a service that has passed {@link #check}. In revision 4,
-   * the guarded calls of a read repeat only a part of a body, which may not determine the key.
-   */
-  public static List<Diagnostic> checkExpansion(CheckedProgram expansion) {
-    if (!expansion.sharding().isDeclared()) {
-      return List.of();
-    }
-    return ExpansionProof.of(expansion).faults().stream()
-        .map(fault ->
-            error(
-                fault.span(),
-                fault.reason() + " before it calls a custom function, which could fail on them",
-                "put the request's key into this literal, instead of comparing it afterwards"))
-        .toList();
   }
 
   /** Returns the first place that changes a table: a rule, or the declaration of its deadline. */

@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * snapshot. A stored row ends with the log index of its write, and a number that distinguishes the
  * rows of that command. {@code raft::stale::TABLE} names the keys whose rows a tick removes.
  */
-public final class TableRules {
+final class TableRules {
 
   /** {@code lib/raft} reserves the streams below this one. */
   private static final int FIRST_STREAM = 10;
@@ -79,7 +79,7 @@ public final class TableRules {
   }
 
   /** Generates the rules of all tables. */
-  public static void generate(LoweredService service, GeneratedRules out) {
+  static void generate(LoweredService service, GeneratedRules out) {
     int stream = FIRST_STREAM;
     for (ReplicatedService.Table table : service.written().tables()) {
       TableRules rules = new TableRules(service, table, stream++, out);

@@ -1,7 +1,6 @@
 package dev.dedalus.semantics.replicated;
 
 import static dev.dedalus.semantics.replicated.Trees.ANY;
-import static dev.dedalus.semantics.replicated.Trees.aggregate;
 import static dev.dedalus.semantics.replicated.Trees.atom;
 import static dev.dedalus.semantics.replicated.Trees.compare;
 import static dev.dedalus.semantics.replicated.Trees.libraryConstant;
@@ -9,7 +8,6 @@ import static dev.dedalus.semantics.replicated.Trees.not;
 import static dev.dedalus.semantics.replicated.Trees.raft;
 import static dev.dedalus.semantics.replicated.Trees.variable;
 import static dev.dedalus.semantics.replicated.Trees.variables;
-import static dev.dedalus.syntax.BodyItem.Comparator.LESS;
 import static dev.dedalus.syntax.BodyItem.Comparator.LESS_OR_EQUAL;
 
 import dev.dedalus.semantics.ReplicatedService;
@@ -54,13 +52,9 @@ final class TimerRules {
   }
 
   void generate() {
-    if (letters.hasFlow()) {
-      firings();
-      suspension();
-      restoration();
-    } else {
-      ofRevision5();
-    }
+    firings();
+    suspension();
+    restoration();
   }
 
   private BodyItem.Literal letter(List<Term> columns, Term number, String target) {
@@ -106,25 +100,5 @@ final class TimerRules {
     out.store(atom(table.name(), fields, entry, 0), restored, raft("applies", entry, ANY));
     out.derive(stale, restored);
     out.derive(raft("removes_letter", NUMBER), restored);
-  }
-
-  private void ofRevision5() {
-    Term limit = variable("f");
-    Term rank = variable("i");
-    String ripe = Names.of("ripe", message.name());
-    out.derive(
-        raft("next_due", aggregate(Term.AggregateKind.MIN, due)),
-        atom(table.name(), Trees.only(List.of(due), fields), ANY, ANY));
-    out.derive(
-        atom(ripe, limit, due, PLACE, Trees.indexWithin(limit)),
-        raft("fires", TIME, limit),
-        stored,
-        isDue);
-    out.derive(
-        raft("ripe", limit, due, message.tag(), PLACE),
-        atom(ripe, limit, due, PLACE, rank),
-        compare(rank, LESS, limit));
-    out.derive(trigger, raft("firing", message.tag(), PLACE), stored, raft("now", TIME), isDue);
-    out.derive(stale, trigger, raft("firing", ANY, ANY, ANY), raft("handled", ANY));
   }
 }

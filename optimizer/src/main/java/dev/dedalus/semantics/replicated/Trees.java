@@ -106,11 +106,6 @@ final class Trees {
     return new Term.Arithmetic(operator, left, right, Span.NONE);
   }
 
-  /** Returns {@code index(; keys)}. */
-  static Term indexWithin(Term... keys) {
-    return new Term.Aggregate(Term.AggregateKind.INDEX, List.of(), List.of(keys), Span.NONE);
-  }
-
   static TypeName typeName(Type type, Span span) {
     return switch (type) {
       case Type.Basic basic -> new TypeName.Simple(basic.toString(), span);

@@ -6,9 +6,6 @@
  * author's rules, so that errors of names and types point at the source. {@link ServiceAnalysis}
  * finds the rules that each request causes. {@link LoweredService} describes them as handlers, from
  * which {@link Expansion} generates the program that runs.
- *
- * <p>The expansion of library revision 4 shares the public generators. Tests pin its text, so a
- * change of their output must not reach that revision.
  */
 @NullMarked
 package dev.dedalus.semantics.replicated;

@@ -205,14 +205,9 @@ public final class ServiceModel {
     return timers;
   }
 
-  /**
-   * Returns the state after a transaction has failed. Its timer is suspended, or in revision 5
-   * gone.
-   */
+  /** Returns the state after a transaction has failed. Its timer is suspended. */
   public ServiceState afterFailure(ServiceState state, Fact request) {
-    return service.revision().hasFlowControl()
-        ? firedRow(request).findFirst().map(state::suspending).orElse(state)
-        : state.changed(service, firedRow(request).toList(), List.of());
+    return firedRow(request).findFirst().map(state::suspending).orElse(state);
   }
 
   private static Stream<Fact> firedRow(Fact request) {

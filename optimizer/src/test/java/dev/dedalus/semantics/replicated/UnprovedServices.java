@@ -1,6 +1,5 @@
 package dev.dedalus.semantics.replicated;
 
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.semantics.ReplicatedService;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.ParsedProgram;
@@ -19,9 +18,7 @@ public final class UnprovedServices {
     return Optional.of(source)
         .filter(_ -> ServiceRestrictions.check(source).isEmpty())
         .flatMap(_ -> Checker.checkForErrors(OneNodeForm.of(source), Map.of()).program())
-        .map(typed ->
-            ServiceAnalysis.of(
-                source, source, typed, Checker.rowRules(typed), LibraryRevision.LATEST))
+        .map(typed -> ServiceAnalysis.of(source, source, typed, Checker.rowRules(typed)))
         .filter(analysis -> analysis.errors().isEmpty())
         .map(ServiceAnalysis.Result::service);
   }

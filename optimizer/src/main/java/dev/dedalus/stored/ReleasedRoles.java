@@ -1,4 +1,4 @@
-package dev.dedalus.semantics;
+package dev.dedalus.stored;
 
 import dev.dedalus.syntax.Declaration;
 import dev.dedalus.syntax.Declaration.Role;
@@ -49,9 +49,14 @@ public final class ReleasedRoles {
   private ReleasedRoles() {}
 
   /** Returns the roles among the tables of one component. */
-  public static TableRoles of(Collection<String> tables) {
+  public static List<Declaration.TableRole> of(Collection<String> tables) {
     List<Declaration.TableRole> roles = new ArrayList<>();
-    for (String prefix : tables.stream().map(TableRoles::prefix).distinct().toList()) {
+    List<String> prefixes =
+        tables.stream()
+            .map(name -> name.substring(0, name.lastIndexOf(':') + 1))
+            .distinct()
+            .toList();
+    for (String prefix : prefixes) {
       for (LibraryFile file : FILES) {
         if (names(prefix, file.marks()).allMatch(tables::contains)) {
           new TreeMap<>(file.roles())
@@ -64,7 +69,7 @@ public final class ReleasedRoles {
         }
       }
     }
-    return new TableRoles(roles);
+    return List.copyOf(roles);
   }
 
   private static Stream<String> names(String prefix, String names) {

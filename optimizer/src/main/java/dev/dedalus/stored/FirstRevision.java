@@ -1,16 +1,18 @@
-package dev.dedalus.library;
+package dev.dedalus.stored;
 
 import java.util.List;
 
 /**
- * The contents of {@link LibraryRevision#FIRST}. Volumes of release 2 have no record of their plan,
- * and their names contain the hash of its nodes. To adopt them, the operator must compile the same
- * texts again, so these files must never be edited.
+ * The contents of library revision 1. Volumes of release 2 have no record of their plan, and their
+ * names contain the hash of its nodes. To adopt them, the operator must compile the same texts
+ * again, so these files must never be edited.
  */
-final class FirstRevision {
-  static final String DIRECTORY = "/dev/dedalus/library-revisions/1/";
+public final class FirstRevision {
+  /** The resource directory of the texts. */
+  public static final String DIRECTORY = "/dev/dedalus/stored/revision-1/";
 
-  static final List<String> NAMES =
+  /** The names of the programs, in order. */
+  public static final List<String> NAMES =
       List.of(
           "benchmark/hash-set",
           "benchmark/paxos",
@@ -30,7 +32,8 @@ final class FirstRevision {
           "quorum-write",
           "twopc");
 
-  static final List<String> FILES =
+  /** The files that programs could include, in order. */
+  public static final List<String> FILES =
       List.of(
           "lib/paxos/acceptor.ded",
           "lib/paxos/machine.ded",
