@@ -74,7 +74,7 @@ enum ProductModule {
       "operator.validate",
       "operator.plan operator.apply",
       "operator.backup operator.migrate operator.scale",
-      "operator.decide operator.migrate.compat",
+      "operator.decide",
       "operator.tls",
       "operator.status operator.page operator.volumes",
       "operator"),

@@ -23,8 +23,8 @@ import java.time.InstantSource;
 import java.util.Optional;
 
 /**
- * Makes another plan the active one. A cutover with fences runs here from the hold to the release,
- * so that clients wait for no reconcile, and no reconcile of the protocol runs in the meantime.
+ * Makes another plan the active one. A cutover runs here from the hold to the release, so that
+ * clients wait for no reconcile, and no reconcile of the protocol runs in the meantime.
  */
 record Committer(MigrationTasks migrations, InstantSource clock) {
   /** Returns whether the change is known to have committed. */
@@ -47,22 +47,14 @@ record Committer(MigrationTasks migrations, InstantSource clock) {
       return false;
     }
     try {
-      if (change.kind() == ReconcileAction.Commit.Kind.FENCE) {
-        migrations
-            .transfer()
-            .fencing()
-            .cutOver(
-                to,
-                journal.lastAttempt(),
-                new RecordingVolumes(journal, volumes, change),
-                timeline);
-      } else {
-        journal.commit();
-      }
+      migrations
+          .transfer()
+          .fencing()
+          .cutOver(
+              to, journal.lastAttempt(), new RecordingVolumes(journal, volumes, change), timeline);
     } catch (IOException failure) {
       // After a commit, the next reconcile records the volumes and releases the nodes.
-      // Without fences, it tries again.
-      if (!journal.hasCommitted() && change.kind() == ReconcileAction.Commit.Kind.FENCE) {
+      if (!journal.hasCommitted()) {
         migrations.fail(MigrationState.group(fetched, to), Causes.describe(failure));
       }
     }

@@ -10,14 +10,11 @@ import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.decide.ReconcileAction.Commit.Kind;
 import dev.dedalus.operator.decide.RouterResize;
 import dev.dedalus.operator.fetch.Fetched;
-import dev.dedalus.operator.migrate.Cutover;
-import dev.dedalus.operator.migrate.FencedCutover;
 import dev.dedalus.operator.migrate.Migration;
 import dev.dedalus.operator.migrate.MigrationFinalizer;
 import dev.dedalus.operator.migrate.MigrationProgress;
 import dev.dedalus.operator.migrate.MigrationState;
 import dev.dedalus.operator.migrate.MigrationTasks;
-import dev.dedalus.operator.migrate.compat.RouterStopCutover;
 import dev.dedalus.operator.plan.AsyncPlanner;
 import dev.dedalus.operator.plan.OperatorSettings;
 import dev.dedalus.operator.plan.PlanDrafts;
@@ -123,25 +120,15 @@ record Decider(
     Blueprint to = blueprints.apply(migrate.to());
     MigrationState state =
         new MigrationState(observed.fetched(), migrations, blueprints.apply(migrate.from()), to);
-    Cutover cutover =
-        migrations
-            .transfer()
-            .unfencedCopy(to)
-            .<Cutover>map(copy ->
-                new RouterStopCutover(state, copy, observed.stoppedRouters(), observed.pods()))
-            .orElseGet(() -> new FencedCutover(state));
     MigrationProgress progress =
-        new Migration(state, cutover)
+        new Migration(state)
             .next(
                 observed.pods(),
                 drafts.configMap(to.planName()),
                 observed.volumes().hasTerminatingClaim(to.stored()));
-    return progress instanceof MigrationProgress.Transferred(boolean fences)
+    return progress instanceof MigrationProgress.Transferred
         ? new ReconcileAction.Commit(
-            Optional.of(migrate.from()),
-            migrate.to(),
-            migrate.loss(),
-            fences ? Kind.FENCE : Kind.STOPPED_ROUTERS)
+            Optional.of(migrate.from()), migrate.to(), migrate.loss(), Kind.FENCE)
         : migrate.at(progress);
   }
 }

@@ -5,7 +5,6 @@ import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.operator.fetch.Fetch;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.Orphan;
-import dev.dedalus.operator.migrate.compat.RouterStopCutover;
 import dev.dedalus.operator.poll.MetricsSample;
 import dev.dedalus.operator.poll.PodAnswers;
 import dev.dedalus.operator.poll.PodPoller;
@@ -15,7 +14,6 @@ import dev.dedalus.operator.volumes.DataStates;
 import dev.dedalus.operator.volumes.ObservedVolumes;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
@@ -26,7 +24,6 @@ import java.util.Optional;
  * Stage 1: everything that a decision depends on, as one immutable value.
  *
  * @param configMaps those with the protocol's labels, which include the full plans
- * @param stoppedRouters see {@link RouterStopCutover#readStoppedRouters}
  * @param metrics a sample that no earlier reconcile has seen, if the spec has a goal to measure
  */
 record Observation(
@@ -34,7 +31,6 @@ record Observation(
     List<Orphan> orphans,
     List<ConfigMap> configMaps,
     ObservedVolumes volumes,
-    List<StatefulSet> stoppedRouters,
     List<Pod> pods,
     PodAnswers answers,
     Optional<MetricsSample> metrics) {
@@ -45,8 +41,6 @@ record Observation(
     ResourceID id = ResourceID.fromResource(protocol);
     Fetched fetched = Fetch.of(protocol, context);
     List<ConfigMap> configMaps = List.copyOf(context.getSecondaryResources(ConfigMap.class));
-    // The commit of a migration relies on the order of these two reads.
-    List<StatefulSet> stoppedRouters = RouterStopCutover.readStoppedRouters(fetched, client);
     List<Pod> pods = Fetch.pods(client, id);
     PodAnswers answers =
         poller.answers(
@@ -68,7 +62,6 @@ record Observation(
         Orphan.find(fetched, context),
         configMaps,
         volumes,
-        stoppedRouters,
         pods,
         answers,
         Autoscaler.samplePeriod(protocol)

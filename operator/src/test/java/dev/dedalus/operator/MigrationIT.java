@@ -7,19 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
-import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.ObjectLabels;
-import dev.dedalus.operator.migrate.Fencing;
-import dev.dedalus.operator.migrate.MigrationTasks;
 import dev.dedalus.operator.migrate.StateTransfer;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
-import io.fabric8.kubernetes.client.KubernetesClient;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
-import java.io.IOException;
+import io.fabric8.kubernetes.client.dsl.base.PatchContext;
+import io.fabric8.kubernetes.client.dsl.base.PatchType;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,52 +31,6 @@ class MigrationIT {
   private static final String STORE = "program: {library: quorum-write}\ngoals: {maxPods: %d}\n";
 
   private OperatorFixture fixture;
-
-  /** Nodes of an image without fences, which get the last rows late. */
-  private static final class BlockingTransfer implements StateTransfer {
-    private final CountDownLatch handing = new CountDownLatch(1);
-    private final CountDownLatch over = new CountDownLatch(1);
-    private volatile boolean prepared;
-
-    @Override
-    public void prepare(KubernetesClient client, Blueprint from, Blueprint to, String processes) {
-      prepared = true;
-    }
-
-    @Override
-    public boolean isPrepared(Blueprint to, String processes) {
-      return prepared;
-    }
-
-    @Override
-    public void abandon(ResourceID protocol) {
-      prepared = false;
-    }
-
-    @Override
-    public Fencing fencing() {
-      return SimulatedFencing.SUCCEEDING;
-    }
-
-    @Override
-    public Optional<MigrationTasks.Task> unfencedCopy(Blueprint to) {
-      return Optional.of(this::copyLastChanges);
-    }
-
-    private void copyLastChanges() throws IOException {
-      handing.countDown();
-      try {
-        over.await();
-      } catch (InterruptedException ended) {
-        throw new IOException(ended);
-      }
-    }
-
-    @Override
-    public void release(KubernetesClient client, Blueprint to) {
-      throw new IllegalStateException("the plan must not come to run");
-    }
-  }
 
   @BeforeEach
   void start(TestCluster cluster) {
@@ -146,13 +94,7 @@ class MigrationIT {
   void anotherOperatorRepairsAHalfWrittenRollback() throws Exception {
     fixture.apply("half", STORE.formatted(6));
     String before = fixture.makeReady("half").getStatus().activePlan();
-    BlockingTransfer blocking = new BlockingTransfer();
-    restart(blocking);
-    fixture.apply("half", STORE.formatted(8));
-    try (var _ = FakeKubelet.of(fixture, "half")) {
-      fixture.await("half", blocking.handing);
-    }
-    fixture.stopOperator();
+    stopRoutersForACutover("half");
     fixture
         .client
         .services()
@@ -162,8 +104,6 @@ class MigrationIT {
           service.getSpec().getSelector().put(ObjectLabels.REVISION, "old");
           return service;
         });
-    fixture.transfer =
-        new FailingStateTransfer(fixture, "half", FailingStateTransfer.Stage.STARTED, 0);
     fixture.startOperator();
     assertNotEquals(before, fixture.makeReady("half").getStatus().activePlan());
   }
@@ -203,7 +143,7 @@ class MigrationIT {
     assertNotEquals(before, active("late"));
   }
 
-  /** Routers that have ended come back when the spec turns out to be wrong. */
+  /** Stopped routers start again when the spec turns out to be wrong. */
   @Test
   void aWrongSpecLeavesClientsTheirRouters() throws Exception {
     routersComeBack("mistaken", STORE.formatted(2));
@@ -217,13 +157,9 @@ class MigrationIT {
   private void routersComeBack(String name, String spec) throws Exception {
     fixture.apply(name, STORE.formatted(6));
     String before = fixture.makeReady(name).getStatus().activePlan();
-    BlockingTransfer transfer = new BlockingTransfer();
-    restart(transfer);
-    fixture.apply(name, STORE.formatted(8));
-    try (var _ = FakeKubelet.of(fixture, name)) {
-      fixture.await(name, transfer.handing);
-    }
+    stopRoutersForACutover(name);
     fixture.apply(name, spec);
+    fixture.startOperator();
     var _ =
         fixture
             .client
@@ -241,9 +177,46 @@ class MigrationIT {
             .withLabel(ObjectLabels.MOVE)
             .informOnCondition(List::isEmpty)
             .get(60, TimeUnit.SECONDS);
-    transfer.over.countDown();
     fixture.apply(name, STORE.formatted(6));
     assertEquals(before, fixture.makeReady(name).getStatus().activePlan());
+  }
+
+  /** Leaves the objects as an operator up to 0.6.0 did in a cutover without fences. */
+  private void stopRoutersForACutover(String name) throws Exception {
+    FailingStateTransfer transfer =
+        new FailingStateTransfer(fixture, name, FailingStateTransfer.Stage.STARTED, 0);
+    restart(transfer);
+    fixture.apply(name, STORE.formatted(8));
+    try (SimulatedHosts hosts =
+        new SimulatedHosts(fixture, name, SimulatedHosts.Stage.STARTING_ROUTERS)) {
+      hosts.start();
+      hosts.await(
+          "a new router",
+          () ->
+              hosts.pods().stream()
+                  .anyMatch(
+                      pod -> SimulatedHosts.isRouter(pod) && SimulatedHosts.move(pod) != null));
+      fixture.stopOperator();
+    }
+    PatchContext merge = PatchContext.of(PatchType.JSON_MERGE);
+    fixture
+        .client
+        .apps()
+        .statefulSets()
+        .inNamespace(fixture.namespace)
+        .withName(name + "-router")
+        .patch(merge, "{\"spec\": {\"replicas\": 0}}");
+    fixture
+        .client
+        .services()
+        .inNamespace(fixture.namespace)
+        .withName(name)
+        .patch(merge, "{\"spec\": {\"selector\": {\"" + ObjectLabels.REVISION + "\": null}}}");
+    fixture
+        .client
+        .resource(fixture.protocol(name))
+        .subresource("status")
+        .patch(merge, "{\"status\": {\"migration\": {\"stage\": \"Cutover\"}}}");
   }
 
   @Test

@@ -3,7 +3,6 @@ package dev.dedalus.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.ConditionType;
@@ -41,7 +40,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 class MigrationInterruptionsIT {
   private static final String NAME = "store";
-  private static final String OLD_ROUTER = "store-router-0";
   private static final String STORE =
       """
       program: {library: quorum-write}
@@ -61,8 +59,7 @@ class MigrationInterruptionsIT {
     INVALID,
     RESTARTED,
     OLD_NODE_LOST,
-    NEW_NODE_LOST,
-    OLD_ROUTER_LOST
+    NEW_NODE_LOST
   }
 
   /** The clock starts an hour late, so that no pod is overdue until the test advances it. */
@@ -81,14 +78,9 @@ class MigrationInterruptionsIT {
     fixture.close();
   }
 
-  /** No old router exists from the final copy on. */
   static Stream<Arguments> cases() {
     return Stream.of(Stage.values())
-        .flatMap(stage ->
-            Stream.of(Event.values())
-                .filter(event ->
-                    event != Event.OLD_ROUTER_LOST || stage.compareTo(Stage.FINAL_COPY) < 0)
-                .map(event -> Arguments.of(stage, event)));
+        .flatMap(stage -> Stream.of(Event.values()).map(event -> Arguments.of(stage, event)));
   }
 
   @Test
@@ -97,31 +89,15 @@ class MigrationInterruptionsIT {
   }
 
   @Tag("slow-operator")
-  @Test
-  void anOldRouterOnADeadHostRollsTheCutoverBack() {
-    onePlanServes(Stage.STOPPING_ROUTERS, Event.OLD_ROUTER_LOST);
-    assertTrue(fixture.warnings(NAME, "MigrationRolledBack").getFirst().contains(OLD_ROUTER));
-  }
-
-  @Tag("slow-operator")
   @ParameterizedTest
   @MethodSource("cases")
   void onePlanServes(Stage stage, Event event) {
     try (SimulatedHosts hosts = new SimulatedHosts(fixture, NAME, stage)) {
-      // With fences, these stages do not exist, and a lost router blocks nothing.
-      if (stage == Stage.STOPPING_ROUTERS
-          || stage == Stage.FINAL_COPY
-          || event == Event.OLD_ROUTER_LOST) {
-        hosts.useOldImage();
-      }
       hosts.start();
       restart(hosts);
       fixture.apply(NAME, STORE.formatted(OLD_PODS));
       hosts.await("the first plan", () -> isSettled(hosts));
       String old = active();
-      if (stage == Stage.STOPPING_ROUTERS) {
-        hosts.pin(OLD_ROUTER);
-      }
       fixture.apply(NAME, STORE.formatted(NEW_PODS));
       hosts.await(stage.name(), () -> hasReached(hosts, stage));
       String target = migration().map(MigrationStatus::targetPlan).orElseGet(this::active);
@@ -130,11 +106,6 @@ class MigrationInterruptionsIT {
 
       interrupt(hosts, event);
       hosts.await("the operator to see the spec", this::isObserved);
-      if (stage == Stage.STOPPING_ROUTERS && event == Event.REVERTED) {
-        hosts.await(
-            "a status that does not count the terminating router",
-            () -> String.valueOf(status().waitingFor()).startsWith("6 of 7 pods are ready"));
-      }
       hosts.proceed();
       if (event.name().endsWith("_LOST")) {
         if (!isCommitted) {
@@ -173,10 +144,7 @@ class MigrationInterruptionsIT {
       case STARTING_ROUTERS ->
           pods.stream()
               .anyMatch(pod -> SimulatedHosts.isRouter(pod) && SimulatedHosts.move(pod) != null);
-      case STOPPING_ROUTERS ->
-          isAt(MigrationStatus.Stage.Cutover) && pods.stream().anyMatch(Pod::isMarkedForDeletion);
       case COPYING -> hosts.hasReached(stage) && isAt(MigrationStatus.Stage.Copying);
-      case FINAL_COPY -> hosts.hasReached(stage) && isAt(MigrationStatus.Stage.Cutover);
       case COMMITTED, RESUMING -> hosts.hasReached(stage);
     };
   }
@@ -190,7 +158,6 @@ class MigrationInterruptionsIT {
       case RESTARTED -> restart(hosts);
       case OLD_NODE_LOST -> hosts.loseHost(replicas(hosts, false).getFirst());
       case NEW_NODE_LOST -> hosts.loseHost(replicas(hosts, true).getFirst());
-      case OLD_ROUTER_LOST -> hosts.loseHost(OLD_ROUTER);
     }
   }
 

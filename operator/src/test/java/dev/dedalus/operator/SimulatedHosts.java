@@ -4,13 +4,11 @@ import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.NodePod;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.migrate.Fencing;
-import dev.dedalus.operator.migrate.MigrationTasks;
 import dev.dedalus.operator.migrate.StateTransfer;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.PodCondition;
 import io.fabric8.kubernetes.api.model.PodConditionBuilder;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.base.PatchContext;
@@ -22,7 +20,6 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -43,14 +40,9 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
     STARTING_NODES,
     COPYING,
     STARTING_ROUTERS,
-    STOPPING_ROUTERS,
-    FINAL_COPY,
     COMMITTED,
     RESUMING
   }
-
-  /** The stop of old routers that have been deleted after the commit. */
-  private static final String DELETED = "deleted";
 
   private static final long RESYNC_MILLIS = 1_000;
   private static final long AWAIT_NANOS_MAX = TimeUnit.MINUTES.toNanos(3);
@@ -69,7 +61,6 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
   private final Set<String> released = ConcurrentHashMap.newKeySet();
   private final Set<String> finalCopies = ConcurrentHashMap.newKeySet();
   private final Map<String, Blueprint> sources = new ConcurrentHashMap<>();
-  private volatile boolean hasOldImage;
   private @Nullable SharedIndexInformer<Pod> informer;
 
   SimulatedHosts(OperatorFixture fixture, String protocol, Stage held) {
@@ -85,11 +76,6 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
   /** The transfer of one operator process. Its bulk copy is lost when that process stops. */
   StateTransfer transfer() {
     return new Transfer();
-  }
-
-  /** Lets the nodes have an image without fences. */
-  void useOldImage() {
-    hasOldImage = true;
   }
 
   /** Whether the operator has called the transfer for this stage. */
@@ -277,30 +263,12 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
     }
 
     @Override
-    public Optional<MigrationTasks.Task> unfencedCopy(Blueprint to) {
-      return hasOldImage ? Optional.of(() -> copyWithoutFences(to)) : Optional.empty();
-    }
-
-    private void copyWithoutFences(Blueprint to) throws IOException {
-      String stop = stopOfOldRouters(to);
-      pass(Stage.FINAL_COPY);
-      reach(source(to));
-      reach(to);
-      finalCopies.add(stop);
-    }
-
-    @Override
     public void release(KubernetesClient client, Blueprint to) throws IOException {
       if (!released.contains(id(to))) {
         require(
             to.planName().equals(fixture.protocol(protocol).getStatus().activePlan()),
             "released a plan that is not active");
-        String stop = stopOfOldRouters(to);
-        require(
-            (!hasOldImage || stop.equals(DELETED))
-                ? finalCopies.stream().anyMatch(copy -> copy.startsWith(id(to)))
-                : !stop.isEmpty() && finalCopies.contains(stop),
-            "an old router ran after the final copy had begun");
+        require(finalCopies.contains(id(to)), "released a plan without its final copy");
       }
       reached.add(Stage.COMMITTED);
       if (holds(Stage.COMMITTED)) {
@@ -314,27 +282,6 @@ final class SimulatedHosts implements ResourceEventHandler<Pod>, AutoCloseable {
     @Override
     public void abandon(ResourceID id) {
       prepared.set("");
-    }
-
-    /** Identifies the current stop of the old routers; empty if one exists or may be created. */
-    private String stopOfOldRouters(Blueprint to) {
-      Blueprint from = source(to);
-      StatefulSet set =
-          fixture
-              .client
-              .apps()
-              .statefulSets()
-              .inNamespace(fixture.namespace)
-              .withName(from.routerSet())
-              .get();
-      if (set == null || set.isMarkedForDeletion()) {
-        return DELETED;
-      }
-      return set.getSpec().getReplicas() == 0
-              && pods().stream()
-                  .noneMatch(pod -> isRouter(pod) && Objects.equals(from.move(), move(pod)))
-          ? id(to) + "/" + set.getMetadata().getGeneration()
-          : "";
     }
 
     private void pass(Stage stage) throws IOException {

@@ -47,10 +47,6 @@ public final class DesiredObjects {
         objects.putIfAbsent(key(object), object instanceof StatefulSet set ? moving(set) : object);
       }
     }
-    if (stage == MigrationStage.CUTOVER) {
-      objects.computeIfPresent(
-          "StatefulSet/" + now.routerSet(), (name, routers) -> stopped((StatefulSet) routers));
-    }
     return List.copyOf(objects.values());
   }
 
@@ -71,10 +67,6 @@ public final class DesiredObjects {
             .endPersistentVolumeClaimRetentionPolicy()
             .endSpec()
             .build();
-  }
-
-  private static StatefulSet stopped(StatefulSet set) {
-    return new StatefulSetBuilder(set).editSpec().withReplicas(0).endSpec().build();
   }
 
   /** The objects in the order of writing. StatefulSets come last, after everything they need. */

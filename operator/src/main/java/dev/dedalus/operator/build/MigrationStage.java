@@ -7,7 +7,5 @@ public enum MigrationStage {
   /** The new nodes run beside the old plan, which serves. The new plan has no routers. */
   NODES,
   /** The new routers run too, but the Service does not select them. */
-  ROUTERS,
-  /** The old routers are scaled to zero, and the Service selects the routers of both plans. */
-  CUTOVER
+  ROUTERS
 }

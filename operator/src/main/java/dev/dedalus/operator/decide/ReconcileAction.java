@@ -119,8 +119,6 @@ public sealed interface ReconcileAction {
     public enum Kind {
       /** Its pods are replaced afterwards. */
       RECREATE,
-      /** Its routers have stopped, and the last changes have been copied. */
-      STOPPED_ROUTERS,
       /** Its nodes are fenced, and the last changes are copied, just before the commit. */
       FENCE
     }

@@ -17,23 +17,21 @@ import java.util.Optional;
 
 /**
  * Advances a live migration (docs/operate/migration.md) by one step per reconcile. Each step is
- * derived from the cluster's state. The last one hands over to the {@link Cutover}.
+ * derived from the cluster's state. The last one prepares {@link Fencing#cutOver}.
  */
 public final class Migration {
   /** How long the new nodes stay removed after their image has rejected the plan. */
   static final Duration IMAGE_RETRY = Duration.ofMinutes(10);
 
   private final MigrationState state;
-  private final Cutover cutover;
   private final Fetched fetched;
   private final MigrationTasks tasks;
   private final Blueprint from;
   private final Blueprint to;
 
   /** Creates the migration for one reconcile. */
-  public Migration(MigrationState state, Cutover cutover) {
+  public Migration(MigrationState state) {
     this.state = state;
-    this.cutover = cutover;
     this.fetched = state.fetched();
     this.tasks = state.tasks();
     this.from = state.from();
@@ -51,7 +49,7 @@ public final class Migration {
     MigrationPods pods = new MigrationPods(allPods, from, to);
     Optional<Step> obstacle =
         rejectedImage(pods, targetPlan)
-            .or(cutover::obstacle)
+            .or(this::unsettledRouters)
             .or(this::failure)
             .or(() -> isTargetDeleted ? Optional.of(deletedTarget()) : Optional.empty())
             .or(() -> missingNodes(pods));
@@ -68,7 +66,14 @@ public final class Migration {
 
     return state.routers(to).filter(Migration::isReady).isEmpty()
         ? startRouters()
-        : cutover.next(processes);
+        : connect(processes);
+  }
+
+  /** The step while the old routers are in a rolling update or scaled to zero. */
+  private Optional<Step> unsettledRouters() {
+    return state.oldRevision().isEmpty()
+        ? Optional.of(state.waitingForOldPods())
+        : Optional.empty();
   }
 
   /** The step that removes the new nodes instead of letting them crash in a loop. */
@@ -168,6 +173,28 @@ public final class Migration {
     }
     return new Step(
         MigrationStage.ROUTERS, state.oldRevision(), waiting.message(), waiting.status());
+  }
+
+  /** Prepares the cutover in the background, while clients are served. */
+  private MigrationProgress connect(String processes) {
+    String key = "connect/" + processes;
+    Step step =
+        new Step(
+            MigrationStage.ROUTERS,
+            state.oldRevision(),
+            "copying the latest changes to plan " + to.planName(),
+            state.status(Stage.StartingRouters, false));
+    if (tasks.isBusy(state.group())) {
+      return step;
+    }
+    return tasks.hasSucceededRecently(key) && fetched.protocol().getStatus().migration() != null
+        ? new MigrationProgress.Transferred()
+        : step.withTask(client ->
+            tasks.startAgain(
+                state.protocol(),
+                state.group(),
+                key,
+                () -> tasks.transfer().fencing().connect(client, from, to)));
   }
 
   private static boolean isReady(StatefulSet set) {

@@ -30,7 +30,7 @@ import java.util.Optional;
 
 /**
  * Completes or rolls back a live migration, given the plan that is active: releases the new nodes,
- * cleans up after the previous plan, and restores routers that an abandoned migration stopped.
+ * cleans up after the previous plan, and removes the routers of an abandoned migration.
  */
 public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
 
@@ -156,6 +156,7 @@ public record MigrationFinalizer(Fetched fetched, PlanResource plan) {
 
   private void restoreRouters(ObjectWriter writer, Blueprint blueprint) {
     String routers = blueprint.routerSet();
+    // Operators up to 0.6.0 could stop the routers for a cutover, and be replaced before its end.
     fetched.ownSets().stream()
         .filter(set -> set.getMetadata().getName().equals(routers))
         .filter(set -> Objects.equals(set.getSpec().getReplicas(), 0))

@@ -11,12 +11,8 @@ public sealed interface MigrationProgress {
   /** The migration has not begun, because the change to the active plan is unfinished. */
   record Queued() implements MigrationProgress {}
 
-  /**
-   * The migration can commit.
-   *
-   * @param fences whether the old plan still serves, so that {@link Fencing#cutOver} must commit
-   */
-  record Transferred(boolean fences) implements MigrationProgress {}
+  /** The old plan still serves, and {@link Fencing#cutOver} can commit the migration. */
+  record Transferred() implements MigrationProgress {}
 
   /**
    * One step of a migration that cannot be committed yet.

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** A live migration as one reconcile sees it. It builds the steps that both cutovers share. */
+/** A live migration as one reconcile sees it. It builds the steps and their status. */
 public record MigrationState(
     Fetched fetched, MigrationTasks tasks, Blueprint from, Blueprint to, Instant now) {
   /** How long a migration may wait for pods before it is reported as blocked. */
@@ -45,7 +45,7 @@ public record MigrationState(
   }
 
   /** Returns the group of this migration's tasks. */
-  public String group() {
+  String group() {
     return group(fetched, to);
   }
 
@@ -57,7 +57,7 @@ public record MigrationState(
   }
 
   /** The step while a pod of the old plan is unavailable. */
-  public Step waitingForOldPods() {
+  Step waitingForOldPods() {
     return waiting(
         Stage.WaitingForOldPods,
         "the migration to plan " + to.planName() + " needs all current pods to be ready");
@@ -68,7 +68,7 @@ public record MigrationState(
   }
 
   /** A step in which the old plan has its routers and the new plan has none. */
-  public Step serving(Stage stage, String message, boolean blocked) {
+  Step serving(Stage stage, String message, boolean blocked) {
     String revision = RouterSelector.retainedRevision(fetched, from.routerSet());
     return new Step(
         MigrationStage.NODES,
@@ -82,7 +82,7 @@ public record MigrationState(
   }
 
   /** The status in a stage. */
-  public MigrationStatus status(Stage stage, boolean blocked) {
+  MigrationStatus status(Stage stage, boolean blocked) {
     MigrationStatus before = fetched.protocol().getStatus().migration();
     Map<String, Long> earlier = Map.of();
     if (before != null && before.targetPlan().equals(to.planName())) {
@@ -102,7 +102,7 @@ public record MigrationState(
   }
 
   /** Whether the status has reported a stage for so long. */
-  public boolean hasLasted(Stage stage, Duration time) {
+  boolean hasLasted(Stage stage, Duration time) {
     return now.isAfter(since(stage).plus(time));
   }
 
@@ -115,19 +115,19 @@ public record MigrationState(
   }
 
   /** The revision of all old routers; empty if they have several, or are stopped. */
-  public String oldRevision() {
+  String oldRevision() {
     return RouterSelector.revision(fetched, from.routerSet());
   }
 
   /** The StatefulSet of a plan's routers. */
-  public Optional<StatefulSet> routers(Blueprint plan) {
+  Optional<StatefulSet> routers(Blueprint plan) {
     return fetched.ownSets().stream()
         .filter(set -> set.getMetadata().getName().equals(plan.routerSet()))
         .findFirst();
   }
 
   /** The protocol, for which tasks run. */
-  public ResourceID protocol() {
+  ResourceID protocol() {
     return ResourceID.fromResource(fetched.protocol());
   }
 }

@@ -154,15 +154,6 @@ public final class MigrationTasks {
     startOnce(asker, group, key, task);
   }
 
-  /** Like {@link #startOnce}, but repeats a task that succeeded more than {@link #FRESH} ago. */
-  public synchronized void startUnlessRecent(
-      ResourceID asker, String group, String key, Task task) {
-    if (hasSucceeded(key) && !hasSucceededRecently(key)) {
-      works.remove(key);
-    }
-    startOnce(asker, group, key, task);
-  }
-
   /** Whether a task of this group is running. */
   public synchronized boolean isBusy(String group) {
     return works.values().stream().anyMatch(work -> work.group.equals(group) && !work.isOver);

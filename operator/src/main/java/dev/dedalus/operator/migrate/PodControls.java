@@ -32,20 +32,13 @@ record PodControls(KubernetesClient client) {
 
   private static final Duration CONNECT_PAUSE = Duration.ofSeconds(1);
 
-  /** Whether the image of a plan has a control port. A single answer proves that. */
-  boolean exist(Blueprint plan) {
-    try (ControlGroup nodes = ControlGroup.connect(nodes(plan), Scheduler.SYSTEM)) {
-      return !nodes.names().isEmpty();
-    }
-  }
-
   void warmUp(Blueprint to) {
     Map<String, Endpoint> pods = nodes(to);
     pods.putAll(routers(to, move -> Objects.equals(to.move(), move)));
     ControlGroup.warmUp(pods, Scheduler.SYSTEM);
   }
 
-  /** Retries, because old routers that ignore {@code hosts} find the new ones only through DNS. */
+  /** Retries, because an old router may not reach a new one as soon as that is ready. */
   CutoverAttempt connect(Blueprint from, Blueprint to) throws IOException {
     long start = System.nanoTime();
     while (true) {

@@ -8,22 +8,14 @@ import io.fabric8.kubernetes.client.KubernetesClient;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.io.IOException;
 import java.time.InstantSource;
-import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.Optional;
-import java.util.Set;
 
 /** Coordinates state transfers through port forwards of the API server. */
 public final class PortForwardStateTransfer implements StateTransfer {
-  /** A migration beyond this number is examined again by its next bulk copy. */
-  private static final int UNFENCED_MAX = 256;
 
   private final InstantSource clock;
   private final Spool spool = new Spool(Spool.POD_BYTES_MAX);
   private final OpenCopies copies = new OpenCopies();
-
-  /** The latest migrations in which a node image had no control port. */
-  private final Set<String> unfenced = Collections.synchronizedSet(new LinkedHashSet<>());
 
   /** Creates a transfer with no open connections. */
   public PortForwardStateTransfer(InstantSource clock) {
@@ -40,23 +32,9 @@ public final class PortForwardStateTransfer implements StateTransfer {
         copies.add(to, processes, pods.create(from, to, spool)),
         copy -> {
           pods.begin(copy.transfer, from);
-          PodControls controls = new PodControls(client);
-          // Silence alone proves nothing: the control ports may only be unreachable.
-          recordSupport(
-              to, !copy.transfer.hasVersion1Node() || (controls.exist(from) && controls.exist(to)));
           copy.transfer.catchUp();
           copies.markLoaded(copy, clock.instant());
         });
-  }
-
-  private void recordSupport(Blueprint to, boolean isSupported) {
-    synchronized (unfenced) {
-      var _ =
-          isSupported ? unfenced.remove(OpenCopies.move(to)) : unfenced.add(OpenCopies.move(to));
-      if (unfenced.size() > UNFENCED_MAX) {
-        unfenced.remove(unfenced.iterator().next());
-      }
-    }
   }
 
   @Override
@@ -74,25 +52,8 @@ public final class PortForwardStateTransfer implements StateTransfer {
   }
 
   @Override
-  public Optional<MigrationTasks.Task> unfencedCopy(Blueprint to) {
-    return unfenced.contains(OpenCopies.move(to))
-        ? Optional.of(() -> copies.run(copies.loaded(to), copy -> copy.transfer.follow()))
-        : Optional.empty();
-  }
-
-  @Override
   public void release(KubernetesClient client, Blueprint to) throws IOException {
-    Optional<Copy> open = copies.find(to).filter(Copy::isLoaded);
-    try {
-      if (open.isPresent() && unfencedCopy(to).isPresent()) {
-        open.get().transfer.release();
-        return;
-      }
-    } catch (IOException gone) {
-      // Fall back to new connections below, which reach nodes that have restarted.
-    } finally {
-      open.ifPresent(copy -> copies.forget(copy::equals));
-    }
+    copies.find(to).filter(Copy::isLoaded).ifPresent(copy -> copies.forget(copy::equals));
     new PodTransfers(client).release(to);
   }
 

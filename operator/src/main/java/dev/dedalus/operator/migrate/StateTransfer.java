@@ -36,14 +36,6 @@ public interface StateTransfer {
   /** Returns the cutover that follows a copy. */
   Fencing fencing();
 
-  /**
-   * Returns the task that copies the last changes without a fence. It is present only if the bulk
-   * copy has shown that a node image has no fences.
-   */
-  default Optional<MigrationTasks.Task> unfencedCopy(Blueprint to) {
-    return Optional.empty();
-  }
-
   /** Drops any transfer that was prepared for this protocol. */
   void abandon(ResourceID protocol);
 }

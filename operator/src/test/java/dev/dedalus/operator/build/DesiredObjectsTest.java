@@ -386,10 +386,10 @@ class DesiredObjectsTest {
 
     List<HasMetadata> prepared = DesiredObjects.during(now, next, MigrationStage.NODES, "");
     assertEquals(before.size() + after.size() - 1, names(prepared).size());
-    List<HasMetadata> handing = DesiredObjects.during(now, next, MigrationStage.CUTOVER, "");
+    List<HasMetadata> handing = DesiredObjects.during(now, next, MigrationStage.ROUTERS, "");
     assertEquals(before.size() + after.size(), names(handing).size());
     assertEquals(
-        List.of(now.routerSet()),
+        List.of(),
         handing.stream()
             .filter(StatefulSet.class::isInstance)
             .map(StatefulSet.class::cast)
@@ -401,8 +401,7 @@ class DesiredObjectsTest {
     Map<String, String> old = new TreeMap<>(routers);
     old.put("controller-revision-hash", "r1");
     assertEquals(old, selector(DesiredObjects.during(now, next, MigrationStage.ROUTERS, "r1")));
-    assertEquals(routers, selector(DesiredObjects.during(now, next, MigrationStage.ROUTERS, "")));
-    assertEquals(routers, selector(handing), "the old routers stay selected while they drain");
+    assertEquals(routers, selector(handing));
     assertBudgetsSelectOnly(now, handing);
     List<HasMetadata> committed = new ArrayList<>(DesiredObjects.of(next));
     committed.addAll(sets(now));

@@ -35,7 +35,9 @@ class MigrationTasksTest {
 
   private boolean pollRecent(String key, MigrationTasks.Task task) {
     boolean succeeded = tasks.hasSucceededRecently(key);
-    tasks.startUnlessRecent(ASKER, "move", key, task);
+    if (!succeeded) {
+      tasks.startAgain(ASKER, "move", key, task);
+    }
     return succeeded;
   }
 
