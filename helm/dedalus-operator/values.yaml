@@ -5,8 +5,7 @@ image:
   digest: ""
   pullPolicy: IfNotPresent
 
-# The image of the nodes and routers of every protocol. Plans get the newest rewrites only if its tag equals the
-# operator's, so pin both images with tags of the form VERSION@sha256:DIGEST. A `digest` replaces the tag.
+# The image of the nodes and routers of every protocol. It must be of the operator's version.
 nodeImage:
   repository: dedalus/dedalus-node
   tag: ""

@@ -9,7 +9,6 @@ import dev.dedalus.cost.ClientTransport;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.Prediction;
-import dev.dedalus.plan.RecentFeatures;
 import dev.dedalus.plan.explain.ExplainedPlan;
 import dev.dedalus.plan.explain.ExplanationText;
 import dev.dedalus.plan.search.CancellationToken;
@@ -98,7 +97,6 @@ class TransportPlansTest {
         PlanJson.write(plan(VOTING + ", workload: {transport: Binary}, access: {tls: {}}"));
 
     assertEquals(PlanJson.write(plan(VOTING)), stated);
-    assertEquals(List.of(), RecentFeatures.ofPlan(stated));
   }
 
   @Test
@@ -111,7 +109,6 @@ class TransportPlansTest {
 
     assertEquals(new ClientCalls(ClientTransport.BATCHES, true, false), plan.workload().calls());
     assertEquals(plan.workload(), PlanJson.read(json).workload());
-    assertEquals(List.of("workload.transport"), RecentFeatures.ofPlan(json));
   }
 
   @Test

@@ -61,15 +61,8 @@ public final class PlanSelector {
       case Validated.Invalid(Reason reason, String message) ->
           hold(new Verdict.Stalled(reason, message), running);
       case Validated.Valid valid ->
-          plan(fetched, ShardFloor.apply(forNodeImage(valid), running, backupShards), running);
+          plan(fetched, ShardFloor.apply(valid, running, backupShards), running);
     };
-  }
-
-  /**
-   * The hash of the inputs stays the same, so another node image does not replace a running plan.
-   */
-  private Validated.Valid forNodeImage(Validated.Valid valid) {
-    return valid.withGoals(valid.goals().disabling(settings.unsupportedRewrites()));
   }
 
   /** Refuses to stop pods whose state is not known to be on volumes. */

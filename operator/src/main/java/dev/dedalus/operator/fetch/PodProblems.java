@@ -68,7 +68,7 @@ public final class PodProblems {
       String hint = replacementHint(pod, sets);
       unscheduled(pod).map(problem -> problem.followedBy(hint)).ifPresent(unscheduled::add);
       if (problems.size() < SHOWN_MAX) {
-        waiting(client, pod).map(problem -> problem.followedBy(hint)).ifPresent(problems::add);
+        waiting(pod).map(problem -> problem.followedBy(hint)).ifPresent(problems::add);
       }
       awaitingBackup(pod, resource)
           .filter(_ -> isAwaited)
@@ -219,15 +219,12 @@ public final class PodProblems {
             : "");
   }
 
-  private static Optional<PodProblem> waiting(KubernetesClient client, Pod pod) {
+  private static Optional<PodProblem> waiting(Pod pod) {
     for (ContainerStatus container : pod.getStatus().getContainerStatuses()) {
       var state = container.getState() == null ? null : container.getState().getWaiting();
       if (state != null && WAITING.contains(state.getReason())) {
         String message = state.getMessage() == null ? "" : ": " + state.getMessage();
-        String hint =
-            lastMessage(container)
-                + imageHint(container)
-                + (rejectedItsInput(container) ? features(client, pod) : "");
+        String hint = lastMessage(container) + imageHint(container);
         return Optional.of(
             new PodProblem(
                 name(pod), Optional.empty(), name(pod) + " " + state.getReason() + message + hint));
@@ -242,15 +239,6 @@ public final class PodProblems {
     return last == null || last.getMessage() == null || last.getMessage().isBlank()
         ? ""
         : "; it reported: " + last.getMessage().strip();
-  }
-
-  private static String features(KubernetesClient client, Pod pod) {
-    return pod.getSpec().getVolumes().stream()
-        .filter(volume -> volume.getName().equals("plan") && volume.getConfigMap() != null)
-        .findFirst()
-        .map(volume -> volume.getConfigMap().getName())
-        .map(plan -> PlanFeatures.hint(client, pod.getMetadata().getNamespace(), plan))
-        .orElse("");
   }
 
   /** Whether a container last exited with status 1, which means an unreadable plan or WAL. */

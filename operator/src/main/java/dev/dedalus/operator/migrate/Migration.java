@@ -5,7 +5,6 @@ import dev.dedalus.crds.status.MigrationStatus.Stage;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.MigrationStage;
 import dev.dedalus.operator.fetch.Fetched;
-import dev.dedalus.operator.fetch.PlanFeatures;
 import dev.dedalus.operator.fetch.StatefulSetState;
 import dev.dedalus.operator.migrate.MigrationProgress.Step;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -91,10 +90,9 @@ public final class Migration {
     }
     String message =
         ("the node image %s cannot read plan %s, most likely because the image is older than the"
-                    + " operator and lacks a feature such as shards. Install the operator with the node"
-                    + " image of its own version, or revert the change")
-                .formatted(image, to.planName())
-            + targetPlan.map(PlanFeatures::hint).orElse("");
+                + " operator and lacks a feature such as shards. Install the operator with the node"
+                + " image of its own version, or revert the change")
+            .formatted(image, to.planName());
     return Optional.of(
         new Step(
             MigrationStage.WITHDRAWN,

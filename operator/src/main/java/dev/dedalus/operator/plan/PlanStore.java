@@ -100,7 +100,7 @@ public final class PlanStore {
 
   /**
    * Stores the inputs and the in-place sizing of a plan if they have changed. The plan keeps its
-   * node image unless the spec asks to follow the operator's, and that image knows its steps.
+   * node image unless the spec asks to follow the operator's.
    */
   public PlanResource resize(
       Fetched fetched, Validated.Valid valid, PlanContent content, Sizing wanted) {
@@ -108,7 +108,6 @@ public final class PlanStore {
     Sizing sizing =
         wanted.withNodeImage(
             valid.spec().plan().nodeImage() == PlanPolicy.NodeImage.Follow
-                    && settings.canReplay(content)
                 ? settings.nodeImage()
                 : recorded.map(one -> one.getSpec().current()).orElse(content).nodeImage());
     return recorded

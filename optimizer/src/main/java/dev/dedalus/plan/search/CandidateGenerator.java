@@ -5,7 +5,6 @@ import dev.dedalus.evaluate.StepException;
 import dev.dedalus.placement.Part;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.Plan;
-import dev.dedalus.plan.RecentFeatures;
 import dev.dedalus.plan.Replay;
 import dev.dedalus.plan.RequestPaths;
 import dev.dedalus.rewrite.AppliedStep;
@@ -81,11 +80,6 @@ final class CandidateGenerator {
         && !task.goals().disabled().contains(rewrite);
   }
 
-  private boolean hasAllowedGates(Replay replay) {
-    return !task.goals().disabled().contains(RecentFeatures.DURABLE_GATES)
-        || !RecentFeatures.hasDurableGate(replay.placement());
-  }
-
   /** The search state of the unoptimized program. */
   SearchState start() {
     return structure(Replay.start(task.program()));
@@ -124,9 +118,7 @@ final class CandidateGenerator {
    * The state after the given steps; empty if a step is refused or the simulation limit is reached.
    */
   Optional<SearchState> follow(List<Step> steps) {
-    return mayMeasure()
-            && Replay.of(task.program(), steps) instanceof Replay.Followed(var replay)
-            && hasAllowedGates(replay)
+    return mayMeasure() && Replay.of(task.program(), steps) instanceof Replay.Followed(var replay)
         ? Optional.of(structure(replay))
         : Optional.empty();
   }
@@ -263,10 +255,7 @@ final class CandidateGenerator {
   private List<SearchState> measured(SearchState from, Part part, Stream<Replay> candidates) {
     Set<String> seen = new HashSet<>(Set.of(SearchState.key(from.placement())));
     List<Replay> different =
-        candidates
-            .filter(this::hasAllowedGates)
-            .filter(next -> seen.add(SearchState.key(next.placement())))
-            .toList();
+        candidates.filter(next -> seen.add(SearchState.key(next.placement()))).toList();
     CandidateSelector promising = new CandidateSelector(task.profile(), from, part, this::splits);
     List<SearchState> found = new ArrayList<>();
     for (Replay next : promising.of(different)) {

@@ -13,7 +13,6 @@ import dev.dedalus.plan.PlanFormatException;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Programs;
-import dev.dedalus.plan.RecentFeatures;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.rewrite.AppliedStep;
 import dev.dedalus.rewrite.Step;
@@ -109,7 +108,6 @@ class PartitionLocalityTest {
     String stated = PlanJson.write(Planner.base(VOTING, workload(OptionalInt.of(120)), Goals.NONE));
     String usual = PlanJson.write(Planner.base(VOTING, workload(OptionalInt.empty()), Goals.NONE));
     assertEquals(OptionalInt.of(120), PlanJson.read(stated).workload().clients());
-    assertEquals(List.of("workload.clients"), RecentFeatures.ofPlan(stated));
     assertFalse(usual.contains("\"clients\""), "released nodes reject the key");
   }
 

@@ -13,7 +13,6 @@ import dev.dedalus.plan.PlanFormatException;
 import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Programs;
-import dev.dedalus.plan.RecentFeatures;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.check.Checker;
@@ -47,10 +46,9 @@ class RoleSearchTest {
   }
 
   @Test
-  void aStoredPlanKeepsItsGroupAndNamesItsFeature() throws PlanFormatException {
+  void aStoredPlanKeepsItsGroup() throws PlanFormatException {
     String text = Tested.resource("two-roles-plan.json");
     assertEquals(Set.of("server"), PlanJson.read(text).placement().roleComponents());
-    assertEquals(List.of("role-decoupling"), RecentFeatures.ofPlan(text));
     String smallerGroup = text.replace("role-decoupling", "mutually-independent-decoupling");
     assertEquals(
         "independence", ((Certificate.Fails) CertificateChecker.check(smallerGroup)).condition());

@@ -11,10 +11,8 @@ import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.NumberedVotes;
 import dev.dedalus.plan.Plan;
 import dev.dedalus.plan.PlanFormatException;
-import dev.dedalus.plan.PlanJson;
 import dev.dedalus.plan.PlanResult;
 import dev.dedalus.plan.Programs;
-import dev.dedalus.plan.RecentFeatures;
 import dev.dedalus.plan.Workload;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.check.Checker;
@@ -57,9 +55,6 @@ class UpstreamSearchTest {
   void disabledGatesAreNotUsed() {
     CheckedProgram program = NumberedVotes.program();
     assertFalse(hasKeyedGate(plan(program, Aims.without(BUDGET, "keyed-decoupling"))));
-    Goals volatileOnly = Aims.without(BUDGET, RecentFeatures.DURABLE_GATES);
-    assertEquals(List.of(), plan(program, volatileOnly).placement().gates());
-    assertTrue(hasKeyedGate(plan(program.ephemeral(), volatileOnly)));
   }
 
   @Test
@@ -120,13 +115,6 @@ class UpstreamSearchTest {
     assertTrue(plan.placement().acknowledgedGateTo("acceptor").isPresent());
     assertTrue(plan.placement().part("acceptor").partitions() > 1);
     assertTrue(speedUp(plan) >= 2.8, () -> "speed-up " + speedUp(plan));
-    assertEquals(
-        List.of("may repeat", "gates at parts with durable relations"),
-        RecentFeatures.ofPlan(PlanJson.write(plan)));
-
-    Plan earlier = plan(paxos, Aims.without(goals, RecentFeatures.DURABLE_GATES));
-    assertEquals(List.of("proposer"), earlier.placement().gates().stream().map(Gate::to).toList());
-    assertEquals(List.of("may repeat"), RecentFeatures.ofPlan(PlanJson.write(earlier)));
   }
 
   private static Gate partitionedGate(Plan plan) {
