@@ -1410,14 +1410,11 @@ spec:
                     copiedBytes:
                       description: The bytes of durable state that have been copied so far.
                       type: integer
-                    rejectedImage:
-                      description: The node image that cannot read the target plan. The field is present only in the stage `WaitingForImage`.
-                      type: string
                     since:
                       description: "The time at which the stage began, in RFC 3339 format."
                       type: string
                     stage:
-                      description: "The current stage: `StartingNodes`, `WaitingForOldPods`, `Copying`, `StartingRouters`, `Cutover`, `WaitingToRetry` or `WaitingForImage`. Requests wait only during `Cutover`."
+                      description: "The current stage: `StartingNodes`, `WaitingForOldPods`, `Copying`, `StartingRouters`, `Cutover` or `WaitingToRetry`. Requests wait only during `Cutover`."
                       type: string
                     stageMillis:
                       additionalProperties:

@@ -245,7 +245,7 @@ final class Applier {
     if (migrate.progress() instanceof MigrationProgress.Step step) {
       step.task().accept(context.getClient());
       return write(migrate.from(), workload, false)
-          .waiting(new Applied.Held(step.reason(), step.message()))
+          .waiting(new Applied.Held(Reason.Moving, step.message()))
           .during(step.status());
     }
     String message =

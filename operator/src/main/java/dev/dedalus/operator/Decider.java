@@ -74,7 +74,7 @@ record Decider(
           new ReconcileAction.Commit(
               recreate.from(), recreate.to(), recreate.loss(), Kind.RECREATE);
     } else if (action instanceof ReconcileAction.Migrate migrate) {
-      action = advance(migrate, observed, blueprints, drafts);
+      action = advance(migrate, observed, blueprints);
     }
     return new Decision(scaled, action, blueprints, isAnnounced, drafts, selected, inForce);
   }
@@ -112,8 +112,7 @@ record Decider(
   private ReconcileAction advance(
       ReconcileAction.Migrate migrate,
       Observation observed,
-      Function<PlanResource, Blueprint> blueprints,
-      PlanDrafts drafts) {
+      Function<PlanResource, Blueprint> blueprints) {
     if (new MigrationFinalizer(observed.fetched(), migrate.from()).isUnfinished()) {
       return migrate;
     }
@@ -122,10 +121,7 @@ record Decider(
         new MigrationState(observed.fetched(), migrations, blueprints.apply(migrate.from()), to);
     MigrationProgress progress =
         new Migration(state)
-            .next(
-                observed.pods(),
-                drafts.configMap(to.planName()),
-                observed.volumes().hasTerminatingClaim(to.stored()));
+            .next(observed.pods(), observed.volumes().hasTerminatingClaim(to.stored()));
     return progress instanceof MigrationProgress.Transferred
         ? new ReconcileAction.Commit(
             Optional.of(migrate.from()), migrate.to(), migrate.loss(), Kind.FENCE)

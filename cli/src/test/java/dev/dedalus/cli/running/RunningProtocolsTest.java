@@ -102,7 +102,7 @@ class RunningProtocolsTest {
         """
         {"waitedMillis":63,"stageMillis":{"StartingNodes":1,"Copying":2,"StartingRouters":3,\
         "CatchingUp":4,"Waiting":5,"Holding":6,"Fencing":7,"CopyingChanges":8,"Committing":9,\
-        "Releasing":10,"Answering":11,"Cutover":12}}\
+        "Releasing":10,"Answering":11}}\
         """;
     ObjectMapper json = new ObjectMapper();
     LastMigration read = LastMigration.read(json.readTree(stored));

@@ -16,18 +16,13 @@ public record MigrationStatus(
         String targetPlan,
     @JsonPropertyDescription(
             "The current stage: `StartingNodes`, `WaitingForOldPods`, `Copying`, `StartingRouters`,"
-                + " `Cutover`, `WaitingToRetry` or `WaitingForImage`. Requests wait only during `Cutover`.")
+                + " `Cutover` or `WaitingToRetry`. Requests wait only during `Cutover`.")
         String stage,
     @JsonPropertyDescription("The time at which the stage began, in RFC 3339 format.") String since,
     @JsonPropertyDescription(
             "Whether the migration has failed or has waited for pods for more than a minute."
                 + " `status.waitingFor` gives the cause.")
         boolean blocked,
-    @JsonPropertyDescription(
-            "The node image that cannot read the target plan. The field is present only in the"
-                + " stage `WaitingForImage`.")
-        @JsonInclude(JsonInclude.Include.NON_NULL)
-        @Nullable String rejectedImage,
     @JsonPropertyDescription("The time spent in each earlier stage, in milliseconds.")
         @JsonInclude(JsonInclude.Include.NON_EMPTY)
         Map<String, Long> stageMillis,
@@ -47,7 +42,7 @@ public record MigrationStatus(
   /** Returns a copy that has entered another stage. */
   public MigrationStatus in(Stage next, Instant now) {
     return new MigrationStatus(
-        targetPlan, next.name(), now.toString(), false, null, stageMillis, copiedBytes, totalBytes);
+        targetPlan, next.name(), now.toString(), false, stageMillis, copiedBytes, totalBytes);
   }
 
   /** The stages of a migration before its commit. */
@@ -57,11 +52,13 @@ public record MigrationStatus(
     Copying,
     StartingRouters,
     Cutover,
-    WaitingToRetry,
-    WaitingForImage
+    WaitingToRetry
   }
 
-  /** Whether the migration is at a stage. A newer operator may write stages that are unknown. */
+  /**
+   * Whether the migration is at a stage. Another version of the operator may write stages that are
+   * unknown.
+   */
   public boolean hasStage(Stage other) {
     return other.name().equals(stage);
   }

@@ -148,12 +148,8 @@ public enum Reason {
       "Raise the limit to the size in the message or more, or delete data."),
   NodeImageTooOld(
       Stalled,
-      "The node image cannot read a new plan, so the operator has removed that plan's nodes"
-          + " and the active plan keeps serving. Or the image cannot enforce `spec.access.tls` or"
-          + " `spec.access.rules`, so clients are blocked.",
-      "The message names the image. Install the operator with the node image of its own"
-          + " version, or revert the change. The operator tries the same image again every ten"
-          + " minutes."),
+      "The image cannot enforce `spec.access.tls` or `spec.access.rules`, so clients are blocked.",
+      "Use the node image of the operator's version."),
   OpenAccessRefused(
       Stalled,
       "The spec would open the protocol to every pod, and the operator is configured to"

@@ -224,10 +224,11 @@ public final class PodProblems {
       var state = container.getState() == null ? null : container.getState().getWaiting();
       if (state != null && WAITING.contains(state.getReason())) {
         String message = state.getMessage() == null ? "" : ": " + state.getMessage();
-        String hint = lastMessage(container) + imageHint(container);
         return Optional.of(
             new PodProblem(
-                name(pod), Optional.empty(), name(pod) + " " + state.getReason() + message + hint));
+                name(pod),
+                Optional.empty(),
+                name(pod) + " " + state.getReason() + message + lastMessage(container)));
       }
     }
     return Optional.empty();
@@ -239,22 +240,6 @@ public final class PodProblems {
     return last == null || last.getMessage() == null || last.getMessage().isBlank()
         ? ""
         : "; it reported: " + last.getMessage().strip();
-  }
-
-  /** Whether a container last exited with status 1, which means an unreadable plan or WAL. */
-  public static boolean rejectedItsInput(ContainerStatus container) {
-    var last = container.getLastState() == null ? null : container.getLastState().getTerminated();
-    return last != null && Objects.equals(last.getExitCode(), 1);
-  }
-
-  /** An older image rejects a program with language features that it lacks, such as shards. */
-  static String imageHint(ContainerStatus container) {
-    return !rejectedItsInput(container)
-        ? ""
-        : "; it cannot read its plan or its data. If the image "
-            + container.getImage()
-            + " is older than the operator, the program needs a newer node image, or"
-            + " an earlier spec.program.libraryRevision";
   }
 
   private static String name(Pod pod) {

@@ -1,16 +1,13 @@
 package dev.dedalus.operator.migrate;
 
-import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.crds.status.MigrationStatus.Stage;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.MigrationStage;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.StatefulSetState;
 import dev.dedalus.operator.migrate.MigrationProgress.Step;
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,8 +16,6 @@ import java.util.Optional;
  * derived from the cluster's state. The last one prepares {@link Fencing#cutOver}.
  */
 public final class Migration {
-  /** How long the new nodes stay removed after their image has rejected the plan. */
-  static final Duration IMAGE_RETRY = Duration.ofMinutes(10);
 
   private final MigrationState state;
   private final Fetched fetched;
@@ -40,15 +35,12 @@ public final class Migration {
   /**
    * Derives the next step, without I/O.
    *
-   * @param targetPlan the ConfigMap of the new plan
    * @param isTargetDeleted whether a claim of the new plan is being deleted
    */
-  public MigrationProgress next(
-      List<Pod> allPods, Optional<ConfigMap> targetPlan, boolean isTargetDeleted) {
+  public MigrationProgress next(List<Pod> allPods, boolean isTargetDeleted) {
     MigrationPods pods = new MigrationPods(allPods, from, to);
     Optional<Step> obstacle =
-        rejectedImage(pods, targetPlan)
-            .or(this::unsettledRouters)
+        unsettledRouters()
             .or(this::failure)
             .or(() -> isTargetDeleted ? Optional.of(deletedTarget()) : Optional.empty())
             .or(() -> missingNodes(pods));
@@ -73,32 +65,6 @@ public final class Migration {
     return state.oldRevision().isEmpty()
         ? Optional.of(state.waitingForOldPods())
         : Optional.empty();
-  }
-
-  /** The step that removes the new nodes instead of letting them crash in a loop. */
-  private Optional<Step> rejectedImage(MigrationPods pods, Optional<ConfigMap> targetPlan) {
-    String image = to.plan().nodeImage();
-    MigrationStatus before = fetched.protocol().getStatus().migration();
-    boolean isKnown =
-        before != null
-            && before.targetPlan().equals(to.planName())
-            && image.equals(before.rejectedImage());
-    if (isKnown
-        ? state.hasLasted(Stage.WaitingForImage, IMAGE_RETRY)
-        : !pods.rejectThePlan(MigrationState.nodeSets(fetched, to))) {
-      return Optional.empty();
-    }
-    String message =
-        ("the node image %s cannot read plan %s, most likely because the image is older than the"
-                + " operator and lacks a feature such as shards. Install the operator with the node"
-                + " image of its own version, or revert the change")
-            .formatted(image, to.planName());
-    return Optional.of(
-        new Step(
-            MigrationStage.WITHDRAWN,
-            RouterSelector.retainedRevision(fetched, from.routerSet()),
-            message,
-            state.status(Stage.WaitingForImage, true)));
   }
 
   /** Removes the new nodes, so that the next attempt starts on volumes that will last. */

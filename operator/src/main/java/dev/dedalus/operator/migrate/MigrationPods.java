@@ -2,12 +2,9 @@ package dev.dedalus.operator.migrate;
 
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.ObjectLabels;
-import dev.dedalus.operator.fetch.PodProblems;
-import dev.dedalus.operator.fetch.StatefulSetState;
 import dev.dedalus.value.Sha256;
 import io.fabric8.kubernetes.api.model.ContainerStatus;
 import io.fabric8.kubernetes.api.model.Pod;
-import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -38,27 +35,6 @@ record MigrationPods(List<Pod> pods, Blueprint from, Blueprint to) {
             .sorted()
             .collect(Collectors.joining(" "));
     return Optional.of(Sha256.hex(all, ID_BYTES));
-  }
-
-  /**
-   * Whether a new node keeps exiting with status 1. A new node has an empty volume, so that status
-   * means that its image cannot read the plan.
-   */
-  boolean rejectThePlan(List<StatefulSet> sets) {
-    return of(to, "node")
-        .filter(pod -> !pod.isMarkedForDeletion() && !hasStarted(pod))
-        .filter(pod -> sets.stream().anyMatch(set -> hasPlannedImage(pod, set)))
-        .flatMap(pod -> pod.getStatus().getContainerStatuses().stream())
-        .anyMatch(status -> status.getRestartCount() > 1 && PodProblems.rejectedItsInput(status));
-  }
-
-  /** Reads the pod's template, because an admission controller may rewrite the image of a pod. */
-  private boolean hasPlannedImage(Pod pod, StatefulSet set) {
-    return StatefulSetState.of(set).isSeen()
-        && Objects.equals(set.getStatus().getUpdateRevision(), label(pod, ObjectLabels.REVISION))
-        && to.plan()
-            .nodeImage()
-            .equals(set.getSpec().getTemplate().getSpec().getContainers().getFirst().getImage());
   }
 
   private Stream<Pod> of(Blueprint plan, String role) {

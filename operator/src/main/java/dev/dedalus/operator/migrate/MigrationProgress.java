@@ -1,7 +1,6 @@
 package dev.dedalus.operator.migrate;
 
 import dev.dedalus.crds.status.MigrationStatus;
-import dev.dedalus.crds.status.Reason;
 import dev.dedalus.operator.build.MigrationStage;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import java.util.function.Consumer;
@@ -37,13 +36,6 @@ public sealed interface MigrationProgress {
     /** Returns this step with another task. */
     public Step withTask(Consumer<KubernetesClient> other) {
       return new Step(stage, revision, message, status, other);
-    }
-
-    /** The reason that the protocol's conditions give. */
-    public Reason reason() {
-      return status.hasStage(MigrationStatus.Stage.WaitingForImage)
-          ? Reason.NodeImageTooOld
-          : Reason.Moving;
     }
   }
 }

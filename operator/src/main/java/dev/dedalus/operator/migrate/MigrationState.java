@@ -95,7 +95,6 @@ public record MigrationState(
         stage.name(),
         since(stage).toString(),
         blocked,
-        stage == Stage.WaitingForImage ? to.plan().nodeImage() : null,
         earlier,
         copy.map(Progress::copiedBytes).orElse(null),
         copy.map(Progress::totalBytes).orElse(null));

@@ -13,8 +13,7 @@ public final class StageTimes {
 
   /** Returns the times of the stages once the current one has ended without a commit. */
   static Map<String, Long> after(MigrationStatus status, Instant end) {
-    Timeline.Stage stage = stage(status);
-    return plus(status, stage == Timeline.Stage.Cutover ? Timeline.Stage.Waiting : stage, end);
+    return plus(status, stage(status), end);
   }
 
   /** Returns the timeline until now, which continues on the monotonic clock. */
@@ -39,8 +38,7 @@ public final class StageTimes {
 
   private static Timeline.Stage stage(MigrationStatus status) {
     return switch (status.stage()) {
-      case "StartingNodes", "Copying", "StartingRouters", "Cutover" ->
-          Timeline.Stage.valueOf(status.stage());
+      case "StartingNodes", "Copying", "StartingRouters" -> Timeline.Stage.valueOf(status.stage());
       default -> Timeline.Stage.Waiting;
     };
   }

@@ -9,7 +9,6 @@ import dev.dedalus.crds.resource.PlanSpec.PlannedObjects;
 import dev.dedalus.crds.resource.PlanSpec.Predicted;
 import dev.dedalus.crds.resource.PlanSpec.Sizing;
 import dev.dedalus.crds.resource.ProtocolResource;
-import dev.dedalus.crds.status.MigrationStatus;
 import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.build.DesiredObjects;
 import dev.dedalus.operator.build.InitialState;
@@ -195,15 +194,12 @@ public final class PlanStore {
     PlanResource target =
         recordCopy(
             fetched, valid, wanted, migrationId(fetched, running, wanted.getSpec().plan().hash()));
-    MigrationStatus migration = fetched.protocol().getStatus().migration();
     PlanSpec spec = target.getSpec();
-    String image = spec.current().nodeImage();
-    if (migration == null
-        || !image.equals(migration.rejectedImage())
-        || image.equals(settings.nodeImage())) {
+    if (spec.current().nodeImage().equals(settings.nodeImage())) {
       return target;
     }
-    // A stored plan keeps its image, unless that image has proved unable to run it.
+    // An earlier operator has stored the target. Its nodes serve no client yet, so they may
+    // restart.
     return writer.write(
         PlanObject.of(
             blueprint(fetched.protocol(), spec.plan(), valid.spec(), spec.move()),

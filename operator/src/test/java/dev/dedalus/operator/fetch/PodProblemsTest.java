@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.dedalus.operator.FrozenPlans;
 import dev.dedalus.operator.build.NodeStatefulSet;
 import dev.dedalus.operator.build.ObjectLabels;
-import io.fabric8.kubernetes.api.model.ContainerStatus;
-import io.fabric8.kubernetes.api.model.ContainerStatusBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -17,23 +15,6 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class PodProblemsTest {
-  private static ContainerStatus exited(int status) {
-    return new ContainerStatusBuilder()
-        .withImage("node:old")
-        .withNewLastState()
-        .withNewTerminated()
-        .withExitCode(status)
-        .endTerminated()
-        .endLastState()
-        .build();
-  }
-
-  @Test
-  void onlyAnUnreadableInputSuggestsANewerImage() {
-    assertTrue(PodProblems.imageHint(exited(1)).contains("node:old is older than the operator"));
-    assertEquals("", PodProblems.imageHint(exited(3)));
-    assertEquals("", PodProblems.imageHint(new ContainerStatus()));
-  }
 
   @Test
   void onlyAPodThatNeedsItsOwnHostSuggestsSharedHosts() {

@@ -9,9 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
-import dev.dedalus.operator.Samples;
 import dev.dedalus.operator.ShardedStore;
-import dev.dedalus.operator.build.ObjectLabels;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.client.readiness.Readiness;
@@ -124,36 +122,6 @@ class AvailabilityTest {
         cluster
             .awaitReason(ConditionType.Stalled, Reason.MemoryTooSmall)
             .contains("gives it 512Mi"));
-  }
-
-  @Test
-  void aRewrittenImageThatRejectsThePlanIsRecognized() {
-    cluster.edit(SimulatedCluster.GROW);
-    cluster.await(() -> cluster.uids(Pod.class, SERVERS).size() > 3);
-    for (Pod pod : cluster.store.list(Pod.class)) {
-      if (pod.getMetadata().getLabels().containsKey(ObjectLabels.MOVE)) {
-        cluster.store.put(
-            pod.edit()
-                .editSpec()
-                .editFirstContainer()
-                .withImage("mirror/node:1")
-                .endContainer()
-                .endSpec()
-                .editStatus()
-                .addNewContainerStatus()
-                .withRestartCount(2)
-                .withNewLastState()
-                .withNewTerminated()
-                .withExitCode(1)
-                .endTerminated()
-                .endLastState()
-                .endContainerStatus()
-                .endStatus()
-                .build());
-      }
-    }
-    assertTrue(
-        cluster.awaitReason(ConditionType.Stalled, Reason.NodeImageTooOld).contains(Samples.IMAGE));
   }
 
   @Test

@@ -25,9 +25,7 @@ public final class Timeline {
     Committing(true),
     Releasing(true),
     /** The new plan answers the requests that were held. */
-    Answering(true),
-    /** The whole pause of a cutover in which the old routers stop. */
-    Cutover(true);
+    Answering(true);
 
     private final boolean isPause;
 
