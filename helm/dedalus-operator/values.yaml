@@ -11,6 +11,10 @@ nodeImage:
   tag: ""
   digest: ""
 
+# How many protocols may follow an upgrade of the operator at the same time. With 0, each protocol waits until a user
+# starts its upgrade.
+concurrentUpgrades: 2
+
 # The Secrets for pulling the operator's image, in the release's namespace.
 imagePullSecrets: []
 

@@ -788,8 +788,8 @@ spec:
                         type: string
                       type: array
                     nodeImage:
-                      default: Keep
-                      description: "The image that nodes and routers run after an upgrade of the operator. With `Keep`, the pods stay on their current image. With `Follow`, the operator moves them to its own node image in a rolling update."
+                      default: Follow
+                      description: "The image that nodes and routers run after an upgrade of the operator. With `Follow`, the operator moves them to its own node image in a rolling update. With `Keep`, running pods stay on their image, unless it is known to lose data, to leak data or to give wrong results, as those before 0.7.0 are."
                       enum:
                         - Follow
                         - Keep
@@ -950,7 +950,7 @@ spec:
                       maxLength: 253
                       type: string
                     libraryRevision:
-                      description: "The lowest revision of the library that the program needs, for `library` and for included `lib/` files. Programs are always compiled with the operator's revision. A higher number than that is an error."
+                      description: "The lowest revision of the library that the program accepts, for `library` and for included `lib/` files. A protocol always follows the operator's revision, so the field only keeps an older operator from running the program."
                       minimum: 1.0
                       type: integer
                   type: object
@@ -1330,7 +1330,7 @@ spec:
                   description: "The values that are in effect, including those that the spec omits."
                   properties:
                     availableLibraryRevision:
-                      description: A newer revision of the library that would change this program. Set `spec.program.libraryRevision` to adopt it. The field is absent if there is none.
+                      description: The newer revision of the library to which the protocol has yet to migrate. The condition `UpToDate` says what the migration is waiting for.
                       type: integer
                     costFactors:
                       additionalProperties:
@@ -1341,7 +1341,7 @@ spec:
                       description: The number of routers over which the autoscaler spreads the idempotency keys. The field is absent unless such keys have saturated a router.
                       type: integer
                     libraryRevision:
-                      description: The revision of the library with which the active plan was made.
+                      description: The revision of the library that the active plan runs.
                       type: integer
                     parameters:
                       additionalProperties:
@@ -1441,6 +1441,9 @@ spec:
                 proposedPlan:
                   description: "The name of a DedalusPlan that is not yet allowed to run, for example because it needs approval."
                   type: string
+                queuedGeneration:
+                  description: The generation of the spec with which the protocol began to wait for an upgrade. No pod restarts for the upgraded operator's sake while that generation is current.
+                  type: integer
                 restore:
                   description: The progress of a restore from object storage. The field is absent without `spec.restore.source`.
                   properties:

@@ -53,6 +53,10 @@ spec:
         - name: DEDALUS_EXPOSE_DASHBOARD
           value: "true"
         {{- end }}
+        {{- if hasKey .Values "concurrentUpgrades" }}
+        - name: DEDALUS_CONCURRENT_UPGRADES
+          value: {{ int .Values.concurrentUpgrades | quote }}
+        {{- end }}
         {{- if .Values.refuseOpenProtocols }}
         - name: DEDALUS_REFUSE_OPEN_PROTOCOLS
           value: "true"

@@ -1,9 +1,6 @@
 package dev.dedalus.cli;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.dedalus.admin.health.BuildVersion;
 import picocli.CommandLine.IVersionProvider;
 
 /** {@code dedalus 1.2.3 (Java 25)}; the number is the build's. */
@@ -20,13 +17,6 @@ final class Version implements IVersionProvider {
 
   /** The build's number. */
   static String number() {
-    try (InputStream file = Version.class.getResourceAsStream("version.txt")) {
-      if (file == null) {
-        throw new IllegalStateException("version.txt is missing");
-      }
-      return new String(file.readAllBytes(), StandardCharsets.UTF_8).strip();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return BuildVersion.CURRENT.toString();
   }
 }

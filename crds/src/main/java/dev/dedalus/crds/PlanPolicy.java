@@ -38,10 +38,11 @@ public record PlanPolicy(
                 + " or changed deadline in that column to be due at once, also in a restore.")
         List<String> discard,
     @JsonPropertyDescription(
-            "The image that nodes and routers run after an upgrade of the operator. With `Keep`,"
-                + " the pods stay on their current image. With `Follow`, the operator moves them"
-                + " to its own node image in a rolling update.")
-        @Default("Keep")
+            "The image that nodes and routers run after an upgrade of the operator. With `Follow`,"
+                + " the operator moves them to its own node image in a rolling update. With `Keep`,"
+                + " running pods stay on their image, unless it is known to lose data, to leak data"
+                + " or to give wrong results, as those before 0.7.0 are.")
+        @Default("Follow")
         NodeImage nodeImage,
     @JsonPropertyDescription(
             "The machine profile with which the planner predicts costs: the contents of the file"

@@ -33,9 +33,9 @@ public record ProgramSource(
                 + " protocol waits for it.")
         @Nullable ConfigMapRef configMapRef,
     @JsonPropertyDescription(
-            "The lowest revision of the library that the program needs, for `library` and for"
-                + " included `lib/` files. Programs are always compiled with the operator's"
-                + " revision. A higher number than that is an error.")
+            "The lowest revision of the library that the program accepts, for `library` and for"
+                + " included `lib/` files. A protocol always follows the operator's revision, so the"
+                + " field only keeps an older operator from running the program.")
         @JsonInclude(JsonInclude.Include.NON_NULL)
         @Nullable
         @Min(1)

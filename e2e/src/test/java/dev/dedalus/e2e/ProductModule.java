@@ -75,7 +75,7 @@ enum ProductModule {
       "operator.plan operator.apply",
       "operator.backup operator.migrate operator.scale",
       "operator.decide",
-      "operator.tls",
+      "operator.tls operator.upgrade",
       "operator.status operator.page operator.volumes",
       "operator"),
   CLI(

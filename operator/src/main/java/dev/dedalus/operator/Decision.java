@@ -5,6 +5,7 @@ import dev.dedalus.operator.build.Blueprint;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.plan.PlanDrafts;
 import dev.dedalus.operator.scale.ScaledSpec;
+import dev.dedalus.operator.upgrade.UpgradeReport;
 import dev.dedalus.operator.volumes.VolumeDecision;
 import java.util.Optional;
 import java.util.function.Function;
@@ -24,7 +25,8 @@ record Decision(
     boolean isAnnounced,
     PlanDrafts plans,
     VolumeDecision volumes,
-    SettingsInForce settings) {
+    SettingsInForce settings,
+    Optional<UpgradeReport> upgrade) {
   Blueprint blueprint(PlanResource plan) {
     return blueprints.apply(plan);
   }

@@ -19,12 +19,14 @@ import io.javaoperatorsdk.operator.api.reconciler.Context;
 import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Stage 1: everything that a decision depends on, as one immutable value.
  *
  * @param configMaps those with the protocol's labels, which include the full plans
  * @param metrics a sample that no earlier reconcile has seen, if the spec has a goal to measure
+ * @param allProtocols lists the informer's protocols, which only an upgrade needs
  */
 record Observation(
     Fetched fetched,
@@ -33,7 +35,8 @@ record Observation(
     ObservedVolumes volumes,
     List<Pod> pods,
     PodAnswers answers,
-    Optional<MetricsSample> metrics) {
+    Optional<MetricsSample> metrics,
+    Supplier<List<ProtocolResource>> allProtocols) {
   /** Reads the informers, the API server and the poller. It never waits for a pod. */
   static Observation of(
       ProtocolResource protocol, Context<ProtocolResource> context, PodPoller poller) {
@@ -65,7 +68,8 @@ record Observation(
         pods,
         answers,
         Autoscaler.samplePeriod(protocol)
-            .flatMap(period -> poller.takeMetrics(id, PodPoller.Reader.AUTOSCALER, period)));
+            .flatMap(period -> poller.takeMetrics(id, PodPoller.Reader.AUTOSCALER, period)),
+        () -> context.getPrimaryCache().list().toList());
   }
 
   ProtocolResource protocol() {

@@ -56,7 +56,8 @@ final class OperatorBeans {
                     .map(namespace ->
                         MetricsScraper.parse(
                             namespace, config.prometheusPodLabels().orElse(List.of())))),
-        config.refuseOpenProtocols());
+        config.refuseOpenProtocols(),
+        config.concurrentUpgrades());
   }
 
   @Produces

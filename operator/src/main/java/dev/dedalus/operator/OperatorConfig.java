@@ -34,6 +34,10 @@ interface OperatorConfig {
   @WithDefault("false")
   boolean refuseOpenProtocols();
 
+  /** How many protocols may upgrade at the same time. With 0, each waits until a user asks. */
+  @WithDefault("2")
+  int concurrentUpgrades();
+
   /** The namespace from which Prometheus may scrape nodes and routers. */
   Optional<String> prometheusNamespace();
 

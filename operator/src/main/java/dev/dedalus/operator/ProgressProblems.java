@@ -1,6 +1,5 @@
 package dev.dedalus.operator;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.admin.health.MessageStall;
 import dev.dedalus.admin.health.ProgressStatus;
 import dev.dedalus.crds.status.Reason;
@@ -74,13 +73,6 @@ final class ProgressProblems {
 
   private static Optional<PodProblem> problem(Report report, Fetched fetched) {
     String pod = report.pod().getMetadata().getName();
-    JsonNode spec = fetched.protocol().getSpec();
-    if (report.status().state() == ProgressStatus.State.UNSUPPORTED
-        && spec != null
-        && spec.hasNonNull("requestBudget")) {
-      String message = pod + " ignores spec.requestBudget, which needs a newer node image";
-      return Optional.of(new PodProblem(pod, Optional.of(Reason.BudgetNeedsNewerImage), message));
-    }
     if (report.status().state() == ProgressStatus.State.FENCED) {
       return fence(pod, report.status(), fetched);
     }

@@ -1,7 +1,6 @@
 package dev.dedalus.operator;
 
 import dev.dedalus.crds.resource.ProtocolResource;
-import io.javaoperatorsdk.operator.processing.event.ResourceID;
 import io.javaoperatorsdk.operator.processing.event.source.AbstractEventSource;
 import io.javaoperatorsdk.operator.processing.event.source.ResourceEventAware;
 import java.util.Set;
@@ -10,16 +9,16 @@ import java.util.function.Consumer;
 /** A source without events that reports deleted protocols, which the SDK does not reconcile. */
 final class ProtocolDeletions extends AbstractEventSource<Void, ProtocolResource>
     implements ResourceEventAware<ProtocolResource> {
-  private final Consumer<ResourceID> listener;
+  private final Consumer<ProtocolResource> listener;
 
-  ProtocolDeletions(Consumer<ResourceID> listener) {
+  ProtocolDeletions(Consumer<ProtocolResource> listener) {
     super(Void.class, "deletions");
     this.listener = listener;
   }
 
   @Override
   public void onResourceDeleted(ProtocolResource protocol) {
-    listener.accept(ResourceID.fromResource(protocol));
+    listener.accept(protocol);
   }
 
   @Override

@@ -21,6 +21,7 @@ import dev.dedalus.operator.status.PlanWarnings;
 import dev.dedalus.operator.status.StaleStatusException;
 import dev.dedalus.operator.tls.ProtocolTls;
 import dev.dedalus.operator.tls.TlsServices;
+import dev.dedalus.operator.upgrade.UpgradeQueue;
 import dev.dedalus.operator.validate.ProgramChecks;
 import dev.dedalus.operator.volumes.ClaimRetention;
 import io.fabric8.kubernetes.client.KubernetesClientException;
@@ -83,12 +84,23 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
       ReconcileMetrics metrics,
       InstantSource clock) {
     this.poller = poller;
-    this.decider = new Decider(settings, planner, search, autoscaler, migrations, notice, checks);
+    PlanWarnings warnings = new PlanWarnings();
+    this.decider =
+        new Decider(
+            settings,
+            planner,
+            search,
+            autoscaler,
+            migrations,
+            notice,
+            checks,
+            new UpgradeQueue(settings.concurrentUpgrades()),
+            warnings);
     this.services =
         new Applier.Services(
             settings, migrations, certificates, new DriftRateLimiter(clock), clock);
     this.committer = new Committer(migrations, clock);
-    this.reporter = new Reporter(metrics, notice.period(), clock, new PlanWarnings());
+    this.reporter = new Reporter(metrics, notice.period(), clock, warnings);
     this.metrics = metrics;
   }
 
@@ -99,7 +111,11 @@ public final class ProtocolReconciler implements Reconciler<ProtocolResource> {
     decider.planner().listen(finished::propagateEvent);
     decider.migrations().listen(finished::propagateEvent);
     poller.listen(finished::propagateEvent);
-    var deletions = new ProtocolDeletions(decider.planner()::forget);
+    var deletions =
+        new ProtocolDeletions(deleted -> {
+          decider.planner().forget(ResourceID.fromResource(deleted));
+          decider.upgrades().forget(deleted);
+        });
     return Informers.with(List.of(finished, deletions, metrics.lifecycle()), context);
   }
 

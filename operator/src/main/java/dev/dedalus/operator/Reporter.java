@@ -13,6 +13,7 @@ import dev.dedalus.operator.status.ProtocolStatusWriter;
 import dev.dedalus.operator.status.RequeuePolicy;
 import dev.dedalus.operator.tls.ProtocolTls;
 import dev.dedalus.operator.tls.TlsReport;
+import dev.dedalus.operator.upgrade.UpgradeReport;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.javaoperatorsdk.operator.api.reconciler.Context;
@@ -47,6 +48,7 @@ record Reporter(
                 action,
                 tls.amend(action, outcome.volumes().applied()),
                 tls.report(),
+                decision.upgrade(),
                 built ->
                     outcome
                         .backups()
@@ -71,6 +73,7 @@ record Reporter(
             delay,
             RequeuePolicy.of(fetched.assessment()),
             tls.report().flatMap(TlsReport::nextCheck),
+            decision.upgrade().flatMap(UpgradeReport::nextCheck),
             outcome.backups().nextCheck())
         .flatMap(Optional::stream)
         .min(Comparator.naturalOrder())

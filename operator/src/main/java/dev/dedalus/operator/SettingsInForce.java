@@ -10,7 +10,6 @@ import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.operator.apply.ObjectWriter;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.decide.Verdict;
-import dev.dedalus.operator.plan.PlanStore;
 import dev.dedalus.operator.validate.Validated;
 import dev.dedalus.operator.validate.Validation;
 import java.nio.charset.StandardCharsets;
@@ -62,7 +61,7 @@ record SettingsInForce(
         observed
             .volumes()
             .activePlan(observed.fetched())
-            .filter(plan -> !isPlanOf(valid, plan))
+            .filter(plan -> !valid.isSpecOf(plan))
             .flatMap(SettingsInForce::annotation);
     if (!(selected instanceof ReconcileAction.Apply apply)
         || apply.verdict() instanceof Verdict.Running
@@ -110,15 +109,6 @@ record SettingsInForce(
     if (annotation(plan).filter(text::equals).isEmpty()) {
       writer.annotate(plan, ANNOTATION, text);
     }
-  }
-
-  private static boolean isPlanOf(Validated.Valid valid, PlanResource plan) {
-    return userInputs(valid.inputsHash()).equals(userInputs(PlanStore.inputs(plan)));
-  }
-
-  /** Removes the library revision, and what the autoscaler and the stored shards have added. */
-  private static String userInputs(String inputsHash) {
-    return inputsHash.replaceFirst("^r[0-9]+-", "").split("/", 2)[0];
   }
 
   private static Optional<String> annotation(PlanResource plan) {

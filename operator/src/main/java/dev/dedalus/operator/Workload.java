@@ -10,6 +10,7 @@ import dev.dedalus.operator.build.DisruptionBudget;
 import dev.dedalus.operator.build.ObjectLabels;
 import dev.dedalus.operator.decide.ReconcileAction;
 import dev.dedalus.operator.fetch.Fetched;
+import dev.dedalus.operator.fetch.StatefulSetState;
 import dev.dedalus.operator.migrate.AddedNodes;
 import dev.dedalus.operator.migrate.MigrationProgress;
 import dev.dedalus.operator.migrate.RouterSelector;
@@ -86,8 +87,25 @@ final class Workload {
     return new DesiredObject(
         objection.isPresent() ? memory.withoutReduction(desired) : desired,
         obstacle,
-        false,
+        awaitsUpgrade(fetched, decision, desired),
         objection);
+  }
+
+  /** Whether a StatefulSet stays as an earlier operator has built it. */
+  private static boolean awaitsUpgrade(Fetched fetched, Decision decision, StatefulSet desired) {
+    return decision
+        .upgrade()
+        .filter(upgrade ->
+            (upgrade.keepsTemplates(fetched.protocol()) && OutgoingPods.canStay(fetched, desired))
+                || (upgrade.keepsMemory() && isRunningNode(fetched, desired)))
+        .isPresent();
+  }
+
+  private static boolean isRunningNode(Fetched fetched, StatefulSet desired) {
+    return desired.getSpec().getTemplate().getMetadata().getLabels().containsKey(ObjectLabels.PART)
+        && fetched.ownSets().stream()
+            .filter(set -> set.getMetadata().getName().equals(desired.getMetadata().getName()))
+            .anyMatch(set -> StatefulSetState.of(set).wanted() > 0);
   }
 
   private static List<HasMetadata> during(

@@ -258,16 +258,8 @@ class FencedCutoverIT {
 
   @Test
   @Tag("slow-operator")
-  void aStuckStepAndAnImageWithoutBudgetsAreReported() {
+  void aStuckStepIsReported() {
     String node = "store-replica-0-0";
-    fixture.progress.put(node, ProgressStatus.of(ProgressStatus.State.UNSUPPORTED, ""));
-    fixture.apply(NAME, STORE.formatted(7) + "requestBudget: {workMillions: 10}");
-    assertTrue(
-        fixture
-            .await(NAME, ConditionType.Degraded, Reason.BudgetNeedsNewerImage)
-            .message()
-            .startsWith(node));
-
     fixture.progress.put(node, ProgressStatus.of(ProgressStatus.State.STUCK, "is in r1"));
     hosts.failReadiness(node);
     assertEquals(

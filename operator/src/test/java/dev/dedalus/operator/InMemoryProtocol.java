@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
 public final class InMemoryProtocol {
   private static final OperatorSettings SETTINGS =
       new OperatorSettings(
-          Samples.IMAGE, "example/operator:1", Duration.ofMinutes(5), Samples.PLATFORM, false);
+          Samples.IMAGE, "example/operator:1", Duration.ofMinutes(5), Samples.PLATFORM, false, 2);
 
   private final Map<String, PlanResource> plans = new TreeMap<>();
   private final Map<String, ConfigMap> configMaps = new TreeMap<>();
@@ -97,7 +97,12 @@ public final class InMemoryProtocol {
   public void setNodeImage(String image) {
     settings =
         new OperatorSettings(
-            image, SETTINGS.operatorImage(), SETTINGS.planningBudget(), SETTINGS.platform(), false);
+            image,
+            SETTINGS.operatorImage(),
+            SETTINGS.planningBudget(),
+            SETTINGS.platform(),
+            false,
+            2);
   }
 
   private PlanStore store() {

@@ -141,6 +141,9 @@ final class OperatorFixture implements AutoCloseable {
   /** What the nodes report about their progress, by the name of the pod. */
   final Map<String, ProgressStatus> progress = new ConcurrentHashMap<>();
 
+  /** The limit with which the next operator starts. */
+  volatile int concurrentUpgrades = 2;
+
   /** What pods report about their TLS. By default, none answers. */
   volatile Function<Pod, TlsStatus.Answer> tlsProbe = _ -> new TlsStatus.Silent();
 
@@ -281,7 +284,8 @@ final class OperatorFixture implements AutoCloseable {
                 "dedalus/operator:test",
                 Duration.ofSeconds(60),
                 Platform.KUBERNETES,
-                refusesOpenProtocols),
+                refusesOpenProtocols,
+                concurrentUpgrades),
             planner,
             PlanCache.checks(),
             search,

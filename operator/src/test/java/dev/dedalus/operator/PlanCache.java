@@ -1,5 +1,6 @@
 package dev.dedalus.operator;
 
+import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.operator.plan.PlanOutcome;
 import dev.dedalus.operator.plan.PlanSearch;
 import dev.dedalus.operator.plan.ProtocolPlanner;
@@ -29,6 +30,23 @@ public final class PlanCache {
   /** Returns checks that answer at once. */
   public static ProgramChecks checks() {
     return (_, request) -> Optional.of(CHECKS.computeIfAbsent(request, CHECKER::check));
+  }
+
+  /** A {@link PlanSearch} that finds the plans of library revision 1, as release 2 did. */
+  public static PlanOutcome planFirstRevision(
+      Validated.Valid valid,
+      String nodeImage,
+      OptionalInt routers,
+      CancellationToken cancellation) {
+    CheckRequest source =
+        new CheckRequest(
+            valid.source().manifest(), valid.source().configMap(), LibraryRevision.FIRST);
+    return plan(
+        new Validated.Valid(
+            valid.spec(), source, valid.program(), valid.goals(), valid.inputsHash() + "/first"),
+        nodeImage,
+        routers,
+        cancellation);
   }
 
   /** A {@link PlanSearch}. A search that is cancelled is not cached. */

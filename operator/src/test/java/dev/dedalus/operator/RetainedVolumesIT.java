@@ -13,6 +13,7 @@ import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.operator.plan.PlanSearch;
 import dev.dedalus.testcluster.NeedsCluster;
 import dev.dedalus.testcluster.TestCluster;
 import io.fabric8.kubernetes.api.model.ConfigMap;
@@ -174,11 +175,12 @@ class RetainedVolumesIT {
   @Test
   @Tag("slow-operator")
   void volumesWithoutARecordAreAdoptedOnlyByTheirOwnPlan() {
-    String released = "program: {library: quorum-write, libraryRevision: 1}\ngoals: {maxPods: 6}";
-    String plan = volumes.run(released);
+    restartWith(PlanCache::planFirstRevision);
+    String plan = volumes.run(spec(6, ""));
     Set<String> claims = volumes.mountedClaims();
     volumes.deleteProtocol();
     volumes.deleteRecords();
+    restartWith(PlanCache::plan);
 
     operator.apply(NAME, spec(8, ""));
     assertContains(
@@ -194,13 +196,14 @@ class RetainedVolumesIT {
   @Test
   @Tag("slow-operator")
   void migratedVolumesWithoutARecordAreAdoptedOnRequest() {
-    String released = "program: {library: quorum-write, libraryRevision: 1}\ngoals: {maxPods: %d}";
-    volumes.run(released.formatted(6));
-    String plan = volumes.run(released.formatted(8));
+    restartWith(PlanCache::planFirstRevision);
+    volumes.run(spec(6, ""));
+    String plan = volumes.run(spec(8, ""));
     String move = String.valueOf(operator.plan(plan).getSpec().move());
     Set<String> claims = volumes.mountedClaims();
     volumes.deleteProtocol();
     volumes.deleteRecords();
+    restartWith(PlanCache::plan);
     operator.apply(NAME, spec(8, ""));
     assertContains(
         volumes.await(ConditionType.Stalled, Reason.VolumeConflict),
@@ -218,6 +221,14 @@ class RetainedVolumesIT {
     resume(spec(8, ""), plan);
     operator.makeReady(NAME);
     assertEquals(claims, volumes.mountedClaims());
+  }
+
+  /** The operator starts no upgrade, so that an adopted plan stays. */
+  private void restartWith(PlanSearch search) {
+    operator.stopOperator();
+    operator.search = search;
+    operator.concurrentUpgrades = 0;
+    operator.startOperator();
   }
 
   @Test

@@ -99,7 +99,8 @@ public final class Samples {
 
   /** Validates in this JVM, with the latest library revision as the initial one. */
   public static Validated validated(Fetched fetched) {
-    return Validation.of(fetched, LibraryRevision.LATEST, PlanCache.checks()).orElseThrow();
+    return Validation.of(fetched, LibraryRevision.LATEST, fetched.activePlan(), PlanCache.checks())
+        .orElseThrow();
   }
 
   /** The blueprint of a manifest's plan, which is searched once per JVM. */

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.rewrite.AppliedStep;
+import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.value.Sha256;
 import java.util.List;
 
@@ -22,6 +23,19 @@ public final class PlanHash {
     ObjectNode json = ofNodes(programText, steps, placement);
     json.put("routers", routers);
     return hash(json);
+  }
+
+  /** The hash of a program with its parameters and its durability, which all its plans share. */
+  public static String ofProgram(String programText, CheckedProgram program) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    PlanTree.durability(json, program);
+    return Sha256.hex(
+        String.join(
+            "\n",
+            json.path(PlanTree.DURABILITY).asText(),
+            json.textNode(programText).toString(),
+            PlanTree.parameters(program).toString()),
+        BYTES);
   }
 
   /** The hash of what nodes run: of all but the routers. */

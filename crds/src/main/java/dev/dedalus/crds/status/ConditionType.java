@@ -22,6 +22,9 @@ public enum ConditionType {
   GoalMet(
       "Measurements confirm `spec.goals.throughput`, or an autoscaled protocol keeps up with its"
           + " load. The condition is absent with other goals, and does not affect readiness."),
+  UpToDate(
+      "The protocol has finished its [upgrade](../operate/upgrades.md) to the operator's node image"
+          + " and library revision, and its plan is safe. This condition does not affect readiness."),
   Paused("`spec.paused` is true, so the operator does not change the protocol."),
   Hibernated("`spec.hibernated` is true, and all pods have stopped."),
   Open(

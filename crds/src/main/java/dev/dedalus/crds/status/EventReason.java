@@ -11,8 +11,8 @@ public enum EventReason {
   ShardsChanged(
       Type.NORMAL, "The active plan has another number of shards than the previous plan."),
   Ready(Type.NORMAL, "The `Ready` condition has become true."),
-  LibraryUpdateAvailable(
-      Type.NORMAL, "A newer [library revision](../operate/upgrades.md) would change the program."),
+  UpgradeProgress(
+      Type.NORMAL, "The condition `UpToDate` has become `UpgradeQueued`, `Upgrading` or true."),
   DriftCorrected(
       Type.WARNING,
       "Another client changed or deleted an object that the operator manages, and the"

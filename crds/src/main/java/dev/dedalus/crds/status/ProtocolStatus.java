@@ -98,13 +98,17 @@ public record ProtocolStatus(
     @JsonPropertyDescription(
             "The prefix of the claims on which all nodes have started, such as `data-67128ecc1e`. It"
                 + " keeps the protocol from starting empty if its volume record is deleted.")
-        @Nullable String initializedVolumes) {
+        @Nullable String initializedVolumes,
+    @JsonPropertyDescription(
+            "The generation of the spec with which the protocol began to wait for an upgrade. No pod"
+                + " restarts for the upgraded operator's sake while that generation is current.")
+        @Nullable Long queuedGeneration) {
 
   /** Nothing was looked at yet. */
   public static final ProtocolStatus NONE =
       new ProtocolStatus(
           -1, List.of(), null, null, null, List.of(), null, List.of(), List.of(), null, null, null,
-          null, null, null, null, null, null, null, null);
+          null, null, null, null, null, null, null, null, null);
 
   @SuppressWarnings("NullAway") // what a document leaves out is null
   public ProtocolStatus {
@@ -162,6 +166,14 @@ public record ProtocolStatus(
   public ProtocolStatus withInitializedVolumes(@Nullable String name) {
     Copy copy = new Copy();
     copy.initializedVolumes = name;
+    return copy.build();
+  }
+
+  /** Returns a copy with the state of an upgrade, and with the conditions that include its own. */
+  public ProtocolStatus withUpgrade(@Nullable Long queued, List<Condition> all) {
+    Copy copy = new Copy();
+    copy.conditions = all;
+    copy.queuedGeneration = queued;
     return copy.build();
   }
 
@@ -274,11 +286,11 @@ public record ProtocolStatus(
                   + " `spec.plan.costFactors`. They only relate the components and the routers to"
                   + " each other. A change of the program, the workload or the costs discards them.")
           @Nullable Map<String, Double> costFactors,
-      @JsonPropertyDescription("The revision of the library with which the active plan was made.")
+      @JsonPropertyDescription("The revision of the library that the active plan runs.")
           @Nullable Integer libraryRevision,
       @JsonPropertyDescription(
-              "A newer revision of the library that would change this program. Set"
-                  + " `spec.program.libraryRevision` to adopt it. The field is absent if there is none.")
+              "The newer revision of the library to which the protocol has yet to migrate. The"
+                  + " condition `UpToDate` says what the migration is waiting for.")
           @Nullable Integer availableLibraryRevision) {
     @SuppressWarnings("NullAway") // what a document leaves out is null
     public Effective {
@@ -299,6 +311,7 @@ public record ProtocolStatus(
     @Nullable RestoreStatus restore = restore();
     @Nullable CutoverStatus cutover = cutover();
     @Nullable String initializedVolumes = initializedVolumes();
+    @Nullable Long queuedGeneration = queuedGeneration();
 
     ProtocolStatus build() {
       return new ProtocolStatus(
@@ -321,7 +334,8 @@ public record ProtocolStatus(
           backup,
           restore,
           cutover,
-          initializedVolumes);
+          initializedVolumes,
+          queuedGeneration);
     }
   }
 }

@@ -9,6 +9,7 @@ import static dev.dedalus.crds.status.ConditionType.PlanAccepted;
 import static dev.dedalus.crds.status.ConditionType.Ready;
 import static dev.dedalus.crds.status.ConditionType.Stalled;
 import static dev.dedalus.crds.status.ConditionType.TlsReady;
+import static dev.dedalus.crds.status.ConditionType.UpToDate;
 import static dev.dedalus.crds.status.ConditionType.ZoneRedundant;
 
 /**
@@ -115,7 +116,7 @@ public enum Reason {
       "Revert the change, or choose one of the [other"
           + " remedies](../operate/troubleshooting.md). The plan cannot be approved in this state."
           + " Data with several shards also causes this reason if the new program changes or lacks"
-          + " `sharded by`, as an earlier library revision does."),
+          + " `sharded by`."),
   VolumeConflict(
       Stalled,
       "Existing volumes hold data that the protocol cannot safely use or ignore, so the"
@@ -173,8 +174,7 @@ public enum Reason {
       PlanAccepted,
       "The plan is accepted. An independent check has verified each of its rewrites.",
       "No action is needed. If the plan uses fewer pods than `spec.goals.maxPods` allows, the"
-          + " message says how many it uses. The message also says if a newer [library"
-          + " revision](../operate/upgrades.md) would let the protocol scale, or if"
+          + " message says how many it uses. The message also says if"
           + " [`maxShards`](../operate/scaling.md) limits the autoscaler."),
   FieldConflict(
       Degraded,
@@ -355,6 +355,32 @@ public enum Reason {
       GoalMet,
       "A ready pod does not answer requests for its metrics. The status is `Unknown`.",
       "Allow the operator to reach port 9400, also under a service mesh."),
+  Current(UpToDate, "No upgrade is pending. The message says if the pods keep another image."),
+  UpgradeQueued(
+      UpToDate,
+      "The upgrade waits for other protocols, or for this protocol to be ready, awake and not"
+          + " paused.",
+      "Wait, or [start it now](../operate/upgrades.md#start-an-upgrade-now)."),
+  Upgrading(UpToDate, "The operator is updating the pods, or migrating to a new plan.", "Wait."),
+  UpgradeHalted(
+      UpToDate,
+      "A pod has not been ready for five minutes during the upgrade, so no other protocol starts"
+          + " its upgrade.",
+      "See [A halted upgrade](../operate/upgrades.md#a-halted-upgrade)."),
+  UpgradeBlocked(
+      UpToDate,
+      "The stored plan keeps running, because the upgrade needs more pods, an approval or an edit"
+          + " of the program. Other protocols do not wait for it.",
+      "Take the step that the message names."),
+  StateInMemory(
+      UpToDate,
+      "The upgrade would lose state that is only in the memory of pods, so they keep running.",
+      "See [State in memory](../operate/upgrades.md#state-in-memory)."),
+  PodsTooOld(
+      Stalled,
+      "Pods run an image from before 0.6.0. The operator leaves them alone, and only renews their"
+          + " certificates.",
+      "See [Pods before 0.6.0](../operate/upgrades.md#pods-before-060)."),
   PausedBySpec(
       Paused, "`spec.paused` is true.", "Set `spec.paused: false` to resume reconciliation."),
   NotPaused(Paused, "`spec.paused` is false."),

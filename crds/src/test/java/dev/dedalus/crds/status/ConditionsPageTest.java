@@ -45,7 +45,8 @@ class ConditionsPageTest {
 
   private static String introduction(ConditionType type) {
     return switch (type) {
-      case Ready, Reconciling, Stalled, PlanAccepted, Degraded, HostRedundant, Paused -> "";
+      case Ready, Reconciling, Stalled, PlanAccepted, Degraded, HostRedundant, Paused, UpToDate ->
+          "";
       case TlsReady ->
           """
 

@@ -4,6 +4,7 @@ import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.PlanSpec;
 import dev.dedalus.crds.resource.PlanSpec.Sizing;
 import io.fabric8.kubernetes.api.model.ObjectMetaBuilder;
+import java.util.Map;
 
 /** Builds a {@code DedalusPlan}. */
 public final class PlanObject {
@@ -11,6 +12,12 @@ public final class PlanObject {
   public static final String INPUTS = "dedalus.dev/inputs";
 
   private PlanObject() {}
+
+  /** Returns the hash of the inputs from which a plan was last made; empty if it is unknown. */
+  public static String inputs(PlanResource plan) {
+    Map<String, String> annotations = plan.getMetadata().getAnnotations();
+    return annotations == null ? "" : annotations.getOrDefault(INPUTS, "");
+  }
 
   /**
    * Builds the object without its approval, which only a user writes.

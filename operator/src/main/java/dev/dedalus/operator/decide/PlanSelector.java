@@ -8,6 +8,7 @@ import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.crds.resource.PlanSpec.Sizing;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.inputs.RecordedState;
+import dev.dedalus.operator.build.PlanObject;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.StatefulSetState;
 import dev.dedalus.operator.plan.AsyncPlanner;
@@ -56,8 +57,15 @@ public final class PlanSelector {
     return switch (validated) {
       case Validated.Paused _ -> hold(new Verdict.Paused(), running);
       case Validated.Hibernated _ -> hold(hibernation(fetched, running), running);
-      case Validated.Incomplete(String message) ->
-          hold(new Verdict.Waiting(Reason.WaitingForProgram, message), running);
+      case Validated.Incomplete(Reason reason, String message) ->
+          hold(new Verdict.Waiting(reason, message), running);
+      case Validated.Uncompilable(ProtocolSpec spec, String message) ->
+          keep(
+              running.isPresent()
+                  ? new Verdict.Running("")
+                  : new Verdict.Stalled(Reason.ProgramInvalid, message),
+              running,
+              spec);
       case Validated.Invalid(Reason reason, String message) ->
           hold(new Verdict.Stalled(reason, message), running);
       case Validated.Valid valid ->
@@ -131,7 +139,7 @@ public final class PlanSelector {
   private ReconcileAction whilePlanning(
       Fetched fetched, Validated.Valid valid, Optional<PlanResource> running) {
     return running
-        .filter(plan -> valid.isAutoscaled() && valid.isSameSpec(PlanStore.inputs(plan)))
+        .filter(plan -> valid.isAutoscaled() && valid.isSameSpec(PlanObject.inputs(plan)))
         .filter(plan -> RecordedState.shards(plan.getSpec().plan()) >= backupShards)
         .filter(fetched::hasConfigMap)
         .filter(_ -> fetched.protocol().getStatus().migration() == null)

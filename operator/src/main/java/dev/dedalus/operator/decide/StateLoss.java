@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Describes the state that would be lost by replacing one plan with another. */
-final class StateLoss {
+public final class StateLoss {
   private StateLoss() {}
 
   /**
@@ -69,7 +69,7 @@ final class StateLoss {
   }
 
   /** Whether the plan has WALs, and all of its durable state is in them. */
-  static boolean isLogged(PlanContent plan) {
+  public static boolean isLogged(PlanContent plan) {
     return hasLogs(plan)
         && plan.components().stream().allMatch(part -> part.keeps().isEmpty() || part.hasLogs());
   }

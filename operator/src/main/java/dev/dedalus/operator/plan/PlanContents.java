@@ -16,8 +16,8 @@ import dev.dedalus.placement.KeptRelations;
 import dev.dedalus.placement.Part;
 import dev.dedalus.plan.DurableSchema;
 import dev.dedalus.plan.Plan;
+import dev.dedalus.plan.PlanHash;
 import dev.dedalus.semantics.Component;
-import dev.dedalus.value.Sha256;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /** A plan as it is recorded: read from its JSON, which is what others rely on. */
 public final class PlanContents {
   private static final int HELPFUL_MAX = 100;
-  private static final int PROGRAM_BYTES = 16;
   private static final String CLIENT = "client";
 
   private final Plan plan;
@@ -56,7 +55,7 @@ public final class PlanContents {
     return new PlanContent(
         plan.hash(),
         plan.nodesHash(),
-        contents.program(),
+        PlanHash.ofProgram(plan.programText(), plan.program()),
         DurableSchema.of(plan.placement()).relations().entrySet().stream()
             .map(kept -> new KeptRelation(kept.getKey(), kept.getValue()))
             .toList(),
@@ -80,17 +79,6 @@ public final class PlanContents {
         RecordedState.replication(plan.placement()),
         PlanContent.POD_DEFAULTS_LATEST,
         null);
-  }
-
-  /** The durability is there only where nodes log. */
-  private String program() {
-    return Sha256.hex(
-        String.join("\n", json.path("durability").asText(), text("program"), text("parameters")),
-        PROGRAM_BYTES);
-  }
-
-  private String text(String key) {
-    return json.get(key).toString();
   }
 
   private List<PlannedPart> parts() {

@@ -1,6 +1,5 @@
 package dev.dedalus.operator.plan;
 
-import dev.dedalus.crds.PlanPolicy;
 import dev.dedalus.crds.ProtocolSpec;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.PlanSpec;
@@ -98,17 +97,19 @@ public final class PlanStore {
   }
 
   /**
-   * Stores the inputs and the in-place sizing of a plan if they have changed. The plan keeps its
-   * node image unless the spec asks to follow the operator's.
+   * Stores the inputs and the in-place sizing of a plan if they have changed. Only the active plan
+   * can have another node image than the operator's, until its upgrade.
    */
   public PlanResource resize(
       Fetched fetched, Validated.Valid valid, PlanContent content, Sizing wanted) {
     Optional<PlanResource> recorded = fetched.plan(name(fetched, content.hash()));
     Sizing sizing =
         wanted.withNodeImage(
-            valid.spec().plan().nodeImage() == PlanPolicy.NodeImage.Follow
-                ? settings.nodeImage()
-                : recorded.map(one -> one.getSpec().current()).orElse(content).nodeImage());
+            fetched
+                .activePlan()
+                .filter(active -> active.getSpec().plan().hash().equals(content.hash()))
+                .map(active -> active.getSpec().current().nodeImage())
+                .orElse(settings.nodeImage()));
     return recorded
         .filter(one -> hasInputs(one, valid.inputsHash()))
         .filter(one -> Sizing.of(one.getSpec().current()).equals(sizing))
@@ -122,6 +123,16 @@ public final class PlanStore {
                         recorded.map(one -> one.getSpec().move()).orElse(null)),
                     sizing,
                     valid.inputsHash())));
+  }
+
+  /** Stores the operator's node image for a plan. */
+  public PlanResource withOperatorImage(Fetched fetched, ProtocolSpec spec, PlanResource plan) {
+    PlanSpec stored = plan.getSpec();
+    return writer.write(
+        PlanObject.of(
+            blueprint(fetched.protocol(), stored.plan(), spec, stored.move()),
+            Sizing.of(stored.current()).withNodeImage(settings.nodeImage()),
+            PlanObject.inputs(plan)));
   }
 
   /** Stores another number of routers for a plan, and predicts that they share the same work. */
@@ -146,18 +157,12 @@ public final class PlanStore {
             blueprint(fetched.protocol(), plan.getSpec().plan(), spec, plan.getSpec().move()),
             new Sizing(
                 routers, routerMicros, now.loadMicrosPerRequest(), predicted, now.nodeImage()),
-            inputs(plan)));
+            PlanObject.inputs(plan)));
   }
 
   /** Whether a plan was last made from inputs with this hash. */
   public static boolean hasInputs(PlanResource plan, String inputs) {
-    return inputs.equals(inputs(plan));
-  }
-
-  /** Returns the hash of the inputs from which a plan was last made; empty if it is unknown. */
-  public static String inputs(PlanResource plan) {
-    Map<String, String> annotations = plan.getMetadata().getAnnotations();
-    return annotations == null ? "" : annotations.getOrDefault(PlanObject.INPUTS, "");
+    return inputs.equals(PlanObject.inputs(plan));
   }
 
   /** The name under which a plan with this hash is stored. */
@@ -200,11 +205,7 @@ public final class PlanStore {
     }
     // An earlier operator has stored the target. Its nodes serve no client yet, so they may
     // restart.
-    return writer.write(
-        PlanObject.of(
-            blueprint(fetched.protocol(), spec.plan(), valid.spec(), spec.move()),
-            Sizing.of(spec.current()).withNodeImage(settings.nodeImage()),
-            valid.inputsHash()));
+    return withOperatorImage(fetched, valid.spec(), target);
   }
 
   /**

@@ -69,6 +69,7 @@ public record PodAnswer(
         wasReady,
         tls,
         reportsConnections(),
+        progress.flatMap(ProgressStatus::version),
         unreachable(),
         longUnreachable(),
         stalledChannels(),

@@ -6,7 +6,7 @@ import dev.dedalus.crds.resource.PlanSpec.PlanContent;
 import dev.dedalus.crds.resource.PlanSpec.PlannedPart;
 import dev.dedalus.inputs.RecordedState;
 import dev.dedalus.operator.build.ObjectLabels;
-import dev.dedalus.operator.plan.PlanStore;
+import dev.dedalus.operator.build.PlanObject;
 import dev.dedalus.operator.validate.ScalingTarget;
 import dev.dedalus.operator.validate.Validated;
 import dev.dedalus.placement.Shard;
@@ -33,17 +33,17 @@ record RunningPlan(PlanResource resource, Validated.Valid valid) {
 
   /** The target for which the plan was last chosen. */
   ScalingTarget target() {
-    return ScalingTarget.ofInputs(PlanStore.inputs(resource));
+    return ScalingTarget.ofInputs(PlanObject.inputs(resource));
   }
 
   /** False while an edit of the spec is being planned, awaits approval or migrates. */
   boolean isOfSpec() {
-    return valid.isSameSpec(PlanStore.inputs(resource));
+    return valid.isSameSpec(PlanObject.inputs(resource));
   }
 
   /** Whether the target's cost factors were measured for the spec's program and workload. */
   boolean hasCurrentFactors() {
-    return valid.fitsFactorsOf(PlanStore.inputs(resource));
+    return valid.fitsFactorsOf(PlanObject.inputs(resource));
   }
 
   /** The bounds of the spec, which must be autoscaled. */

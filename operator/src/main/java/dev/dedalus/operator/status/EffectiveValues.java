@@ -4,6 +4,7 @@ import dev.dedalus.cost.CostFactors;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.status.ProtocolStatus.Effective;
 import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.operator.validate.InputsHash;
 import dev.dedalus.operator.validate.ScalingTarget;
 import dev.dedalus.operator.validate.Validated;
 import java.util.Optional;
@@ -17,6 +18,13 @@ final class EffectiveValues {
       return Optional.empty();
     }
     ScalingTarget target = valid.target();
+    int latest = LibraryRevision.LATEST.number();
+    int revision =
+        running
+            .filter(plan -> !valid.isProgramOf(plan))
+            .map(InputsHash::revision)
+            .orElse(valid.source().revision())
+            .number();
     return Optional.of(
         new Effective(
             valid.program().parameters(),
@@ -29,7 +37,7 @@ final class EffectiveValues {
             target.routersMin() == 0 ? null : target.routersMin(),
             target.homes() == 0 ? null : target.homes(),
             target.factors().equals(CostFactors.NONE) ? null : target.factors().byName(),
-            valid.library().running().number(),
-            valid.library().hasUpdate() ? LibraryRevision.LATEST.number() : null));
+            revision,
+            revision < latest ? latest : null));
   }
 }

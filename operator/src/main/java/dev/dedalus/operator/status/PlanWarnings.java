@@ -11,9 +11,10 @@ import dev.dedalus.rewrite.Refusal;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import java.io.IOException;
 import java.util.Collection;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.Optional;
-import java.util.SequencedSet;
+import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jboss.logging.Logger;
 
 /**
@@ -27,23 +28,49 @@ public final class PlanWarnings {
 
   private static final Logger LOG = Logger.getLogger(PlanWarnings.class);
 
-  private final SequencedSet<String> readUids = new LinkedHashSet<>();
+  private final SequencedMap<String, Warning> warningsByUid = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** Logs the warning about the active plan and returns its event, if it is due. */
+  private record Warning(Optional<ProtocolEvent> event, AtomicBoolean isReported) {}
+
+  /** Returns why the active plan is unsafe, if it is. */
+  public Optional<String> unsafety(Fetched fetched, Collection<ConfigMap> maps) {
+    return ofActivePlan(fetched, maps)
+        .flatMap(Warning::event)
+        .filter(event -> event.reason().equals(EventReason.PlanUnsafe.name()))
+        .map(ProtocolEvent::message);
+  }
+
+  /** Returns the event of the warning about the active plan, if it is due. */
   public Optional<ProtocolEvent> report(Fetched fetched, Collection<ConfigMap> maps) {
+    return ofActivePlan(fetched, maps).flatMap(PlanWarnings::report);
+  }
+
+  Optional<ProtocolEvent> report(ConfigMap map, boolean mayBeUnsafe) {
+    return report(of(map, mayBeUnsafe));
+  }
+
+  private static Optional<ProtocolEvent> report(Warning warning) {
+    return warning.isReported().getAndSet(true) ? Optional.empty() : warning.event();
+  }
+
+  private Optional<Warning> ofActivePlan(Fetched fetched, Collection<ConfigMap> maps) {
     return fetched
         .activePlan()
         .flatMap(plan ->
             maps.stream()
                 .filter(map -> map.getMetadata().getName().equals(plan.getMetadata().getName()))
                 .findFirst()
-                .flatMap(map -> report(map, splitsDurableNode(plan.getSpec().plan()))));
+                .map(map -> of(map, splitsDurableNode(plan.getSpec().plan()))));
   }
 
-  Optional<ProtocolEvent> report(ConfigMap map, boolean mayBeUnsafe) {
-    if (!remember(map.getMetadata().getUid())) {
-      return Optional.empty();
-    }
+  /** A plan is read outside the lock. Only its own protocol's reconcile asks for it. */
+  private Warning of(ConfigMap map, boolean mayBeUnsafe) {
+    String uid = map.getMetadata().getUid();
+    return remembered(uid)
+        .orElseGet(() -> remember(uid, new Warning(read(map, mayBeUnsafe), new AtomicBoolean())));
+  }
+
+  private static Optional<ProtocolEvent> read(ConfigMap map, boolean mayBeUnsafe) {
     try {
       PackedPlan packed = new PackedPlan(map);
       if (!mayBeUnsafe && !packed.text().contains(Refusal.INTERNAL_ERROR)) {
@@ -80,13 +107,15 @@ public final class PlanWarnings {
                     > 1);
   }
 
-  /** Returns whether the UID is new. */
-  private synchronized boolean remember(String uid) {
-    boolean isNew = !readUids.contains(uid);
-    readUids.addLast(uid);
-    if (readUids.size() > REMEMBERED_MAX) {
-      readUids.removeFirst();
+  private synchronized Optional<Warning> remembered(String uid) {
+    return Optional.ofNullable(warningsByUid.get(uid));
+  }
+
+  private synchronized Warning remember(String uid, Warning warning) {
+    warningsByUid.put(uid, warning);
+    if (warningsByUid.size() > REMEMBERED_MAX) {
+      warningsByUid.pollFirstEntry();
     }
-    return isNew;
+    return warning;
   }
 }

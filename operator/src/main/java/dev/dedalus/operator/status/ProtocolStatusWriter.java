@@ -22,6 +22,7 @@ import dev.dedalus.operator.replicas.Assessment;
 import dev.dedalus.operator.scale.GoalReport;
 import dev.dedalus.operator.scale.ScaledSpec;
 import dev.dedalus.operator.tls.TlsReport;
+import dev.dedalus.operator.upgrade.UpgradeReport;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
@@ -64,6 +65,7 @@ public final class ProtocolStatusWriter {
       ReconcileAction action,
       Applied applied,
       Optional<TlsReport> tls,
+      Optional<UpgradeReport> upgrade,
       UnaryOperator<ProtocolStatus> addBackups) {
     Function<List<StatefulSet>, ProtocolStatus> build =
         sets ->
@@ -71,7 +73,8 @@ public final class ProtocolStatusWriter {
                 build(
                     StatusInputs.of(fetched, scaled.validated(), action, applied, sets, exposure()),
                     tls,
-                    scaled.goal()));
+                    scaled.goal(),
+                    upgrade));
     ProtocolStatus status = build.apply(sets());
     if (isReady(status) && !isReady(protocol.getStatus())) {
       status = build.apply(TerminatingPods.exclude(context.getClient(), protocol, sets()));
@@ -170,18 +173,22 @@ public final class ProtocolStatusWriter {
             exposure());
     Optional<GoalReport> unchanged =
         before.condition(ConditionType.GoalMet).map(_ -> GoalReport.measuring(true));
-    ProtocolStatus status = build(inputs, Optional.empty(), unchanged);
+    ProtocolStatus status = build(inputs, Optional.empty(), unchanged, Optional.empty());
     return hasChanged(status)
         ? ErrorStatusUpdateControl.patchStatus(patch(protocol, status))
         : ErrorStatusUpdateControl.noStatusUpdate();
   }
 
   private ProtocolStatus build(
-      StatusInputs inputs, Optional<TlsReport> tls, Optional<GoalReport> goal) {
+      StatusInputs inputs,
+      Optional<TlsReport> tls,
+      Optional<GoalReport> goal,
+      Optional<UpgradeReport> upgrade) {
     Instant now = clock.instant();
     ProtocolStatus status = StatusBuilder.of(inputs, now);
     status = TlsCondition.add(status, inputs.before(), tls, specHas("logging"), now);
     status = GoalCondition.add(status, inputs.before(), goal, now);
+    status = UpgradeCondition.add(status, inputs.before(), upgrade, now);
     PodZones zones = PodZones.of(context.getSecondaryResources(EndpointSlice.class));
     return ZoneCondition.add(status, inputs, zones, specHas("zones"), now);
   }

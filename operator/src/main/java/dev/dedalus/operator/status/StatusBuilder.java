@@ -125,7 +125,8 @@ public final class StatusBuilder {
         inputs.before().backup(),
         inputs.before().restore(),
         inputs.before().cutover(),
-        inputs.before().initializedVolumes());
+        inputs.before().initializedVolumes(),
+        inputs.before().queuedGeneration());
   }
 
   private void open() {

@@ -8,12 +8,10 @@ import dev.dedalus.crds.status.MigrationStatus.Stage;
 import dev.dedalus.crds.status.ProtocolStatus;
 import dev.dedalus.operator.apply.Applied;
 import dev.dedalus.operator.apply.ProtocolEvent;
-import dev.dedalus.operator.validate.LibraryState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** Derives Kubernetes events from a change of status and from corrected drift. */
 final class StatusEvents {
@@ -49,12 +47,7 @@ final class StatusEvents {
               EventReason.PlanProposed,
               "plan " + after.proposedPlan() + " is waiting for approval"));
     }
-    Integer revision = availableRevision(after);
-    if (revision != null && !revision.equals(availableRevision(before))) {
-      events.add(
-          new ProtocolEvent(
-              EventReason.LibraryUpdateAvailable, LibraryState.announcement(revision)));
-    }
+    UpgradeCondition.event(before, after).ifPresent(events::add);
     turned(before, after, ConditionType.Stalled)
         .ifPresent(one -> events.add(new ProtocolEvent(true, one.reason(), one.message())));
     turned(before, after, ConditionType.Degraded)
@@ -70,11 +63,6 @@ final class StatusEvents {
               object + " was changed or deleted by another client and has been restored"));
     }
     return events;
-  }
-
-  private static @Nullable Integer availableRevision(ProtocolStatus status) {
-    ProtocolStatus.Effective effective = status.effective();
-    return effective == null ? null : effective.availableLibraryRevision();
   }
 
   static boolean startsMigration(ProtocolStatus before, ProtocolStatus after) {

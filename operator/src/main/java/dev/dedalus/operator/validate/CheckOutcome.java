@@ -6,8 +6,7 @@ import dev.dedalus.plan.Goals;
 /** The result of checking a spec together with its program. */
 public sealed interface CheckOutcome {
   /** The spec can be planned. */
-  record Passed(ProgramSummary program, Goals goals, LibraryState.Update update)
-      implements CheckOutcome {}
+  record Passed(ProgramSummary program, Goals goals) implements CheckOutcome {}
 
   /** The spec or the program has an error, or the check exceeded a limit. */
   record Failed(Reason reason, String message) implements CheckOutcome {}

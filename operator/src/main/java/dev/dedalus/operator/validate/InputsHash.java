@@ -27,7 +27,7 @@ import java.util.regex.Pattern;
  * The hash of all in a spec that a plan is made from. A library program counts by its name and
  * revision. Of a ConfigMap all entries count: a program may include any of them.
  */
-final class InputsHash {
+public final class InputsHash {
   private static final ObjectMapper MAPPER =
       JsonMapper.builder().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
   private static final int BYTES = 16;
@@ -104,14 +104,20 @@ final class InputsHash {
   }
 
   /** Returns the library revision with which a stored plan was made. */
-  static LibraryRevision revision(PlanResource plan) {
-    Map<String, String> annotations = plan.getMetadata().getAnnotations();
-    Matcher prefix =
-        REVISION.matcher(
-            annotations == null ? "" : annotations.getOrDefault(PlanObject.INPUTS, ""));
+  public static LibraryRevision revision(PlanResource plan) {
+    return revision(PlanObject.inputs(plan));
+  }
+
+  static LibraryRevision revision(String inputs) {
+    Matcher prefix = REVISION.matcher(inputs);
     return prefix.lookingAt()
         ? new LibraryRevision(Integer.parseInt(prefix.group(1)))
         : LibraryRevision.FIRST;
+  }
+
+  /** Returns the part that only the spec determines: no revision, target or bound on shards. */
+  static String ofSpec(String inputs) {
+    return REVISION.matcher(inputs.split("/", 2)[0]).replaceFirst("");
   }
 
   private static Object texts(ConfigMapProgram configMap) {

@@ -14,8 +14,7 @@ public final class OpenAccessRefusal {
   /** Turns a valid spec that would open the protocol into an invalid one. */
   public static Validated apply(Validated validated, Fetched fetched) {
     String name = fetched.protocol().getMetadata().getName();
-    if (validated instanceof Validated.Valid valid
-        && valid.spec().access().admitsEverySource()
+    if (validated.usableSpec().filter(spec -> spec.access().admitsEverySource()).isPresent()
         && !ClientExposure.of(name, fetched.objects()).isOpen()) {
       return new Validated.Invalid(
           Reason.OpenAccessRefused,

@@ -5,6 +5,8 @@ import dev.dedalus.encoding.JsonValues;
 import dev.dedalus.inputs.Inputs;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.plan.DurableSchema;
+import dev.dedalus.plan.PlanHash;
+import dev.dedalus.plan.ProgramText;
 import dev.dedalus.plan.ShardScheme;
 import dev.dedalus.semantics.CheckedProgram;
 import dev.dedalus.semantics.Relation;
@@ -17,12 +19,14 @@ import java.util.TreeMap;
 /**
  * The facts that a reconcile needs about a checked program, which stays in the planner process.
  *
+ * @param hash as a plan of the program records it
  * @param workload the share of each request
  * @param sharded whether the program declares {@code sharded by}
  * @param clientColumns the columns of type {@code client} in each request and channel
  * @param shardedSchema the schema with two shards, if the program is sharded and durable
  */
 public record ProgramSummary(
+    String hash,
     Map<String, JsonNode> parameters,
     Map<String, Double> workload,
     boolean sharded,
@@ -36,6 +40,7 @@ public record ProgramSummary(
     inputs.workload().requests().forEach(request -> workload.put(request.name(), request.share()));
     boolean sharded = program.sharding().isDeclared();
     return new ProgramSummary(
+        PlanHash.ofProgram(ProgramText.of(program), program),
         parameters,
         workload,
         sharded,

@@ -2,9 +2,12 @@ package dev.dedalus.operator.validate;
 
 import dev.dedalus.crds.Goals.Autoscale;
 import dev.dedalus.crds.ProtocolSpec;
+import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.status.Reason;
+import dev.dedalus.operator.build.PlanObject;
 import dev.dedalus.plan.Goals;
 import dev.dedalus.plan.ShardBounds;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
@@ -13,6 +16,15 @@ public sealed interface Validated {
   /** Whether the spec is valid and leaves the throughput to the autoscaler. */
   default boolean isAutoscaled() {
     return this instanceof Valid valid && valid.spec().goals().autoscale() != null;
+  }
+
+  /** The spec, if objects may be built from it. */
+  default Optional<ProtocolSpec> usableSpec() {
+    return switch (this) {
+      case Valid valid -> Optional.of(valid.spec());
+      case Uncompilable uncompilable -> Optional.of(uncompilable.spec());
+      case Paused _, Hibernated _, Incomplete _, Invalid _ -> Optional.empty();
+    };
   }
 
   /**
@@ -25,12 +37,11 @@ public sealed interface Validated {
       CheckRequest source,
       ProgramSummary program,
       Goals goals,
-      String inputsHash,
-      LibraryState library)
+      String inputsHash)
       implements Validated {
     /** The same with other goals, for a question that the spec does not ask. */
     public Valid withGoals(Goals others) {
-      return new Valid(spec, source, program, others, inputsHash, library);
+      return new Valid(spec, source, program, others, inputsHash);
     }
 
     /** Returns the spec for stored data with this many shards. One shard changes nothing. */
@@ -39,7 +50,7 @@ public sealed interface Validated {
         return this;
       }
       Goals bounded = goals.withShards(new ShardBounds(shards, goals.shards().max()));
-      return new Valid(spec, source, program, bounded, inputsHash + "/shards-" + shards, library);
+      return new Valid(spec, source, program, bounded, inputsHash + "/shards-" + shards);
     }
 
     /** Returns the spec with the autoscaler's target, as far as the spec's own bounds allow it. */
@@ -50,7 +61,7 @@ public sealed interface Validated {
       }
       String hash = inputsHash + target.suffix(costsHash());
       if (target.throughput() == 0) {
-        return new Valid(spec, source, program, goals, hash, library);
+        return new Valid(spec, source, program, goals, hash);
       }
       ShardBounds shards = goals.shards();
       Goals chosen =
@@ -66,7 +77,7 @@ public sealed interface Validated {
               target.shardsMax() == 0
                   ? shards
                   : new ShardBounds(shards.min(), Math.min(shards.max(), target.shardsMax())));
-      return new Valid(spec, source, program, chosen, hash, library);
+      return new Valid(spec, source, program, chosen, hash);
     }
 
     /** Returns the target that {@link #withTarget} has added. */
@@ -80,7 +91,24 @@ public sealed interface Validated {
     }
 
     private String costsHash() {
-      return InputsHash.ofCosts(spec, source.configMap(), source.revision());
+      return InputsHash.ofCosts(spec, source.configMap(), InputsHash.revision(inputsHash));
+    }
+
+    /** Whether a stored plan was made from this spec, with any revision of the library. */
+    public boolean isSpecOf(PlanResource plan) {
+      return InputsHash.ofSpec(inputsHash).equals(InputsHash.ofSpec(PlanObject.inputs(plan)));
+    }
+
+    /** Whether a stored plan runs exactly this program, whichever revision it was made with. */
+    public boolean isProgramOf(PlanResource plan) {
+      return program.hash().equals(plan.getSpec().plan().program());
+    }
+
+    /** Returns the spec with the revision of a plan in its hash, so that the plan stays in use. */
+    public Valid withRevisionOf(PlanResource plan) {
+      String hash =
+          InputsHash.withRevision(InputsHash.ofSpec(inputsHash), InputsHash.revision(plan));
+      return new Valid(spec, source, program, goals, hash);
     }
 
     /** Whether other inputs differ from these at most in the target and the bound on shards. */
@@ -89,14 +117,20 @@ public sealed interface Validated {
     }
   }
 
+  /**
+   * The spec is that of a plan which an earlier release stored, but this release refuses its
+   * program. The stored plan keeps running, and nothing new is planned.
+   */
+  record Uncompilable(ProtocolSpec spec, String message) implements Validated {}
+
   /** Nothing may change. */
   record Paused() implements Validated {}
 
   /** No pod may run. The rest of the spec is ignored, and need not be valid. */
   record Hibernated() implements Validated {}
 
-  /** Its program is not there yet. */
-  record Incomplete(String message) implements Validated {}
+  /** Something that the decision needs, such as the program, is not there yet. */
+  record Incomplete(Reason reason, String message) implements Validated {}
 
   /** A person has to change it. */
   record Invalid(Reason reason, String message) implements Validated {}

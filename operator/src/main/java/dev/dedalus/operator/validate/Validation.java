@@ -6,10 +6,12 @@ import dev.dedalus.crds.manifest.Manifest;
 import dev.dedalus.crds.manifest.ManifestProblem;
 import dev.dedalus.crds.manifest.ManifestReader;
 import dev.dedalus.crds.manifest.ManifestResult;
+import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.Reason;
 import dev.dedalus.inputs.ConfigMapProgram;
 import dev.dedalus.library.LibraryRevision;
+import dev.dedalus.operator.build.PlanObject;
 import dev.dedalus.operator.fetch.Fetched;
 import dev.dedalus.operator.fetch.ProgramText;
 import dev.dedalus.syntax.Finding;
@@ -28,10 +30,13 @@ public final class Validation {
   /**
    * Validates a resource. The result is empty while its program is being checked.
    *
-   * @param initial the library revision that applies if neither spec nor active plan has one
+   * @param stored the plan that runs, or that was recorded with the volumes that were found
    */
   public static Optional<Validated> of(
-      Fetched fetched, LibraryRevision initial, ProgramChecks checks) {
+      Fetched fetched,
+      LibraryRevision revision,
+      Optional<PlanResource> stored,
+      ProgramChecks checks) {
     ProtocolResource resource = fetched.protocol();
     JsonNode spec = resource.getSpec();
     if (spec != null && spec.path("paused").asBoolean()) {
@@ -49,13 +54,17 @@ public final class Validation {
     if (!affinities.isEmpty()) {
       return Optional.of(new Validated.Invalid(Reason.SpecInvalid, problems(affinities)));
     }
-    LibraryRevision running = fetched.activePlan().map(InputsHash::revision).orElse(initial);
-    return switch (fetched.program()) {
-      case ProgramText.InSpec _ -> check(resource, manifest, Optional.empty(), running, checks);
-      case ProgramText.Found(ConfigMapProgram program) ->
-          check(resource, manifest, Optional.of(program), running, checks);
-      case ProgramText.Missing(String message) -> Optional.of(new Validated.Incomplete(message));
-    };
+    if (fetched.program() instanceof ProgramText.Missing(String message)) {
+      return Optional.of(new Validated.Incomplete(Reason.WaitingForProgram, message));
+    }
+    Optional<ConfigMapProgram> configMap =
+        fetched.program() instanceof ProgramText.Found(ConfigMapProgram program)
+            ? Optional.of(program)
+            : Optional.empty();
+    CheckRequest request = new CheckRequest(resource.manifestText(), configMap, revision);
+    return checks
+        .ask(ResourceID.fromResource(resource), request)
+        .map(outcome -> result(manifest.protocol().spec(), request, outcome, stored));
   }
 
   /** What a resource says, if it can be read; whether that makes sense or not. */
@@ -82,27 +91,26 @@ public final class Validation {
             () -> ManifestReader.read("spec", defaults).manifest().orElseThrow().protocol().spec());
   }
 
-  private static Optional<Validated> check(
-      ProtocolResource resource,
-      Manifest manifest,
-      Optional<ConfigMapProgram> configMap,
-      LibraryRevision running,
-      ProgramChecks checks) {
-    LibraryRevision revision =
-        running.equals(LibraryRevision.FIRST) ? running : LibraryRevision.LATEST;
-    CheckRequest request = new CheckRequest(resource.manifestText(), configMap, revision);
-    ProtocolSpec spec = manifest.protocol().spec();
-    String hash = InputsHash.withRevision(InputsHash.of(spec, configMap), revision);
-    return checks
-        .ask(ResourceID.fromResource(resource), request)
-        .map(outcome ->
-            switch (outcome) {
-              case CheckOutcome.Passed(var program, var goals, var update) ->
-                  new Validated.Valid(
-                      spec, request, program, goals, hash, new LibraryState(running, update));
-              case CheckOutcome.Failed(Reason reason, String message) ->
-                  new Validated.Invalid(reason, message);
-            });
+  private static Validated result(
+      ProtocolSpec spec,
+      CheckRequest request,
+      CheckOutcome outcome,
+      Optional<PlanResource> stored) {
+    String hash = InputsHash.of(spec, request.configMap());
+    boolean ranBefore =
+        stored
+            .filter(plan -> InputsHash.revision(plan).number() < LibraryRevision.LATEST.number())
+            .filter(plan -> InputsHash.ofSpec(PlanObject.inputs(plan)).equals(hash))
+            .isPresent();
+    return switch (outcome) {
+      case CheckOutcome.Passed(var program, var goals) ->
+          new Validated.Valid(
+              spec, request, program, goals, InputsHash.withRevision(hash, request.revision()));
+      case CheckOutcome.Failed(Reason reason, String message) ->
+          ranBefore && reason == Reason.ProgramInvalid
+              ? new Validated.Uncompilable(spec, message)
+              : new Validated.Invalid(reason, message);
+    };
   }
 
   /** Nobody wrote the text that places would lead into: problems have the fields' paths. */

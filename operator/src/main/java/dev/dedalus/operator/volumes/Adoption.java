@@ -35,10 +35,7 @@ sealed interface Adoption {
       List<Claim> claims,
       List<StatefulSet> ownSets,
       @Nullable String backup) {
-    Optional<VolumeRecord> newest =
-        records.stream()
-            .filter(record -> !withData(record, claims).isEmpty())
-            .max(Comparator.comparingLong(VolumeRecord::sequence));
+    Optional<VolumeRecord> newest = newest(records, claims);
     if (newest.isEmpty()) {
       return new None();
     }
@@ -58,6 +55,13 @@ sealed interface Adoption {
     return PlanCopy.read(record)
         .<Adoption>map(plan -> new Recorded(record, plan))
         .orElseGet(() -> new Blocked(Refusals.unreadableRecord(record, own)));
+  }
+
+  /** Returns the newest record whose volumes hold data. */
+  static Optional<VolumeRecord> newest(List<VolumeRecord> records, List<Claim> claims) {
+    return records.stream()
+        .filter(record -> !withData(record, claims).isEmpty())
+        .max(Comparator.comparingLong(VolumeRecord::sequence));
   }
 
   private static List<Claim> withData(VolumeRecord record, List<Claim> claims) {

@@ -1,5 +1,6 @@
 package dev.dedalus.operator.volumes;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.dedalus.crds.Restore;
 import dev.dedalus.crds.resource.PlanResource;
 import dev.dedalus.crds.resource.PlanSpec;
@@ -161,17 +162,26 @@ public final class ObservedVolumes {
   }
 
   /**
-   * The library revision for a protocol without an active plan. Volumes without a record were left
-   * by an operator that had only the first revision, and no other revision plans the same nodes.
+   * The library revision with which to compile the spec. Volumes without a record were left by an
+   * operator that had only the first revision, and no other revision plans the same nodes. A spec
+   * that names a later revision cannot be that operator's.
    */
-  public LibraryRevision initialRevision(Fetched fetched) {
-    if (fetched.protocol().getStatus().activePlan() != null) {
+  public LibraryRevision revision(Fetched fetched) {
+    JsonNode spec = fetched.protocol().getSpec();
+    if (fetched.protocol().getStatus().activePlan() != null
+        || (spec != null
+            && spec.at("/program/libraryRevision").asInt() > LibraryRevision.FIRST.number())) {
       return LibraryRevision.LATEST;
     }
     List<Claim> found = Adoption.leftOver(claims, fetched.ownSets());
     return found.isEmpty() || records().stream().anyMatch(one -> !one.select(found).isEmpty())
         ? LibraryRevision.LATEST
         : LibraryRevision.FIRST;
+  }
+
+  /** Returns the active plan, or else the plan of the retained volumes that the protocol finds. */
+  public Optional<PlanResource> storedPlan(Fetched fetched) {
+    return activePlan(fetched).or(() -> Adoption.newest(records(), claims).flatMap(PlanCopy::read));
   }
 
   /**

@@ -49,6 +49,7 @@ class InterruptionNoticeTest {
             null,
             null,
             null,
+            null,
             null));
     return protocol;
   }

@@ -61,8 +61,7 @@ class PlannerProcessIT {
     Validated.Valid valid = Samples.valid(text);
     // As text, because JSON does not distinguish an int from a long.
     assertEquals(
-        new CheckOutcome.Passed(valid.program(), valid.goals(), valid.library().update())
-            .toString(),
+        new CheckOutcome.Passed(valid.program(), valid.goals()).toString(),
         process.check(valid.source(), NEVER).toString());
     assertEquals(
         Samples.blueprint(text).plan(),

@@ -30,6 +30,7 @@ import io.javaoperatorsdk.operator.processing.event.source.informer.ManagedInfor
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -61,6 +62,9 @@ final class InMemoryApi {
   /** The number of writes after which the operator counts as crashed, and every write fails. */
   int writesLeft = Integer.MAX_VALUE;
 
+  /** Protocols that the operator's informer lists, but that are not simulated. */
+  final List<ProtocolResource> otherProtocols = new ArrayList<>();
+
   private final ObjectStore store;
 
   @SuppressWarnings("unchecked") // a proxy has no type arguments
@@ -84,7 +88,15 @@ final class InMemoryApi {
                   case "getSecondaryResourcesAsStream" ->
                       store.list((Class<?>) arguments[0]).stream();
                   case "resourceOperations" -> new UncachedOperations();
-                  case "getPrimaryCache" -> proxy(IndexedResourceCache.class, (_, _, _) -> true);
+                  case "getPrimaryCache" ->
+                      proxy(
+                          IndexedResourceCache.class,
+                          (_, asked, _) ->
+                              asked.getName().equals("list")
+                                  ? Stream.concat(
+                                      store.list(ProtocolResource.class).stream(),
+                                      otherProtocols.stream())
+                                  : true);
                   case "eventSourceRetriever" ->
                       proxy(EventSourceRetriever.class, (_, _, _) -> null);
                   case "getControllerConfiguration" ->

@@ -76,7 +76,7 @@ final class SimulatedCluster {
   private static final int STEPS_MAX = 120;
   private static final OperatorSettings SETTINGS =
       new OperatorSettings(
-          Samples.IMAGE, "operator", Duration.ofMinutes(5), Platform.KUBERNETES, false);
+          Samples.IMAGE, "operator", Duration.ofMinutes(5), Platform.KUBERNETES, false, 2);
 
   private Instant now = Instant.parse("2027-01-01T00:00:00Z");
   private final InstantSource clock = () -> now;

@@ -8,6 +8,7 @@ import dev.dedalus.encoding.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.module.ModuleDescriptor.Version;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
@@ -22,9 +23,10 @@ import java.util.TreeMap;
  * @param cause the error with which this process has failed on the blocking log entry
  * @param lossId the ID with which an administrator can skip the blocking command
  * @param unreachable for how many seconds the process has had no connection to a node, by the
- *     node's name; absent before the process has a network, and in earlier releases
+ *     node's name; absent before the process has a network, and in releases before 0.6.0
  * @param stalledChannels the channels and tables of timers that a router sees stalled for lack of
  *     memory. They leave the process ready.
+ * @param version the version of the process; absent in releases before 0.7.0
  */
 public record ProgressStatus(
     State state,
@@ -32,12 +34,24 @@ public record ProgressStatus(
     Optional<String> cause,
     Optional<String> lossId,
     Optional<Map<String, Long>> unreachable,
-    List<String> stalledChannels) {
+    List<String> stalledChannels,
+    Optional<Version> version) {
   /** The path on the health port. */
   public static final String PATH = "/progress";
 
   /** The status of a process without a problem. */
   public static final ProgressStatus RUNNING = of(State.RUNNING, "");
+
+  /** Stands for the answer of a release that lacks this path. */
+  private static final ProgressStatus WITHOUT_PATH =
+      new ProgressStatus(
+          State.RUNNING,
+          "",
+          Optional.empty(),
+          Optional.empty(),
+          Optional.empty(),
+          List.of(),
+          Optional.empty());
 
   /** What stops a node. */
   public enum State {
@@ -48,29 +62,35 @@ public record ProgressStatus(
     /** Steps run, but the next entry of a replicated log can be neither applied nor skipped. */
     BLOCKED,
     /** A cutover forbids steps. */
-    FENCED,
-    /** The process is of a release without this path, which has no request budget either. */
-    UNSUPPORTED
+    FENCED
   }
 
   public ProgressStatus {
     stalledChannels = stalledChannels.stream().sorted().toList();
   }
 
-  /** Creates a status that says nothing about connections. */
+  /** Creates a status of this version that says nothing about connections. */
   public ProgressStatus(
       State state, String message, Optional<String> cause, Optional<String> lossId) {
-    this(state, message, cause, lossId, Optional.empty(), List.of());
+    this(
+        state,
+        message,
+        cause,
+        lossId,
+        Optional.empty(),
+        List.of(),
+        Optional.of(BuildVersion.CURRENT));
   }
 
   /** Returns a copy with the unreachable nodes. */
   public ProgressStatus withUnreachable(Map<String, Long> seconds) {
-    return new ProgressStatus(state, message, cause, lossId, Optional.of(seconds), stalledChannels);
+    return new ProgressStatus(
+        state, message, cause, lossId, Optional.of(seconds), stalledChannels, version);
   }
 
   /** Returns a copy with the stalled channels. */
   public ProgressStatus withStalledChannels(List<String> channels) {
-    return new ProgressStatus(state, message, cause, lossId, unreachable, channels);
+    return new ProgressStatus(state, message, cause, lossId, unreachable, channels, version);
   }
 
   /** Returns a status without a cause or a loss ID. */
@@ -80,7 +100,7 @@ public record ProgressStatus(
 
   /** Returns why the node is not ready, as a phrase that follows its name. */
   public Optional<String> problem() {
-    return state != State.RUNNING && state != State.UNSUPPORTED
+    return state != State.RUNNING
         ? Optional.of(message + cause.map(". The error was: "::concat).orElse(""))
         : Optional.empty();
   }
@@ -99,8 +119,8 @@ public record ProgressStatus(
   private static Optional<ProgressStatus> read(List<HealthResponse> responses) {
     return responses.stream()
         .findFirst()
-        .flatMap(response ->
-            response.notFound() ? Optional.of(of(State.UNSUPPORTED, "")) : parse(response.body()));
+        .flatMap(
+            response -> response.notFound() ? Optional.of(WITHOUT_PATH) : parse(response.body()));
   }
 
   private static Optional<ProgressStatus> parse(String body) {
@@ -113,7 +133,8 @@ public record ProgressStatus(
               Optional.ofNullable(json.path("cause").textValue()),
               Optional.ofNullable(json.path("lossId").textValue()),
               Optional.ofNullable(json.get("unreachable")).map(ProgressStatus::seconds),
-              json.path("stalledChannels").valueStream().map(JsonNode::asText).toList()));
+              json.path("stalledChannels").valueStream().map(JsonNode::asText).toList(),
+              Optional.ofNullable(json.path("version").textValue()).map(Version::parse)));
     } catch (JsonProcessingException | IllegalArgumentException invalid) {
       return Optional.empty();
     }
@@ -133,6 +154,7 @@ public record ProgressStatus(
     lossId.ifPresent(id -> json.put("lossId", id));
     unreachable.ifPresent(nodes -> nodes.forEach(json.putObject("unreachable")::put));
     stalledChannels.forEach(channel -> json.withArrayProperty("stalledChannels").add(channel));
+    version.ifPresent(number -> json.put("version", number.toString()));
     return json.toString();
   }
 }
