@@ -151,6 +151,17 @@ groups:
       summary: "The live migration of {{ $labels.namespace }}/{{ $labels.protocol }} keeps failing or waits for pods."
       runbook_url: "docs/operate/troubleshooting.md#a-migration-is-stuck"
 
+  - alert: DedalusUpgradeNeedsAction
+    expr: |
+      max by (namespace, protocol, reason) (
+        dedalus_operator_protocol_condition{type="UpToDate", reason=~"UpgradeHalted|UpgradeBlocked|StateInMemory|PodsTooOld"}
+      )
+    for: 15m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.namespace }}/{{ $labels.protocol }} cannot follow the operator's upgrade ({{ $labels.reason }}). Its condition UpToDate names the step."
+      runbook_url: "docs/operate/upgrades.md#watch-an-upgrade"
+
   - alert: DedalusBackupOld
     # The timestamp is 0 before the first backup, which is late once one has failed or the protocol is 26 hours old.
     expr: |

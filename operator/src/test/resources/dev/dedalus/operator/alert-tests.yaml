@@ -337,3 +337,16 @@ tests:
       exp_annotations:
         summary: shop/kv-replica-0-0 uses 90% of its disk quota.
         runbook_url: docs/operate/troubleshooting.md#a-node-is-near-its-quota
+
+- name: an upgrade needs a user
+  interval: 1m
+  input_series:
+  - {series: 'dedalus_operator_protocol_condition{namespace="shop", protocol="bad", type="UpToDate", status="False", reason="StateInMemory"}', values: 1+0x60}
+  - {series: 'dedalus_operator_protocol_condition{namespace="shop", protocol="queued", type="UpToDate", status="False", reason="UpgradeQueued"}', values: 1+0x60}
+  promql_expr_test:
+  - eval_time: 14m
+    expr: count by (protocol) (ALERTS{alertname="DedalusUpgradeNeedsAction", alertstate="firing"})
+    exp_samples: []
+  - eval_time: 16m
+    expr: count by (protocol) (ALERTS{alertname="DedalusUpgradeNeedsAction", alertstate="firing"})
+    exp_samples: [{labels: '{protocol="bad"}', value: 1}]

@@ -67,7 +67,9 @@ final class Servers implements StateTransfer {
 
   /** Starts pods, replicates, and acknowledges a write if the service can. */
   void run() {
-    store.list(Pod.class).stream().filter(this::canRun).forEach(this::start);
+    store.list(Pod.class).stream()
+        .filter(pod -> canRun(pod) && !Release.BROKEN.runs(pod))
+        .forEach(this::start);
     groups().forEach(this::replicate);
     for (Pod pod : store.list(Pod.class)) {
       boolean isReady =
@@ -90,8 +92,14 @@ final class Servers implements StateTransfer {
     }
   }
 
-  /** Whether clients can read every acknowledged write. */
+  /** Whether clients can read every acknowledged write. Only replicated disks are modelled. */
   boolean isReadable() {
+    if (activePlans()
+        .anyMatch(plan ->
+            plan.getSpec().plan().components().stream()
+                .noneMatch(part -> part.hasLogs() && part.instances() >= QUORUM))) {
+      return true;
+    }
     return !groups().isEmpty()
         && groups().stream()
             .allMatch(group -> voters(group).size() >= QUORUM && latest(group) == acknowledged);
@@ -160,13 +168,17 @@ final class Servers implements StateTransfer {
     }
   }
 
-  /** The running servers of each partition of the active plan. */
-  private List<List<Pod>> groups() {
+  private Stream<PlanResource> activePlans() {
     return store.list(ProtocolResource.class).stream()
         .flatMap(protocol ->
             store
                 .find(PlanResource.class, String.valueOf(protocol.getStatus().activePlan()))
-                .stream())
+                .stream());
+  }
+
+  /** The running servers of each partition of the active plan. */
+  private List<List<Pod>> groups() {
+    return activePlans()
         .flatMap(plan ->
             IntStream.range(0, plan.getSpec().plan().components().getFirst().partitions())
                 .mapToObj(partition ->
@@ -224,7 +236,8 @@ final class Servers implements StateTransfer {
             hasEarlierImage
                 ? ProgressStatus.RUNNING
                 : ProgressStatus.RUNNING.withUnreachable(unreachable))
-        .filter(_ -> isRunning(pod));
+        .filter(_ -> isRunning(pod))
+        .flatMap(status -> Release.report(pod, status));
   }
 
   private Optional<Disk> disk(Pod pod) {

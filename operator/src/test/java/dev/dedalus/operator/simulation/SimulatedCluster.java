@@ -12,16 +12,12 @@ import dev.dedalus.crds.resource.ProtocolResource;
 import dev.dedalus.crds.status.Condition;
 import dev.dedalus.crds.status.ConditionType;
 import dev.dedalus.crds.status.Reason;
-import dev.dedalus.operator.PlanCache;
 import dev.dedalus.operator.ProtocolReconciler;
 import dev.dedalus.operator.ReconcileMetrics;
-import dev.dedalus.operator.Samples;
 import dev.dedalus.operator.ShardedStore;
 import dev.dedalus.operator.apply.InterruptionNotice;
-import dev.dedalus.operator.build.Platform;
 import dev.dedalus.operator.migrate.MigrationTasks;
 import dev.dedalus.operator.plan.AsyncPlanner;
-import dev.dedalus.operator.plan.OperatorSettings;
 import dev.dedalus.operator.plan.PlanningMetrics;
 import dev.dedalus.operator.poll.PodPoller;
 import dev.dedalus.operator.poll.ScriptedProbe;
@@ -74,9 +70,6 @@ final class SimulatedCluster {
   private static final Duration STEP = Duration.ofSeconds(5);
   static final int STEPS_PER_MINUTE = 12;
   private static final int STEPS_MAX = 120;
-  private static final OperatorSettings SETTINGS =
-      new OperatorSettings(
-          Samples.IMAGE, "operator", Duration.ofMinutes(5), Platform.KUBERNETES, false, 2);
 
   private Instant now = Instant.parse("2027-01-01T00:00:00Z");
   private final InstantSource clock = () -> now;
@@ -92,6 +85,7 @@ final class SimulatedCluster {
   private final Deque<Runnable> background = new ArrayDeque<>();
   private final Set<String> releasedClaims = new HashSet<>();
   private final Set<String> deletedAfterStop = new HashSet<>();
+  private Release release = Release.CURRENT;
   private PodPoller poller;
   private ProtocolReconciler reconciler;
   private long seenEvents;
@@ -110,6 +104,25 @@ final class SimulatedCluster {
     awaitReady();
   }
 
+  /** Creates the protocol with these fields under an operator of any release. */
+  SimulatedCluster(Release release, String spec) {
+    servers = new Servers(store, clock, false);
+    install(release);
+    create(yaml("{" + spec + "}"));
+    awaitReady();
+  }
+
+  /** Replaces the operator, as an upgrade of its chart does. */
+  void install(Release other) {
+    release = other;
+    startOperator();
+  }
+
+  /** Protocols that the operator sees, but that are not simulated. */
+  List<ProtocolResource> otherProtocols() {
+    return api.otherProtocols;
+  }
+
   private void startOperator() {
     background.clear();
     SimpleMeterRegistry registry = new SimpleMeterRegistry();
@@ -125,7 +138,8 @@ final class SimulatedCluster {
             background::add,
             clock);
     AsyncPlanner planner =
-        new AsyncPlanner(background::add, SETTINGS.planningBudget(), new PlanningMetrics(registry));
+        new AsyncPlanner(
+            background::add, release.settings().planningBudget(), new PlanningMetrics(registry));
     MigrationTasks migrations =
         new MigrationTasks(background::add, background::add, clock, servers);
     poller.listen(wake);
@@ -133,10 +147,10 @@ final class SimulatedCluster {
     migrations.listen(wake);
     reconciler =
         new ProtocolReconciler(
-            SETTINGS,
+            release.settings(),
             planner,
-            PlanCache.checks(),
-            PlanCache::plan,
+            release.checks(),
+            release.search(),
             migrations,
             new Autoscaler(clock),
             poller,
