@@ -18,7 +18,7 @@ class ServiceTestCommandTest {
       request get(id: int) -> found;
       reply stored(id: int);
       reply found(id: int, text: string);
-      component store replicated survives 1 {
+      service store survives 1 {
         table note(text: string) key ();
         note(t)        :+ put(_, _, t).
         stored@c(id)   :~ put(c, id, _).
@@ -47,10 +47,11 @@ class ServiceTestCommandTest {
   }
 
   @Test
-  void onlyASearchAddsGeneratedClientsToScripts() throws IOException {
+  void generatedClientsRunBesideScripts() throws IOException {
     String file = file(MEMO + SCRIPT);
 
-    assertEquals("reads: ok, 1 run\n", Outcome.of("test", file).out());
+    String plain = Outcome.of("test", file).out();
+    assertTrue(plain.startsWith("reads: ok, 1 run\ngenerated_clients: failed"), plain);
     Outcome search = Outcome.of("test", "--explore", "--lose-disks", "--runs", "2", file);
     assertEquals(0, search.status(), search.out() + search.errors());
     assertTrue(search.out().contains("generated_clients: ok, 2 runs"), search.out());

@@ -54,7 +54,7 @@ class PlanningOutcomeTest {
             """
             goals: {maxPods: 4}, program: {inline: "program rooms; \
             request open(id: int) -> done; request fit(id: int, guests: int) -> done; reply done(id: int); \
-            component hotel replicated { table room(beds: int); room(4 * n) :+ open(_, _), n in 1..4000. \
+            service hotel { table room(beds: int); room(4 * n) :+ open(_, _), n in 1..4000. \
             fits() :- fit(_, _, g), room(a), room(b), room(d), (a + b + d * g) % 4 == 3. \
             done@c(id) :~ fit(c, id, _), !fits(). done@c(id) :~ open(c, id). }"}\
             """);

@@ -46,7 +46,7 @@ class ReplicatedServiceE2E {
       reply stored(id: int);
       reply found(id: int, text: string);
       reply absent(id: int);
-      component server replicated survives 1 {
+      service server survives 1 {
         table notes(key: string, text: string) key (key) sharded by key;
         notes(k, t)        :+ put(_, _, k, t).
         stored@c(id)       :~ put(c, id, _, _).
@@ -69,7 +69,7 @@ class ReplicatedServiceE2E {
       reply found(id: int, text: string);
       reply absent(id: int);
       reply starred(id: int, stars: int);
-      component server replicated survives 1 {
+      service server survives 1 {
         table notes(key: string, text: string, stars: int = 3) key (key) sharded by key;
         notes(k, t, 0)        :+ put(_, _, k, t).
         stored@c(id)          :~ put(c, id, _, _).

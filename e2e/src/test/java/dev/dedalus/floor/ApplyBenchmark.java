@@ -22,14 +22,16 @@ class ApplyBenchmark {
   @Test
   void anIdleServiceChangesInHalfTheTime(@TempDir Path first, @TempDir Path second)
       throws Exception {
-    double released = medianSeconds(CommitBenchmark.checkOut("aa1b089"), first);
-    double own = medianSeconds(SideBySide.ROOT, second);
+    String text = Files.readString(ShopLoad.FILES.resolve("shop.ded"));
+    // Version 0.4.0 has other keywords for a service.
+    String earlier = text.replace("service server", "component server replicated");
+    double released = medianSeconds(CommitBenchmark.checkOut("aa1b089"), earlier, first);
+    double own = medianSeconds(SideBySide.ROOT, text, second);
     System.err.printf(Locale.ROOT, "apply: %.1f s, and %.1f s in 0.4.0%n", own, released);
     Targets.check(own <= RATIO_MAX * released, "the ratio is " + own / released);
   }
 
-  private static double medianSeconds(Path checkout, Path directory) throws Exception {
-    String text = Files.readString(ShopLoad.FILES.resolve("shop.ded"));
+  private static double medianSeconds(Path checkout, String text, Path directory) throws Exception {
     Path program = Files.writeString(directory.resolve("shop.ded"), text);
     double[] seconds = new double[ROUNDS];
     try (LocalStore shop = new LocalStore(checkout, program, directory)) {

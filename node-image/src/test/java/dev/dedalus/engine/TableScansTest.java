@@ -23,7 +23,7 @@ class TableScansTest {
             request drop(id: int, who: string) -> found;
             request ask(id: int, who: string, n: int) -> found;
             reply found(id: int, n: int);
-            component board replicated survives 1 {
+            service board survives 1 {
               table score(who: string, points: int) key (who);
               table bonus(points: int) key () init (0);
               score(w, p + b)          :+ put(_, _, w, p), bonus(b).

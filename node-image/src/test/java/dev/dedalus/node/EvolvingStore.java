@@ -81,7 +81,7 @@ record EvolvingStore(boolean splits) implements Service {
   CheckedProgram version(int number) {
     Version version = VERSIONS.get(number);
     String text =
-        "program store;%n%s%scomponent server replicated survives %d {%n%s%n%s%s}"
+        "program store;%n%s%sservice server survives %d {%n%s%n%s%s}"
             .formatted(
                 number > 0 ? ADDED_REQUEST : "",
                 HEAD,

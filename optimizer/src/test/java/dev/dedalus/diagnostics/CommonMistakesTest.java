@@ -30,10 +30,6 @@ class CommonMistakesTest {
     return Tested.resource("/dev/dedalus/mistakes/" + name + ".ded");
   }
 
-  private static String asService(String text) {
-    return text.replace("component db replicated", "service db");
-  }
-
   private static String said(String text) {
     return Diagnosed.of("p.ded", text).diagnostics().stream()
         .filter(one ->
@@ -75,9 +71,8 @@ class CommonMistakesTest {
     "division-half-commits, divides by zero",
     "overflow, `q * 40` overflows"
   })
-  void checkSuggestsAServiceWhoseGeneratedClientsFindTheFailure(String name, String reason) {
-    assertTrue(said(text(name)).contains("by `service NAME`"));
-    String found = generated(asService(text(name))).failure().orElseThrow().reason();
+  void generatedClientsFindTheFailure(String name, String reason) {
+    String found = generated(text(name)).failure().orElseThrow().reason();
     assertTrue(found.contains(reason), found);
   }
 
@@ -105,11 +100,11 @@ class CommonMistakesTest {
         "unknown@c(id)");
     assertHint(
         text("typo-in-negation"),
-        "DED-0913 `nmae` occurs only in this negation, so it matches any value: did you mean `name`?",
+        "DED-0401 `nmae` occurs only in this negation, so it matches any value: did you mean `name`?",
         "nmae",
         "name");
     assertHint(
-        asService(text("no-backfill")),
+        text("no-backfill"),
         "`converts`",
         "table people",
         "converts people",
@@ -126,11 +121,13 @@ class CommonMistakesTest {
   void collapsedValuesAreAnErrorOnlyInAService() {
     String[] cure = {"sum(p)", "sum(p; seat)", "cart(_, _)", "cart(seat, _)"};
     assertHint(
-        text("sum-of-distinct"),
+        text("sum-of-distinct")
+            .replace("service db", "component db")
+            .replace("key (seat)", "key (seat) keep max(price)"),
         "DED-0914 `sum(p)` counts rows with equal values only once: write `sum(p; seat)`",
         cure);
     assertHint(
-        asService(text("sum-of-distinct")),
+        text("sum-of-distinct"),
         "DED-0404 `count(*)` counts rows with equal values only once: bind column `seat`",
         cure);
   }
@@ -179,7 +176,7 @@ class CommonMistakesTest {
             .warnings()
             .getFirst()
             .contains("the changed `init` of db.tariff is ignored"));
-    assertEquals(List.of(), change(before, asService(before)).warnings());
+    assertEquals(List.of(), change(before, before.replace("tariff(p).", "tariff(p), p > 0.")).warnings());
   }
 
   @Test

@@ -31,7 +31,7 @@ class CatchUpTest {
       request fill(id: int, first: int, last: int, value: string, millis: int) -> done;
       request drop(id: int, first: int, last: int) -> done;
       reply done(id: int);
-      component server replicated survives f {
+      service server survives f {
         table data(key: int, value: string, end: int) key (key) expires at end;
         data(k, v, t + d)    :+ fill(_, _, a, b, v, d), now(t), k in a..b.
         delete data(k, _, _) :+ drop(_, _, a, b), k in a..b.
@@ -52,7 +52,7 @@ class CatchUpTest {
   @ParameterizedTest
   @EnumSource
   void aFollowerBecomesReadyAndStaysReady(Writes writes) {
-    Run run = new Run(LibraryRevision.LATEST, writes, 1);
+    Run run = new Run(writes, 1);
     assertTrue(run.catchesUp());
     int answered = run.answered;
     for (int turn = 0; turn < 30; turn++) {
@@ -66,15 +66,9 @@ class CatchUpTest {
     assertTrue(run.group.retained(run.leader, "raft::recording").isEmpty());
   }
 
-  @ParameterizedTest
-  @EnumSource
-  void aFollowerOfRevision4NeverBecomesReady(Writes writes) {
-    assertFalse(new Run(new LibraryRevision(4), writes, 1).catchesUp());
-  }
-
   @Test
   void twoFollowersCatchUpTogether() {
-    Run run = new Run(LibraryRevision.LATEST, Writes.DELETIONS, 2);
+    Run run = new Run(Writes.DELETIONS, 2);
     assertTrue(run.catchesUp());
     run.group.rounds(8);
     run.group.assertAgreement();
@@ -84,7 +78,7 @@ class CatchUpTest {
   @EnumSource(names = {"SMALL_ROWS", "MANY_DELETIONS"})
   void aFollowerThatHearsNothingStopsDelayingTheWriters(Writes writes) {
     for (String phase : List.of("raft::apply_credit", "raft::learner_match")) {
-      Run run = new Run(LibraryRevision.LATEST, writes, 1);
+      Run run = new Run(writes, 1);
       while (run.group.retained(run.leader, phase).isEmpty()) {
         run.turn();
         assertTrue(run.turns < TURNS_MAX, phase);
@@ -102,7 +96,7 @@ class CatchUpTest {
 
   @Test
   void fourChunksAreInFlight() {
-    Run run = new Run(LibraryRevision.LATEST, Writes.SMALL_ROWS, 1);
+    Run run = new Run(Writes.SMALL_ROWS, 1);
     while (run.group.sent("raft::chunk").isEmpty() && run.turns < TURNS_MAX) {
       run.turn();
     }
@@ -119,18 +113,16 @@ class CatchUpTest {
     int turns;
     int answered;
 
-    Run(LibraryRevision revision, Writes writes, int f) {
+    Run(Writes writes, int f) {
       this.writes = writes;
-      String erased = "erased_bytes = " + (revision.number() == 4 ? 64 << 20 : 4 << 20);
       group =
           new RaftCluster(
               RaftVariant.placement(
-                  revision,
                   SERVICE,
                   Map.of("f", f),
                   RaftVariant.LASTING_REPLIES,
                   RaftVariant.SMALL_LIMITS,
-                  Map.of(erased, "erased_bytes = 2500")),
+                  Map.of("erased_bytes = " + (4 << 20), "erased_bytes = 2500")),
               1);
       leader = server(group.leader());
       slow = group.nodes("server").stream().filter(node -> !node.equals(leader)).limit(f).toList();

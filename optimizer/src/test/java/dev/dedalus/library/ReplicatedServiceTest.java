@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The expansion of a replicated component has the meaning of its source. */
+/** The expansion of a service has the meaning of its source. */
 class ReplicatedServiceTest {
 
   /** Its constants have the names of variables in generated rules and in the library. */
@@ -30,28 +30,30 @@ class ReplicatedServiceTest {
       program conflicts(f: int = 0, r: int = 1, b: int = 2);
       const x1 = 3; const me = 4; const t = 5; const q = 6; const tag = 7;
       request put(id: int, mode: int) -> first, second;
-      request get(id: int) -> holds, other;
+      request get(id: int) -> holds;
+      request both(id: int) -> first, second;
       request mute(id: int) -> first;
       request big(id: int, text: string) -> echo;
       reply first(id: int, n: int);
       reply second(id: int);
       reply holds(id: int, value: int, best: int);
-      reply other(id: int);
       reply echo(id: int, texts: (string, string, string));
-      component server replicated survives f {
+      service server survives f {
         table cell(value: int) key () init (0);
         table record(best: int) keep max(best) init (5);
-        cell(30)          :+ put(_, _, _).
+        cell(30)          :+ put(_, _, 3).
         cell(m)           :+ put(_, _, m).
         delete cell(_)    :+ put(_, _, _).
         record(m)         :+ put(_, _, m).
         delete record(_)  :+ put(_, _, 1).
-        second@c(id)      :~ put(c, id, _).
-        first@c(id, n)    :~ put(c, id, m), m > 10, n in 1..3.
+        second@c(id)      :~ put(c, id, m), m <= 10.
+        first@c(id, 1)    :~ put(c, id, m), m >= 10.
+        first@c(id, 2)    :~ put(c, id, 50).
         first@c(id + 1, 0) :~ put(c, id, _).
         reject@c(id, "invalid", "no") :~ put(c, id, 13).
         holds@c(id, v, w) :~ get(c, id), cell(v), record(w).
-        other@c(id)       :~ get(c, id), !put(_, _, _).
+        first@c(id, 0)    :~ both(c, id).
+        second@c(id)      :~ both(c, id), !put(_, _, _).
         cell(99)          :+ mute(_, _).
         first@c(id, 0)    :~ mute(c, id), cell(99).
         cell(98)          :+ big(_, _, _).
@@ -122,10 +124,14 @@ class ReplicatedServiceTest {
     assertEquals("second(1)", group.call("put", 2));
     assertEquals("holds(1, 2, 5)", group.call("get"));
     assertEquals("first(1, 1)", group.call("put", 40));
-    assertEquals("holds(1, 30, 40)", group.call("get"));
+    assertEquals("holds(1, 40, 40)", group.call("get"));
     assertEquals("second(1)", group.call("put", 1));
     assertEquals("holds(1, 1, 1)", group.call("get"));
 
+    assertTrue(group.call("put", 3).contains("writes different rows for one key"));
+    assertTrue(group.call("put", 10).contains("gets different replies"));
+    assertTrue(group.call("put", 50).contains("gets different replies"));
+    assertTrue(group.call("both").contains("gets different replies"));
     assertTrue(group.call("put", 13).contains("invalid"));
     assertTrue(group.call("mute").contains("no rule answers"));
     assertTrue(group.call("big", "x".repeat((1 << 20) + 1)).contains("invalid"));

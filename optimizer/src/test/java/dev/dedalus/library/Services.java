@@ -14,12 +14,12 @@ final class Services {
 
   private Services() {}
 
-  /** Returns a service's text, with the component's name that {@link RaftCluster} expects. */
+  /** Returns a service's text, with the name that {@link RaftCluster} expects. */
   static String text(String name) {
     try (InputStream file =
         Services.class.getResourceAsStream("/dev/dedalus/replicated/" + name + ".ded")) {
       return new String(file.readAllBytes(), UTF_8)
-          .replaceFirst("component \\w+", "component server");
+          .replaceFirst("(?m)^service \\w+", "service server");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -30,7 +30,7 @@ class ServiceVersionsTest {
       program store;
       request put(id: int, key: int, value: int) -> stored;
       reply stored(id: int);
-      component server replicated survives 1 {
+      service server survives 1 {
         table data(key: int, value: int) key (key);
         data(k, v) :+ put(_, _, k, v).
         stored@c(id) :~ put(c, id, _, _).
@@ -137,8 +137,7 @@ class ServiceVersionsTest {
   @Test
   void aConversionWaitsForAnUnfinishedExpiry() {
     String before =
-        TEXT.replace("component server replicated", "service server")
-            .replace("key (key);", "key (key) expires at value;");
+        TEXT.replace("key (key);", "key (key) expires at value;");
     String after =
         before
             .replace(

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The status and the repairs of a service that a log entry blocks, with real processes. */
+/**
+ * The status and the repairs of a service that a log entry blocks, with real processes. Version
+ * 0.6.0 wrote the plans {@code NAME-revision-4.json}, from the same rules in a removed form.
+ */
 @Timeout(600)
 @Tag("slow-overload-cases")
 class BlockedServiceIT {
@@ -40,7 +44,7 @@ class BlockedServiceIT {
       function half(x: int) -> (y: int) pure;
       request add(id: int, times: int) -> total;
       reply total(id: int, n: int);
-      component server replicated survives 1 {
+      service server survives 1 {
         table value(n: int) init (0) keep max(n);
         next(n + h)    :- add(_, _, k), value(n), h = half(k).
         value(n)       :+ next(n).
@@ -77,6 +81,7 @@ class BlockedServiceIT {
   @TempDir private Path temporary = Path.of("");
   @TempDir private Path work = Path.of("");
   private Path jar = Path.of("");
+  private String name = "blocked";
 
   @BeforeEach
   void buildFunction() throws IOException {
@@ -84,11 +89,11 @@ class BlockedServiceIT {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {4, 5})
-  void aCorrectedProgramRepairsAViewThatFailsInTheSecondPieceOfAnExpiry(int revision)
+  @ValueSource(booleans = {false, true})
+  void aCorrectedProgramRepairsAViewThatFailsInTheSecondPieceOfAnExpiry(boolean isRevision4)
       throws Exception {
     String program = Files.readString(PROGRAMS.resolve("shows.ded"));
-    try (Running running = start(program, revision)) {
+    try (Running running = isRevision4 ? startRevision4("shows") : start(program)) {
       assertContains(ask(running, "open", "\"show\": 0, \"seats\": 10"), "done");
       assertContains(ask(running, "hold", "\"shows\": 5000, \"seats\": 2000000"), "done");
       var _ = await(running, status -> status.cause().isPresent() && status.lossId().isEmpty());
@@ -103,7 +108,7 @@ class BlockedServiceIT {
 
   @Test
   void aRestartedServerTriesTheCommandAgain() throws Exception {
-    try (Running running = start(COUNTER, 5)) {
+    try (Running running = start(COUNTER)) {
       var _ = block(running);
       Files.createFile(work.resolve("repaired"));
       running.signal("KILL", servers(running).names());
@@ -113,7 +118,7 @@ class BlockedServiceIT {
 
   @Test
   void aCorrectedProgramExecutesTheCommandAlthoughAServerIsEmpty() throws Exception {
-    try (Running running = start(COUNTER, 4)) {
+    try (Running running = startRevision4("counter")) {
       var _ = block(running);
       apply(COUNTER.replace(DECLARATION, "").replace("half(k)", "k / 2"));
       requireTotal(running, 1 + FATAL / 2);
@@ -121,22 +126,21 @@ class BlockedServiceIT {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {4, 5})
-  void anAcceptedLossSkipsTheCommandOnRaft(int revision) throws Exception {
-    skip(COUNTER, revision);
+  @ValueSource(booleans = {false, true})
+  void anAcceptedLossSkipsTheCommandOnRaft(boolean isRevision4) throws Exception {
+    skip(isRevision4 ? startRevision4("counter") : start(COUNTER));
   }
 
   @Test
   void anAcceptedLossSkipsTheCommandOnPaxos() throws Exception {
-    skip(
+    skip(start(
         Files.readString(PROGRAMS.resolve("counter.ded"))
             .replace("type operation", DECLARATION + "type operation")
-            .replace("n + k *", "n + half(k) *"),
-        4);
+            .replace("n + k *", "n + half(k) *")));
   }
 
-  private void skip(String program, int revision) throws Exception {
-    try (Running running = start(program, revision)) {
+  private void skip(Running running) throws Exception {
+    try (running) {
       Outcome accepted =
           InProcess.run(
               temporary, "log", "accept-loss", work + "/data", "--command", block(running));
@@ -152,12 +156,12 @@ class BlockedServiceIT {
         program pairs;
         request add(id: int, times: int in 1..100000) -> total;
         reply total(id: int, n: int);
-        component server replicated {
+        service server {
           item(i) :- add(_, _, n), i in 1..n.
           total@c(id, count(a)) :~ add(c, id, _), item(a), item(b), a * b == 12.
         }
         """;
-    try (Running running = start(pairs, 5, "  requestBudget: {workMillions: 100}\n")) {
+    try (Running running = start(pairs, "  requestBudget: {workMillions: 100}\n")) {
       assertContains(ask(running, "add", "\"times\": 6000"), "\"n\":6}");
       assertEquals(
           500,
@@ -221,7 +225,7 @@ class BlockedServiceIT {
 
   private void apply(String program) throws Exception {
     CliProcess applied =
-        CliProcess.runWith(jar, temporary, "apply", "--base", manifest(program, 5));
+        CliProcess.runWith(jar, temporary, "apply", "--base", manifest(program));
     assertEquals(0, applied.status(), applied::toString);
   }
 
@@ -233,34 +237,44 @@ class BlockedServiceIT {
 
   private void requireAgreement(Running running) throws Exception {
     servers(running).awaitReady();
-    CliProcess compared = CliProcess.runWith(jar, temporary, "compare", "blocked");
+    CliProcess compared = CliProcess.runWith(jar, temporary, "compare", name);
     assertEquals(0, compared.status(), compared::toString);
   }
 
-  private Running start(String program, int revision) throws IOException {
-    return start(program, revision, "");
+  private Running start(String program) throws IOException {
+    return start(program, "");
   }
 
-  private Running start(String program, int revision, String moreSpec) throws IOException {
+  private Running start(String program, String moreSpec) throws IOException {
     Path manifest =
-        Files.writeString(
-            Path.of(manifest(program, revision)), moreSpec, StandardOpenOption.APPEND);
-    String[] arguments = {
-      "run", "--output", "json", "--data", work + "/data", "--base", manifest.toString()
-    };
+        Files.writeString(Path.of(manifest(program)), moreSpec, StandardOpenOption.APPEND);
+    return run("--base", manifest.toString());
+  }
+
+  /** A stored plan runs under the name of its program. */
+  private Running startRevision4(String program) throws IOException {
+    name = program;
+    return run(PROGRAMS.resolve(program + "-revision-4.json").toString());
+  }
+
+  private Running run(String... input) throws IOException {
+    String[] arguments =
+        Stream.concat(
+                Stream.of("run", "--output", "json", "--data", work + "/data"), Stream.of(input))
+            .toArray(String[]::new);
     return Running.of(CliProcess.startWith(jar, temporary, arguments), temporary);
   }
 
-  private String manifest(String program, int revision) throws IOException {
+  private String manifest(String program) throws IOException {
     String manifest =
         """
         apiVersion: dedalus.dev/v1alpha1
         kind: DedalusProtocol
-        metadata: {name: blocked}
+        metadata: {name: %s}
         spec:
-          program: {libraryRevision: %d, inline: %s}
+          program: {inline: %s}
         """
-            .formatted(revision, JsonNodeFactory.instance.textNode(program));
+            .formatted(name, JsonNodeFactory.instance.textNode(program));
     return Files.writeString(work.resolve("blocked.yaml"), manifest).toString();
   }
 

@@ -23,7 +23,7 @@ class ConversionIT {
       """
       request add(id: int, key: string) sharded by key -> added;
       reply added(id: int, n: int);
-      component server replicated survives f {
+      service server survives f {
         table data(key: string, n: int) key (key) sharded by key;
         next(c, id, k, n + 1) :- add(c, id, k), data(k, n).
         next(c, id, k, 1) :- add(c, id, k), !data(k, _).
@@ -37,7 +37,7 @@ class ConversionIT {
       """
       request add(id: int, key: string) sharded by key -> added;
       reply added(id: int, n: int);
-      component server replicated survives f {
+      service server survives f {
         renames data to counters;
         table counters(step: int = 10, key: string, n: int) key (key) sharded by key;
         next(c, id, s, k, n + s) :- add(c, id, k), counters(s, k, n).

@@ -49,7 +49,7 @@ class ReplicatedStorageIT {
       request get(id: int, key: string) sharded by key -> got;
       request total(id: int, key: string, n: int) sharded by key -> got;
       reply got(id: int, value: int);
-      component server replicated survives 1 {
+      service server survives 1 {
         // allow DED-0904: the test has few keys
         table data(key: string, value: int) key (key) sharded by key;
         got@c(id, h)       :~ halve(c, id, _, x), half(x, h).

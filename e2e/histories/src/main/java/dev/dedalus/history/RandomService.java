@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 /**
- * Writes a random replicated program. It may have missing replies, several replies and conflicting
- * writes, because those have a meaning that the servers must also implement.
+ * Writes a random service. It may have missing replies, several replies and conflicting writes,
+ * because the servers must also fail those requests without effect.
  *
  * <p>Each table has the columns (k, a, v, x, e): a name, two numbers, a value of a random type, and
  * perhaps a deadline. Each view has a name and a number. A request derives numbers from these, and
@@ -65,8 +65,8 @@ public final class RandomService {
     reply nothing(id: int);
     reply number(id: int, m: int);
     reply listing(id: int, items: set<int>);
-        reply page(id: int, n: int | m: int, s: string);
-    component service replicated survives %s {
+    reply page(id: int, n: int | m: int, s: string);
+    service db survives %s {
       fact weight(1, 7). fact weight(2, 8). fact weight(2, 9).
       %s
     }
@@ -109,8 +109,8 @@ public final class RandomService {
         switch (random.nextInt(6)) {
           case 0, 1 -> {
             String aggregate =
-                oneOf("count(a)", "count(*)", "sum(v; a)", "min(v)", "max(v)", "choose(v)");
-            yield "$(k, " + aggregate + ") :- " + rows + ".";
+                oneOf("count(a)", "count(*)", "sum(v; a, x, e)", "min(v)", "max(v)", "choose(v)");
+            yield "$(k, " + aggregate + ") :- " + rows.replace("_, _", "x, e") + ".";
           }
           case 2 -> "$(k, v) :- " + rows + ", !" + oneOf(tables).name() + "(k, v, _, _, _).";
           case 3 -> "$(k, v) :- " + rows + ", a == 1. $(k, v) :- $(k, a), " + rows + ".";

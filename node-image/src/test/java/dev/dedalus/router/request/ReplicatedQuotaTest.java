@@ -45,7 +45,7 @@ class ReplicatedQuotaTest {
       request ack(id: int, key: int) sharded by key -> done;
       reply done(id: int);
       reply taken(id: int, body: string);
-      component store replicated survives 1 {
+      service store survives 1 {
         table jobs(key: int, hidden: bool) key (key) sharded by key;
         jobs(k, false) :+ push(_, _, k).
         jobs(k, true) :+ take(_, _, k), jobs(k, false).

@@ -117,18 +117,18 @@ public final class ShardingCases {
   /** Returns the service with further statements in its component. */
   public static String program(String statements) {
     return """
-    program service;
+    program cases;
     request put(id: int, key: string, other: string, n: int) sharded by key -> done;
     request get(id: int, key: string, other: string) sharded by key -> value;
     reply done(id: int);
     reply value(id: int, n: int);
-    component store replicated survives 0 {
+    service store survives 0 {
       table data(key: string, other: string, n: int) key (key, other) sharded by key;
       table rates(name: string, n: int) key (name) init ("a", 1), ("b", 2);
       fact known("a").
       data(k, o, n)  :+ put(_, _, k, o, n).
       done@c(id)     :~ put(c, id, _, _, _).
-      value@c(id, 9) :~ get(c, id, k, o), data(k, o, _).
+      value@c(id, 9) :~ get(c, id, k, o), data(k, o, 9). // rare, because a second reply fails the request
       %s
     }
     """

@@ -40,7 +40,7 @@ class ShardingProofTest {
         program pairs;
         request put(id: int, key: (int, int)) sharded by key -> done;
         reply done(id: int);
-        component store replicated {
+        service store {
           table data(key: (int, int)) sharded by key;
           data((a, b)) :+ put(_, _, k), (a, b) = k.
           data((b, a)) :+ put(_, _, (a, b)).

@@ -25,7 +25,7 @@ class WorkWarningsTest {
     request ask(id: int, from: int, upto: int, few: int in 0..99) -> done;
     request many(id: int, group: int, keys: set<int>) -> done;
     reply done(id: int);
-    component server replicated {
+    service server {
       table data(group: int, key: int, value: int) key (group, key);
       table tags(key: int, tag: int);
       table fixed(n: int) init (1), (2);
@@ -96,14 +96,14 @@ class WorkWarningsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "replicated"})
+  @ValueSource(strings = {"component", "service"})
   void aCommentSilencesThemInBothKindsOfComponent(String kind) {
     String text =
         """
         program pairs;
         request add(id: int, n: int) -> done;
         reply done(id: int);
-        component server %s { // allow DED-0904
+        %s server { // allow DED-0904
           table item(n: int);
           item(i)    :+ add(_, _, n), i in 1..n.                    // DED-0912
           done@c(id) :~ add(c, id, n), item(a), item(b), a + b > n. // DED-0911
@@ -112,21 +112,13 @@ class WorkWarningsTest {
             .formatted(kind);
     assertEquals(
         List.of(DiagnosticCode.UNBOUNDED_RANGE, DiagnosticCode.QUADRATIC_JOIN),
-        accepted(text, LibraryRevision.LATEST));
+        accepted(text));
     assertEquals(
-        List.of(), accepted(text.replace("// DED", "// allow DED"), LibraryRevision.LATEST));
+        List.of(), accepted(text.replace("// DED", "// allow DED")));
   }
 
-  @Test
-  void theStoreOfRevision4IsAcceptedWithAWarning() {
-    LibraryRevision fourth = new LibraryRevision(4);
-    assertEquals(
-        List.of(DiagnosticCode.QUADRATIC_JOIN),
-        accepted(ProgramLibrary.text("store", fourth).orElseThrow(), fourth));
-  }
-
-  private static List<DiagnosticCode> accepted(String text, LibraryRevision revision) {
-    CheckResult checked = Programs.checkOnce(text, Map.of(), revision);
+  private static List<DiagnosticCode> accepted(String text) {
+    CheckResult checked = Programs.checkOnce(text, Map.of(), LibraryRevision.LATEST);
     assertTrue(checked.program().isPresent(), checked.diagnostics()::toString);
     return checked.diagnostics().stream().map(Diagnostic::code).toList();
   }

@@ -119,7 +119,7 @@ class OneNodeTestsTest {
             "absent@client(2)",
             "line 17: found@c(id, v) :~ get(c, id, k), data(k, v, _)",
             "line 18: absent@c(id) :~ get(c, id, k), !data(k, \"\", _)",
-            "The client gets only the first of these. Make the rules exclude each other."),
+            "The client gets the error `failed`. Make the rules exclude each other."),
         failure.lacking());
   }
 
@@ -139,7 +139,7 @@ class OneNodeTestsTest {
             program p;
             request go(id: int, n: int in 7..99999, token: int, b: bool, x: (bytes, node), s: set<string>) -> done;
             reply done(id: int, token: int);
-            component c replicated { done@c(id, 123456) :~ go(c, id, _, _, _, _, _). }
+            service c { done@c(id, 123456) :~ go(c, id, _, _, _, _, _). }
             """);
     ScriptedTest test = Services.withClients(program);
     String statement = Printer.print(test.script().getFirst());

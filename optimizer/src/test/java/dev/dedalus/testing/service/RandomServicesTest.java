@@ -15,7 +15,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The servers of random replicated programs behave like their one-node meaning. */
+/** The servers of random services behave like their one-node meaning. */
 class RandomServicesTest {
   private static final int PROGRAMS = 200;
   private static final TestSeeds SEEDS =
@@ -49,13 +49,7 @@ class RandomServicesTest {
   }
 
   private static String withTransactions(long seed) {
-    return seed % 3 > 0
-        ? RandomTransactions.text(seed, seed, 1)
-        : RandomService.text(seed)
-            .replace("component service replicated", "service db")
-            .replace("sum(v; a)", "count(v)")
-            .replace("count(*)) :- e", "count(y)) :- e")
-            .replace("count(*)", "count(k)");
+    return RandomTransactions.text(seed, seed, 1);
   }
 
   @Test

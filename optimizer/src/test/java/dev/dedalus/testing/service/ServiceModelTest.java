@@ -24,7 +24,7 @@ class ServiceModelTest {
         request go(id: int, k: int, s: string) -> second, first;
         reply first(id: int, n: int);
         reply second(id: int);
-        component c replicated { %s second@c(id) :~ go(c, id, -1, _). first@c(id, 0) :~ go(c, id, -2, _). }
+        service c { %s second@c(id) :~ go(c, id, -1, _). first@c(id, 0) :~ go(c, id, -2, _). }
         """
             .formatted(body);
     return new ServiceModel(Tested.program(text).service().orElseThrow());
@@ -67,9 +67,9 @@ class ServiceModelTest {
   }
 
   @Test
-  void theLeastOfConflictingWritesWins() {
+  void conflictingWritesFailWithoutEffect() {
     assertOutcome(
-        "second() t(1, 8) CONFLICTING_WRITES",
+        "client::reject(\"failed\") t(1, 5) CONFLICTING_WRITES",
         """
         table t(k: int, v: int) key (k) init (1, 5);
         t(k, v) :+ go(_, _, k, _), v in 8..9.
@@ -116,9 +116,9 @@ class ServiceModelTest {
   }
 
   @Test
-  void theLeastRowOfTheReplyThatIsDeclaredFirstWins() {
+  void differentRepliesFailTheRequest() {
     assertOutcome(
-        "first(3) SEVERAL_REPLIES",
+        "client::reject(\"failed\") SEVERAL_REPLIES",
         "second@c(id) :~ go(c, id, _, _). first@c(id, n) :~ go(c, id, _, _), n in 3..4.");
   }
 

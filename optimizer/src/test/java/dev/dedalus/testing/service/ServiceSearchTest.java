@@ -125,7 +125,7 @@ class ServiceSearchTest {
             request add(id: int, n: int) -> total;
             request count(id: int, n: int) -> total;
             reply total(id: int, n: int);
-            component c replicated survives %d {
+            service c survives %d {
               table sum(n: int) key () init (0);
               sum(s + i)      :+ add(_, _, n), sum(s), i in 1..n.
               total@c(id, s)  :~ add(c, id, _), sum(s).
@@ -139,7 +139,7 @@ class ServiceSearchTest {
     Explorer.Options options = new Explorer.Options(1, RUNS, false);
     Tested.assertPasses(
         Explorer.explore(
-            Placement.asWritten(program), Services.withClients(program), options, new AllCores()));
+            Placement.asWritten(program), Checker.tests(program).getFirst(), options, new AllCores()));
   }
 
   @ParameterizedTest
