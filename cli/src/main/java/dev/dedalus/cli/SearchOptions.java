@@ -86,10 +86,6 @@ final class SearchOptions {
     return replay;
   }
 
-  boolean isExplore() {
-    return explore;
-  }
-
   boolean isSearch() {
     return explore || exhaustive;
   }

@@ -211,24 +211,11 @@ final class TestCommand implements Callable<Integer> {
             .map(inputs -> new Tested(Placement.asWritten(inputs.program()), Optional.empty()));
   }
 
-  /**
-   * A plain run of a replicated component's own tests includes the generated test only if it is
-   * named.
-   */
-  private List<ScriptedTest> available(CheckedProgram program) {
-    List<ScriptedTest> own = Checker.tests(program);
-    return own.isEmpty()
-            || GeneratedTest.alwaysRuns(program)
-            || search.isExplore()
-            || !names.isEmpty()
-        ? GeneratedTest.addedTo(program, own)
-        : own;
-  }
-
   /** Returns the chosen tests. Those that set parameters come last, and have their own plans. */
   private List<Case> cases(ProgramLoader loader, Placement placement) throws CommandException {
     List<Case> cases = new ArrayList<>();
-    available(placement.program()).forEach(test -> cases.add(new Case(placement, test)));
+    GeneratedTest.addedTo(placement.program(), Checker.tests(placement.program()))
+        .forEach(test -> cases.add(new Case(placement, test)));
     for (CheckedProgram variant : TestVariants.of(placement.program())) {
       ScriptedTest test = Checker.tests(variant).getFirst();
       Optional<Placement> own =

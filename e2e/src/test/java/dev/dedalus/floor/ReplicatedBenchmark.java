@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.dedalus.floor.SideBySide.Run;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -13,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The cost of the generated protocol. It compares a service that has the requests of
- * {@code raft} with {@code raft} itself, under the workload of that sample.
+ * The cost of the generated protocol. It compares a service that has the requests of {@code raft}
+ * with {@code raft} itself, under the workload of that sample.
  */
 class ReplicatedBenchmark {
   private static final double RATIO_MAX = 1.25;

@@ -13,8 +13,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * A {@code service} or a {@code replicated} component as its author wrote it: a service on one node
- * that takes one request in each tick (docs/write/replicated.md).
+ * A {@code service} as its author wrote it: one node that takes one request in each tick
+ * (docs/write/replicated.md).
  *
  * @param written the program with its tests, and with the statements of its included files
  * @param source the same with its notation lowered
@@ -183,11 +183,6 @@ public record ReplicatedService(
    * @param number its place among the rules of the component, from 1
    */
   public record Origin(int number, String head, Declaration statement) {}
-
-  /** Whether it has the form {@code service}, in which a request is a transaction. */
-  public boolean isStrict() {
-    return declaration().form() == Declaration.Form.SERVICE;
-  }
 
   private Declaration.Component declaration() {
     return written.declarations(Declaration.Component.class).getFirst();

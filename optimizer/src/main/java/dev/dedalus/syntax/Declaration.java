@@ -465,7 +465,7 @@ public sealed interface Declaration {
 
     /** Whether the body describes one node, which the compiler replicates. */
     public boolean replicated() {
-      return form != Form.PROTOCOL;
+      return form == Form.SERVICE;
     }
 
     /** Returns the statements of one kind, in order. */
@@ -482,13 +482,9 @@ public sealed interface Declaration {
   /** {@code ready joined}: a node may count as one that serves once this relation has held. */
   record Readiness(String relation, Span span) {}
 
-  /**
-   * The keywords of a component: {@code component}, the same with {@code replicated}, or {@code
-   * service}.
-   */
+  /** The keyword of a component: {@code component} or {@code service}. */
   enum Form {
     PROTOCOL,
-    REPLICATED,
     SERVICE
   }
 }

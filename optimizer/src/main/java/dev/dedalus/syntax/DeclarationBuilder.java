@@ -92,12 +92,13 @@ final class DeclarationBuilder {
   /** A component with the statements in its braces. */
   Declaration.Component component(
       DedalusParser.ComponentHeadContext head, List<Declaration> body, Span span) {
+    if (head.COMPONENT() != null && head.REPLICATED() != null) {
+      refuseRemovedForm(head);
+    }
     return new Declaration.Component(
         head.role.getText(),
         Optional.ofNullable(head.instances).map(terms::term),
-        head.SERVICE() != null
-            ? Declaration.Form.SERVICE
-            : head.REPLICATED() != null ? Declaration.Form.REPLICATED : Declaration.Form.PROTOCOL,
+        head.SERVICE() != null ? Declaration.Form.SERVICE : Declaration.Form.PROTOCOL,
         Optional.ofNullable(head.survives).map(terms::term),
         Optional.ofNullable(head.relations()).map(DeclarationBuilder::kept),
         Optional.ofNullable(head.ready)
@@ -105,6 +106,19 @@ final class DeclarationBuilder {
         body,
         spans.of(head.role),
         span);
+  }
+
+  private void refuseRemovedForm(DedalusParser.ComponentHeadContext head) {
+    String name = head.role.getText();
+    errors.add(
+        DiagnosticCode.REMOVED_FORM,
+        spans.of(head),
+        "the form `component " + name + " replicated` was removed in version 0.7.0",
+        "write `service "
+            + name
+            + "`, which keeps the stored data and the clients. A request then fails without effect"
+            + " if it overflows, divides by zero, writes different rows for one key or gets"
+            + " different replies; before, it committed a wrapped number or a part of its result");
   }
 
   private Declaration include(DedalusParser.IncludeContext include) {

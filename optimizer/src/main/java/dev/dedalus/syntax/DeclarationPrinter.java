@@ -269,7 +269,6 @@ final class DeclarationPrinter {
           TermPrinter.print(instances, out);
           out.append(']');
         });
-    out.append(component.form() == Declaration.Form.REPLICATED ? " replicated" : "");
     component
         .survives()
         .ifPresent(survives -> {

@@ -2,7 +2,7 @@ package dev.dedalus.syntax;
 
 /**
  * All diagnostics on one page; each has a page of its own under docs/errors/. Codes never change
- * their meaning; DED-0002 had one once and gets no other.
+ * their meaning; DED-0002 and DED-0915 had one once and get no other.
  */
 public enum DiagnosticCode {
   SYNTAX("DED-0001", Severity.ERROR, "syntax error"),
@@ -90,7 +90,6 @@ public enum DiagnosticCode {
   UNBOUNDED_RANGE("DED-0912", Severity.WARNING, "range of unbounded size"),
   SINGLE_USE("DED-0913", Severity.WARNING, "variable occurs only in a negation"),
   DISTINCT_VALUES("DED-0914", Severity.WARNING, "equal values count once"),
-  PARTIAL_COMMIT("DED-0915", Severity.WARNING, "request can commit a wrong result"),
   SILENCED_SEND("DED-0916", Severity.WARNING, "one rule silences another"),
   EQUAL_EFFECTS("DED-0917", Severity.WARNING, "equal effects of different rows happen once");
 

@@ -59,7 +59,9 @@ public final class Parser {
         IntStream.rangeClosed(1, DedalusLexer.VOCABULARY.getMaxTokenType())
             .mapToObj(DedalusLexer.VOCABULARY::getDisplayName)
             .filter(name -> name.matches("'[a-z]+'"))
-            .map(name -> name.replace("'", ""));
+            .map(name -> name.replace("'", ""))
+            // The grammar has this word only to report the removed form.
+            .filter(word -> !word.equals("replicated"));
     Stream<String> contextual =
         Stream.of(
             "exempt from quota",

@@ -278,7 +278,7 @@ final class OneNodeRun {
     lines.add(
         model.isBackground(request)
             ? "It becomes a dead letter. " + mistake.remedy()
-            : mistake.advice(model.service().isStrict()));
+            : mistake.advice());
     String shown = title(request);
     return Violation.ofSafety("mistake", "`" + shown + "` " + mistake.predicate(), lines);
   }

@@ -176,7 +176,8 @@ class CommonMistakesTest {
             .warnings()
             .getFirst()
             .contains("the changed `init` of db.tariff is ignored"));
-    assertEquals(List.of(), change(before, before.replace("tariff(p).", "tariff(p), p > 0.")).warnings());
+    assertEquals(
+        List.of(), change(before, before.replace("tariff(p).", "tariff(p), p > 0.")).warnings());
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.dedalus.library;
 
 import static dev.dedalus.library.RaftCluster.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.faults.RetryingClient;

@@ -136,8 +136,7 @@ class ServiceVersionsTest {
 
   @Test
   void aConversionWaitsForAnUnfinishedExpiry() {
-    String before =
-        TEXT.replace("key (key);", "key (key) expires at value;");
+    String before = TEXT.replace("key (key);", "key (key) expires at value;");
     String after =
         before
             .replace(

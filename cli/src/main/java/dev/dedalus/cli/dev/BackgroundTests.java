@@ -71,11 +71,7 @@ final class BackgroundTests implements AutoCloseable {
   }
 
   private Report run(CheckedProgram program, long own) {
-    List<ScriptedTest> written = Checker.tests(program);
-    List<ScriptedTest> tests =
-        written.isEmpty() || GeneratedTest.alwaysRuns(program)
-            ? GeneratedTest.addedTo(program, written)
-            : written;
+    List<ScriptedTest> tests = GeneratedTest.addedTo(program, Checker.tests(program));
     List<TestResult> results = new ArrayList<>();
     tests.forEach(test -> results.add(run(program, test, own)));
     for (CheckedProgram variant : TestVariants.of(program)) {

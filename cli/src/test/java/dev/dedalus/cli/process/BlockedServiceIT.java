@@ -133,10 +133,11 @@ class BlockedServiceIT {
 
   @Test
   void anAcceptedLossSkipsTheCommandOnPaxos() throws Exception {
-    skip(start(
-        Files.readString(PROGRAMS.resolve("counter.ded"))
-            .replace("type operation", DECLARATION + "type operation")
-            .replace("n + k *", "n + half(k) *")));
+    skip(
+        start(
+            Files.readString(PROGRAMS.resolve("counter.ded"))
+                .replace("type operation", DECLARATION + "type operation")
+                .replace("n + k *", "n + half(k) *")));
   }
 
   private void skip(Running running) throws Exception {
@@ -224,8 +225,7 @@ class BlockedServiceIT {
   }
 
   private void apply(String program) throws Exception {
-    CliProcess applied =
-        CliProcess.runWith(jar, temporary, "apply", "--base", manifest(program));
+    CliProcess applied = CliProcess.runWith(jar, temporary, "apply", "--base", manifest(program));
     assertEquals(0, applied.status(), applied::toString);
   }
 

@@ -14,7 +14,6 @@ import dev.dedalus.semantics.replicated.Expansion;
 import dev.dedalus.semantics.replicated.FailureRules;
 import dev.dedalus.semantics.replicated.MergeProof;
 import dev.dedalus.semantics.replicated.OneNodeForm;
-import dev.dedalus.semantics.replicated.PartialCommits;
 import dev.dedalus.semantics.replicated.RowProgram;
 import dev.dedalus.semantics.replicated.ServiceAnalysis;
 import dev.dedalus.semantics.replicated.ServiceRestrictions;
@@ -192,7 +191,6 @@ public final class Checker {
     if (warns) {
       report.respect(new AllowComments(source));
       report.addAll(WorkWarnings.of(plain));
-      report.addAll(PartialCommits.warnings(plain));
     }
     Declaration.Component component = ServiceRestrictions.replicated(source).orElseThrow();
     Optional<CheckedProgram> expanded =
@@ -254,9 +252,6 @@ public final class Checker {
   /** Returns the service with its {@link FailureRules}, which only its expansion has. */
   private static Optional<ReplicatedService> guarded(
       ReplicatedService service, DiagnosticCollector report) {
-    if (!service.isStrict()) {
-      return Optional.of(service);
-    }
     FailureRules.Result added = FailureRules.addTo(service);
     report.addAll(added.errors());
     Optional<ReplicatedService> guarded =

@@ -141,7 +141,7 @@ final class KnownVariables {
     List<String> key =
         switch (declared.map(Scope.Declared::source).orElse(null)) {
           case Declaration.Table table -> table.key().orElse(names);
-          case Declaration.Request _ when form != Declaration.Form.PROTOCOL -> List.of();
+          case Declaration.Request _ when form == Declaration.Form.SERVICE -> List.of();
           case Declaration.Request _ when names.contains("id") -> List.of("client", "id");
           case null ->
               SINGLE_ROW.contains(literal.relation()) || literal.relation().startsWith("self::")

@@ -172,18 +172,17 @@ public final class Notation {
 
   private List<Declaration> body(List<Declaration> written, Scope outer, Declaration.Form form) {
     Scope scope = outer.inside(written);
-    boolean isStrict = form == Declaration.Form.SERVICE;
-    new ServiceClauses(scope, isStrict).check(written);
+    boolean inService = form == Declaration.Form.SERVICE;
+    new ServiceClauses(scope, inService).check(written);
     List<Declaration> body =
-        written.stream().map(new NamedColumns(scope, isStrict)::statement).toList();
+        written.stream().map(new NamedColumns(scope, inService)::statement).toList();
     if (diagnostics.stream().anyMatch(Diagnostic::isError)) {
       return body;
     }
     ValueShapes inner = shapes.in(scope);
     List<Rule> unlowered = linted(body, form).toList();
     Iterator<Rule> structured = unlowered.iterator();
-    if (form != Declaration.Form.PROTOCOL
-        || Statements.rules(body).stream().anyMatch(Notation::hasSugar)) {
+    if (inService || Statements.rules(body).stream().anyMatch(Notation::hasSugar)) {
       inner.infer(body);
       body =
           body.stream()
@@ -195,10 +194,10 @@ public final class Notation {
     body = body.stream().map(one -> declaration(one, scope, inner)).toList();
     linted(body, form)
         .forEachOrdered(rule -> CollapsedValues.check(rule, structured.next(), form, scope, inner));
-    if (isStrict && warns) {
+    if (inService && warns) {
       EqualEffects.check(linted(body, form).toList(), unlowered, scope, inner);
     }
-    if (isStrict) {
+    if (inService) {
       Callers callers = new Callers(scope, body);
       body = Updates.lower(callers.bind(), scope, callers);
       unsplit.addAll(Statements.rules(body));

@@ -72,9 +72,7 @@ public final class Expansion {
     RequestRules.generate(service, out);
     ReplyRules.generate(service, out);
     TableRules.generate(service, out);
-    if (written.isStrict()) {
-      new TransactionRules(service, out).generate();
-    }
+    new TransactionRules(service, out).generate();
     if (written.hasBackground()) {
       BackgroundRules.generate(service, out);
       FlowControlRules.generate(service, out);
@@ -121,10 +119,8 @@ public final class Expansion {
     if (service.hasReads()) {
       out.include("lib/raft/reads.ded");
     }
-    if (service.written().isStrict()) {
-      out.include("lib/raft/transactions.ded");
-    }
-    if (service.written().isStrict() && service.hasReads()) {
+    out.include("lib/raft/transactions.ded");
+    if (service.hasReads()) {
       out.include("lib/raft/strict-reads.ded");
     }
     if (service.written().hasBackground()) {

@@ -53,7 +53,7 @@ final class ReplyRules {
   }
 
   private void generate(LoweredService service) {
-    boolean isExclusive = service.written().isStrict() && !name.equals(RejectReply.NAME);
+    boolean isExclusive = !name.equals(RejectReply.NAME);
     if (service.commandsHave(new Handler.Reply(name))) {
       ofCommands(isExclusive);
     }

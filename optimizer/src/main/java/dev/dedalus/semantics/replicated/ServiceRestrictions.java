@@ -63,11 +63,6 @@ public final class ServiceRestrictions {
               "a program with a replicated component cannot have a further component",
               "move these rules into `" + component.name() + "`, or into a program of their own");
       case Declaration.Component _ -> clauses();
-      case Declaration.Channel channel ->
-          refuse(
-              channel.span(),
-              "a replicated component has no channels",
-              "derive a relation with `:-` instead; a `service` can also send messages between keys");
       case Declaration.Request request -> request(request);
       case Declaration.Reply reply -> message(reply.name(), reply.columns(), reply.span());
       case Declaration.Function function -> relation(function.name(), 0, function.span());

@@ -71,7 +71,7 @@ final class TableRules {
     this.stream = stream;
     this.isWritten = service.commandsHave(new Handler.Write(table.name()));
     this.isDeleted = service.commandsHave(new Handler.Delete(table.name()));
-    this.findsConflicts = service.written().isStrict() && table.canConflict();
+    this.findsConflicts = table.canConflict();
     this.row = variables(table.columns());
     this.key = table.key().stream().map(row::get).toList();
     this.onlyKey = outsideKey(_ -> ANY);

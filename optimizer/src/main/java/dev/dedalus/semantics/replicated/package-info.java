@@ -1,5 +1,5 @@
 /**
- * Turns a {@code replicated} component into an ordinary program on {@code lib/raft}.
+ * Turns a {@code service} into an ordinary program on {@code lib/raft}.
  *
  * <p>The checker calls these passes in order. {@link ServiceRestrictions} refuses the statements
  * that cannot be replicated. {@link OneNodeForm} gives the ordinary checks a program with the

@@ -39,10 +39,8 @@ public final class GeneratedTest {
   /** The requests of each client in a search for faults. */
   static final int REQUESTS = 8;
 
-  /**
-   * On one node, a {@code service} gets longer runs, which reach the states in which it computes.
-   */
-  private static final int STRICT_REQUESTS = 24;
+  /** Runs on one node are longer, to reach the states in which a service computes. */
+  private static final int ONE_NODE_REQUESTS = 24;
 
   private static final int TEMPLATES_PER_COMMAND = 48;
   private static final int TEMPLATES_PER_READ = 32;
@@ -52,13 +50,11 @@ public final class GeneratedTest {
   private final SplittableRandom random = new SplittableRandom(1);
   private final SampleValues samples;
   private final DeclaredTypes types;
-  private final boolean isStrict;
   private final List<Relation.Column> replyColumns;
 
   private GeneratedTest(ReplicatedService service) {
     this.program = service.typed();
     this.types = new DeclaredTypes(service.source().declarations());
-    this.isStrict = service.isStrict();
     this.samples = new SampleValues(service, random);
     this.replyColumns =
         service.requests().stream()
@@ -78,32 +74,21 @@ public final class GeneratedTest {
 
   /**
    * Returns the tests of a program. A service also gets the generated test, unless one of its own
-   * tests has taken the name or, in a {@code replicated} component, has generated clients.
+   * tests has taken the name.
    */
   public static List<ScriptedTest> addedTo(CheckedProgram program, List<ScriptedTest> own) {
     List<ScriptedTest> tests = new ArrayList<>(own);
-    if (own.stream()
-        .noneMatch(test ->
-            (test.clients().isPresent() && !alwaysRuns(program)) || test.name().equals(NAME))) {
+    if (own.stream().noneMatch(test -> test.name().equals(NAME))) {
       program.service().map(GeneratedTest::of).ifPresent(tests::add);
     }
     return tests;
-  }
-
-  /** Whether the test runs even beside the program's own tests. */
-  public static boolean alwaysRuns(CheckedProgram program) {
-    return program.service().filter(ReplicatedService::isStrict).isPresent();
   }
 
   /** Returns the generated test of a service. */
   public static ScriptedTest of(ReplicatedService service) {
     List<ScriptEvent> script = new ArrayList<>();
     List<ScriptEvent.Template> templates = new GeneratedTest(service).templates(service);
-    script.add(
-        event(
-            0,
-            new ScriptEvent.Clients(
-                CLIENTS, service.isStrict() ? STRICT_REQUESTS : REQUESTS, true, templates)));
+    script.add(event(0, new ScriptEvent.Clients(CLIENTS, ONE_NODE_REQUESTS, true, templates)));
     for (long millis : service.isTimed() ? WAITS_MILLIS : List.<Long>of()) {
       script.add(event(script.size(), new ScriptEvent.Wait(OptionalLong.of(millis))));
     }
@@ -148,10 +133,7 @@ public final class GeneratedTest {
     return new ScriptEvent.Template(request.name(), adjusted(declared, terms), Span.NONE);
   }
 
-  /**
-   * Makes lists and optional values valid, and in a {@code service} sometimes repeats an earlier
-   * field.
-   */
+  /** Makes lists and optional values valid, and sometimes repeats an earlier field. */
   private List<Term> adjusted(Request request, List<Term> drawn) {
     List<Declaration.Column> fields =
         program.source().declarations(Declaration.Request.class).stream()
@@ -164,10 +146,7 @@ public final class GeneratedTest {
       DeclaredType type = declared.get(i);
       int earlier = declared.subList(0, i).lastIndexOf(type);
       Term term =
-          isStrict
-                  && earlier >= 0
-                  && random.nextInt(6) == 0
-                  && terms.get(earlier) instanceof Term.Constant same
+          earlier >= 0 && random.nextInt(6) == 0 && terms.get(earlier) instanceof Term.Constant same
               ? same
               : drawn.get(i);
       if (!type.isPlain() && !(term instanceof Term.Constant)) {

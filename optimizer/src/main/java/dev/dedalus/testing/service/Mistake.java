@@ -26,8 +26,8 @@ public record Mistake(Kind kind, List<Fact> rows, List<Rule> rules, String cause
   }
 
   /** Returns the consequence and the remedy, in whole sentences. */
-  public String advice(boolean isStrict) {
-    return (isStrict && kind != Kind.STRAY_REPLY ? FAILS : kind.consequence) + " " + kind.remedy;
+  public String advice() {
+    return kind.consequence + " " + kind.remedy;
   }
 
   /** Returns the remedy, as a sentence. */
@@ -38,17 +38,14 @@ public record Mistake(Kind kind, List<Fact> rows, List<Rule> rules, String cause
   /** The kinds of mistakes. */
   public enum Kind {
     NO_REPLY("gets no reply", FAILS, "Add a rule that replies or rejects in this case."),
-    SEVERAL_REPLIES(
-        "gets several replies",
-        "The client gets only the first of these.",
-        "Make the rules exclude each other."),
+    SEVERAL_REPLIES("gets several replies", FAILS, "Make the rules exclude each other."),
     STRAY_REPLY(
         "causes a reply that does not answer it",
         "This reply is dropped.",
         "Send a declared reply to the request's client, with its id."),
     CONFLICTING_WRITES(
         "writes several rows with the same key",
-        "Only the least row is stored.",
+        FAILS,
         "Make the rules exclude each other, or use `keep`."),
     UNANSWERED_CHANGE(
         "changes a table, but no rule replies",

@@ -29,13 +29,11 @@ final class SampleValues {
       List.of(Long.MIN_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, 1L << 61, 0L, -1L);
 
   private final SplittableRandom random;
-  private final boolean isStrict;
   private final Set<Value> stored = new LinkedHashSet<>();
   private final Set<Value> constants = new LinkedHashSet<>();
 
   SampleValues(ReplicatedService service, SplittableRandom random) {
     this.random = random;
-    this.isStrict = service.isStrict();
     Stream.concat(
             service.tables().stream().flatMap(table -> table.init().stream()),
             service.component().facts().values().stream().flatMap(List::stream))
@@ -65,14 +63,12 @@ final class SampleValues {
     }
     Value drawn = range.map(this::inRange).orElseGet(() -> common(type));
     // Requests build on each other only if they share a key.
-    return isStrict && range.isEmpty() && type == Type.Basic.INT && random.nextInt(4) > 0
-        ? Value.of(1)
-        : drawn;
+    return range.isEmpty() && type == Type.Basic.INT && random.nextInt(4) > 0 ? Value.of(1) : drawn;
   }
 
   /** Returns a value of a type, and within a range. */
   Value any(Type type, Optional<IntRange> range) {
-    if (isStrict && type == Type.Basic.INT && random.nextInt(6) == 0) {
+    if (type == Type.Basic.INT && random.nextInt(6) == 0) {
       long extreme = oneOf(EXTREMES);
       return Value.of(range.map(one -> Math.clamp(extreme, one.low(), one.high())).orElse(extreme));
     }

@@ -48,7 +48,7 @@ public final class ServiceModel {
   private final ReplicatedService service;
   private final ServiceRules rules;
 
-  /** Of several replies, the first in this order counts. */
+  /** Rejections come first, and the least of them overrides all other replies. */
   private final Comparator<Fact> precedence;
 
   /** Where a reply comes from: a rule, {@code otherwise}, or a failure. */
@@ -258,7 +258,7 @@ public final class ServiceModel {
       answers = List.of(new Fact(HANDLED, request.row().slice(0, HEADER_COLUMNS)));
     }
     List<Mistake> mistakes = mistakes(request, answers, tick);
-    if (service.isStrict() && answers.stream().noneMatch(ServiceModel::isRejection)) {
+    if (answers.stream().noneMatch(ServiceModel::isRejection)) {
       Optional<Fact> error = abort(request, tick, mistakes);
       if (error.isPresent()) {
         return new Outcome(
@@ -400,7 +400,7 @@ public final class ServiceModel {
               .toList();
       mistakes.add(new Mistake(Mistake.Kind.NO_REPLY, List.of(), replying, ""));
     }
-    if (answers.isEmpty() ? service.isStrict() : !isRejection(answers.getFirst())) {
+    if (answers.isEmpty() || !isRejection(answers.getFirst())) {
       if (answers.size() > 1) {
         mistakes.add(mistake(Mistake.Kind.SEVERAL_REPLIES, answers, tick));
       }
@@ -428,11 +428,10 @@ public final class ServiceModel {
         tick.fired().stream()
             .filter(rule ->
                 heads.contains(rule.head().relation())
-                    || (service.isStrict()
-                        && service
-                            .origin(rule.span())
-                            .filter(origin -> heads.contains(origin.head()))
-                            .isPresent()))
+                    || service
+                        .origin(rule.span())
+                        .filter(origin -> heads.contains(origin.head()))
+                        .isPresent())
             .toList(),
         "");
   }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.dedalus.library.LibraryRevision;
-import dev.dedalus.library.ProgramLibrary;
 import dev.dedalus.plan.Programs;
 import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.replicated.UnprovedServices;
@@ -12,7 +11,6 @@ import dev.dedalus.syntax.Diagnostic;
 import dev.dedalus.syntax.DiagnosticCode;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -111,10 +109,8 @@ class WorkWarningsTest {
         """
             .formatted(kind);
     assertEquals(
-        List.of(DiagnosticCode.UNBOUNDED_RANGE, DiagnosticCode.QUADRATIC_JOIN),
-        accepted(text));
-    assertEquals(
-        List.of(), accepted(text.replace("// DED", "// allow DED")));
+        List.of(DiagnosticCode.UNBOUNDED_RANGE, DiagnosticCode.QUADRATIC_JOIN), accepted(text));
+    assertEquals(List.of(), accepted(text.replace("// DED", "// allow DED")));
   }
 
   private static List<DiagnosticCode> accepted(String text) {

@@ -139,7 +139,10 @@ class ServiceSearchTest {
     Explorer.Options options = new Explorer.Options(1, RUNS, false);
     Tested.assertPasses(
         Explorer.explore(
-            Placement.asWritten(program), Checker.tests(program).getFirst(), options, new AllCores()));
+            Placement.asWritten(program),
+            Checker.tests(program).getFirst(),
+            options,
+            new AllCores()));
   }
 
   @ParameterizedTest
