@@ -5,14 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.dedalus.library.LibraryRevision;
 import dev.dedalus.placement.Placement;
 import dev.dedalus.replication.RuleChange;
 import dev.dedalus.semantics.CheckedProgram;
-import dev.dedalus.semantics.LibraryFiles;
 import dev.dedalus.semantics.check.CheckResult;
 import dev.dedalus.semantics.check.Checker;
 import dev.dedalus.syntax.Parser;
+import dev.dedalus.testing.Tested;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,14 +37,7 @@ class ServiceVersionsTest {
       """;
 
   private static CheckResult check(String text) {
-    return check(text, LibraryRevision.LATEST);
-  }
-
-  private static CheckResult check(String text, LibraryRevision revision) {
-    return Checker.check(
-        Parser.parse("store.ded", text).program().orElseThrow(),
-        Map.of(),
-        new LibraryFiles(revision));
+    return Checker.check(Parser.parse("store.ded", text).program().orElseThrow(), Map.of());
   }
 
   private static DurableSchema schema(String text) {
@@ -195,14 +187,15 @@ class ServiceVersionsTest {
         .formatted(columns, key, statements);
   }
 
+  /** Version 0.6.0 wrote the plan, from the same program with revision 5. */
   @Test
-  void theWidestLettersOfRevision5MoveToTheLatestOneAndCanBeConvertedOnTheWay() {
+  void theWidestLettersOfRevision5MoveToTheLatestOneAndCanBeConvertedOnTheWay() throws Exception {
     String columns =
         IntStream.range(1, 23)
             .mapToObj(i -> ", a" + i + ": int")
             .collect(joining("", "k: int", ""));
     CheckedProgram released =
-        check(letters(columns, "k", ""), new LibraryRevision(5)).program().orElseThrow();
+        PlanJson.read(Tested.resource("/dev/dedalus/plan/widest-letters-5.json")).program();
     DurableSchema before = DurableSchema.of(Placement.asWritten(released));
     String converts = "converts m(%s) to m{k}; converts t(%1$s) to t{k};".formatted(columns);
     CheckedProgram updated = check(letters(columns, "k", "")).program().orElseThrow();
